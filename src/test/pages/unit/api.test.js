@@ -43,7 +43,7 @@ test('a write without a response is repeated with the same key', async () => {
 test('a read that timed out on the node is repeated, and does not ask the user to check an outcome', async () => {
   const timedOut = [504, { reason: 'OUTCOME_UNKNOWN' }];
   respond(timedOut, timedOut, timedOut);
-  await assert.rejects(ask('/v1/seats'), (error) => error.isPassing && /right now/.test(error.message));
+  await assert.rejects(ask('/v1/seats'), (error) => error.isOutage && /right now/.test(error.message));
   respond(timedOut);
   await assert.rejects(write(), /confirm that this worked/);
 });
@@ -57,7 +57,7 @@ test('separate writes have separate keys', async () => {
 
 test('a write fails after three attempts', async () => {
   respond(noLeader, noLeader, noLeader, created);
-  await assert.rejects(write(), { status: 503, isPassing: true });
+  await assert.rejects(write(), { status: 503, isOutage: true });
   assert.equal(requests.length, 3);
 });
 

@@ -5,7 +5,7 @@ import {
   bestSeat,
   favourites,
   nearestTo,
-  preferences,
+  anySeatPreferences,
   adjacentFreeSeats,
   toggleFavourite,
 } from '/student/seats/choice.js';
@@ -70,6 +70,6 @@ test('a request prefers three favourites, then the area, then the branch', () =>
     { branch: 'Main', area: 'Hall', features: ['power'], near_seat_id: near },
     { branch: 'Main', features: ['power'] },
   ];
-  assert.deepEqual(preferences(area, 1), [{ seat_id: 2 }, { seat_id: 3 }, { seat_id: 4 }, ...wider(6)]);
-  assert.deepEqual(preferences(area, 2), wider(2));
+  assert.deepEqual(anySeatPreferences(area, 1), [{ seat_id: 2 }, { seat_id: 3 }, { seat_id: 4 }, ...wider(6)]);
+  assert.deepEqual(anySeatPreferences(area, 2), wider(2));
 });

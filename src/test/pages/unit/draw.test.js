@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
-import { canonicalNumber, readList } from '/draw/list.js';
-import { orderOf, placesOf } from '/draw/method.js';
+import { canonicalNumber, parseFrozenList } from '/draw/list.js';
+import { drawOrder, replayRounds } from '/draw/method.js';
 import { sha256 } from '/draw/sha256.js';
 
 const reference = (text) => createHash('sha256').update(text).digest('hex');
@@ -17,7 +17,7 @@ test('the fallback for plain HTTP computes SHA-256 for every length of padding',
 });
 
 test('a frozen list has terms, places and tickets', () => {
-  const list = readList('allocation 1 Lockers\nplace 7 Basement / L01\nticket AB 2 7 9 any\nticket CD 1\n');
+  const list = parseFrozenList('allocation 1 Lockers\nplace 7 Basement / L01\nticket AB 2 7 9 any\nticket CD 1\n');
   assert.deepEqual([list.termLines, list.places], [['allocation 1 Lockers'], [7]]);
   assert.deepEqual(list.tickets, [ticket('AB', [7, 9], { weight: 2, anyOther: true }), ticket('CD', [])]);
 });
@@ -40,13 +40,13 @@ test('a beacon value is read from hex digits or from its JSON', () => {
 test('a ticket is ranked by the smallest of its hashes', async () => {
   const tickets = Array.from({ length: 250 }, (_, at) => ticket(`T${at}`, [], { weight: (at % 2) + 1 }));
   const rank = ({ code, weight }) => [1, weight].map((copy) => reference(`4-8 ${code} ${copy}`)).sort()[0];
-  const order = await orderOf('4-8', tickets, ignoreProgress);
+  const order = await drawOrder('4-8', tickets, ignoreProgress);
   assert.equal(order.length, 250);
   assert.deepEqual(order.map(rank), tickets.map(rank).sort());
 });
 
 async function places(order, draw) {
-  const result = await placesOf({ rounds: 1, tickets: [], changes: [], ...draw }, order, [1, 2], ignoreProgress);
+  const result = await replayRounds({ rounds: 1, tickets: [], changes: [], ...draw }, order, [1, 2], ignoreProgress);
   return [...result.values()];
 }
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { addressField, printedAddress } from '/hall/address.js';
-import { Hours, mergedPeriods } from '/hall/hours.js';
-import { Visit } from '/hall/visit.js';
+import { baseUrlField, printedBaseUrl } from '/hall/address.js';
+import { OpeningHours, mergedPeriods } from '/hall/hours.js';
+import { KioskVisit } from '/hall/visit.js';
 import { useZone } from '/times.js';
 import { say } from '/words.js';
 import { markupOf, setNow } from './environment.js';
@@ -11,21 +11,21 @@ const at = (time) => new Date(`2026-03-${time}Z`);
 const day = (from, until) => ({ open_periods: [{ start_time: at(from).toJSON(), end_time: at(until).toJSON() }] });
 
 test('a screen joins opening periods across midnight, and an area inherits those of its branch', () => {
-  const hours = new Hours('Main');
+  const hours = new OpeningHours('Main');
   hours.periods.set(
     '',
     mergedPeriods([day('04T08:00', '05T00:00'), day('05T00:00', '05T02:00'), {}, day('07T08:00', '07T20:00')]),
   );
   hours.periods.set('Attic', []);
-  assert.deepEqual(hours.closes('Hall', at('04T08:00')), at('05T02:00'));
-  assert.equal(hours.closes('Hall', at('05T02:00')), undefined);
-  assert.deepEqual(hours.opens('Hall', at('05T02:00')), at('07T08:00'));
-  assert.equal(hours.closes('Attic', at('04T08:00')), undefined);
+  assert.deepEqual(hours.nextClosing('Hall', at('04T08:00')), at('05T02:00'));
+  assert.equal(hours.nextClosing('Hall', at('05T02:00')), undefined);
+  assert.deepEqual(hours.nextOpening('Hall', at('05T02:00')), at('07T08:00'));
+  assert.equal(hours.nextClosing('Attic', at('04T08:00')), undefined);
 });
 
 function warningFor(address) {
   localStorage.setItem('dlsms.codes-address', address);
-  const markup = markupOf(addressField(() => {}));
+  const markup = markupOf(baseUrlField(() => {}));
   return ['codes-bad-address', 'codes-local', 'codes-network'].find((key) => markup.includes(say(key)));
 }
 
@@ -45,7 +45,7 @@ for (const [warning, addresses] of [
 
 test('printed codes use only the origin of the address', () => {
   localStorage.setItem('dlsms.codes-address', 'https://seats.example.org:8443/staff#today');
-  assert.equal(printedAddress().href, 'https://seats.example.org:8443/');
+  assert.equal(printedBaseUrl().href, 'https://seats.example.org:8443/');
 });
 
 test('the kiosk first offers an area with seats, although a group room is first by name', async () => {
@@ -53,16 +53,16 @@ test('the kiosk first offers an area with seats, although a group room is first 
     { label: 'G1', area: 'Rooms', features: ['group_room'] },
     { label: 'R1', area: 'Hall' },
   ];
-  const visit = Object.assign(new Visit(undefined, 'Main'), {
+  const visit = Object.assign(new KioskVisit(undefined, 'Main'), {
     ask: async () => ({ branches: [], time_zone: 'UTC', days: [], areas: [], reservations: [], seats }),
   });
-  assert.equal((await visit.look()).area, 'Hall');
+  assert.equal((await visit.refresh()).area, 'Hall');
 });
 
 test('the kiosk offers a check-in only to somebody who is not at their seat', () => {
   const card = (more) =>
     markupOf(
-      new Visit(undefined, 'Main').card(
+      new KioskVisit(undefined, 'Main').card(
         {
           reservation: { id: 1, status: 'CHECKED_IN', start_time: at('04T08:00'), end_time: at('04T09:00'), ...more },
           label: 'R1',
@@ -88,11 +88,11 @@ test('with fixed slots, the kiosk seats somebody until an allowed end of a slot'
   useZone('UTC');
   const endWith = async (rules, seat, open = []) => {
     let sent;
-    const visit = Object.assign(new Visit(undefined, 'Main'), {
+    const visit = Object.assign(new KioskVisit(undefined, 'Main'), {
       ask: async () => ({ slots: '08:00-10:00, 10:00-12:00, 12:00-14:00', ...rules }),
-      change: async (path, body) => (sent = body),
-      look: async () => {},
-      open,
+      post: async (path, body) => (sent = body),
+      refresh: async () => {},
+      openPeriods: open,
     });
     await visit.sitDown({ id: 1, ...seat });
     return sent.end_time.slice(11, 16);

@@ -6,12 +6,12 @@ import { startsByDate } from '/student/reservations/starts.js';
 import {
   canReserve,
   canStartNow,
-  fitStart,
+  adjustStart,
   possibleDurations,
   rulesOn,
   requestedPeriod,
 } from '/student/reservations/wish.js';
-import { timeOfDay, useZone } from '/times.js';
+import { isoTime, useZone } from '/times.js';
 import { setNow } from './environment.js';
 
 /** Returns a time in March 2026, given as "04T10:00". */
@@ -103,7 +103,7 @@ for (const [start, end] of [
 function wantedWith(settings) {
   Object.assign(page, settings);
   const { from, until } = requestedPeriod();
-  return `${timeOfDay(from)}-${timeOfDay(until)}`;
+  return `${isoTime(from)}-${isoTime(until)}`;
 }
 
 test('a stay starts in the current minute and ends at a round time', () => {
@@ -142,10 +142,10 @@ test('a day has the rules of the latest change up to it', () => {
 
 test('the first allowed start is proposed only while starting now is not allowed', () => {
   page.rules = { reserve_before_days: 1 };
-  fitStart();
+  adjustStart();
   assert.deepEqual([canStartNow(), page.start], [false, at('05T08:00')]);
   page.rules = {};
-  fitStart();
+  adjustStart();
   assert.deepEqual([canStartNow(), page.start], [true, undefined]);
 });
 
@@ -153,9 +153,7 @@ test('a partly free seat offers durations up to its next reservation, and at lea
   page.start = at('04T12:00');
   const freeUntil = (time) => ({ kind: 'short', until: at(time) });
   assert.deepEqual(
-    possibleDurations(requestedPeriod(), freeUntil('04T14:30')).map(
-      ({ minutes, end }) => `${minutes} ${timeOfDay(end)}`,
-    ),
+    possibleDurations(requestedPeriod(), freeUntil('04T14:30')).map(({ minutes, end }) => `${minutes} ${isoTime(end)}`),
     ['60 13:00', '120 14:00', '0 14:30'],
   );
   assert.deepEqual(

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as hall from '/hall/layout.js';
-import { arrange, onPicture, separateOverlapping, shortNames } from '/room.js';
-import { Draft } from '/staff/seats/draft.js';
+import { positionSeats, layOutOnPicture, separateOverlapping, shortNames } from '/room.js';
+import { PlanDraft } from '/staff/seats/draft.js';
 import { labelAfter } from '/staff/seats/labels.js';
 
 const row = (...xs) => xs.map((x, at) => ({ id: at + 1, label: `A${at + 1}`, position: { x, y: 400 } }));
@@ -33,7 +33,7 @@ function studentPlan(seats) {
     classList: { toggle() {} },
     removeAttribute() {},
   };
-  const { width } = arrange({ querySelector: (css) => (css === '.room' ? list : null) }, seats);
+  const { width } = positionSeats({ querySelector: (css) => (css === '.room' ? list : null) }, seats);
   return { width, places: list.children.map(({ style }) => ({ x: parseFloat(style.left), y: parseFloat(style.top) })) };
 }
 
@@ -43,10 +43,10 @@ for (const moved of [800, 1000, 1199, 1200]) {
     const phone = studentPlan(seats);
     assert.ok(phone.width < 400);
     assert.ok(smallestDistance(phone.places) >= 44);
-    const screen = hall.arrange(seats, [], { width: 1280, height: 720 }, false);
+    const screen = hall.layOutPlan(seats, [], { width: 1280, height: 720 }, false);
     assert.equal(screen.width, 712);
     assert.ok(smallestDistance(screen.places) >= 90);
-    assert.equal(new Draft(seats, []).cell, 400);
+    assert.equal(new PlanDraft(seats, []).cell, 400);
   });
 }
 
@@ -56,7 +56,7 @@ test('hundreds of seats at one position are moved apart', () => {
 
 test('the hall screen turns a wide plan for an upright display, if it may', () => {
   const size = (mayTurn) => {
-    const { width, height } = hall.arrange(row(400, 800, 1200, 1600), [], { width: 720, height: 1280 }, mayTurn);
+    const { width, height } = hall.layOutPlan(row(400, 800, 1200, 1600), [], { width: 720, height: 1280 }, mayTurn);
     return [width, height];
   };
   assert.deepEqual(
@@ -77,8 +77,8 @@ test('labels continue their number and keep leading zeros', () => {
 const labels = (draft) => draft.items.map((each) => each.text).join(' ');
 
 function selectedRow(...xs) {
-  const draft = new Draft(row(...xs), []);
-  draft.choose(draft.items);
+  const draft = new PlanDraft(row(...xs), []);
+  draft.selectItems(draft.items);
   return draft;
 }
 
@@ -106,16 +106,16 @@ test('copies continue the numbering, and only new seats can be removed', () => {
   draft.copy();
   draft.addRows(1, 2, draft.nextLabel, []);
   assert.equal(labels(draft), 'A1 A2 A3 A4 A5 A6');
-  assert.equal(draft.overlaps().size, 0);
-  draft.choose(draft.items);
+  assert.equal(draft.overlapFixes().size, 0);
+  draft.selectItems(draft.items);
   draft.remove();
   assert.equal(labels(draft), 'A1 A2');
 });
 
 test('seats are numbered in reading order and spread evenly', () => {
   const draft = selectedRow(2400, 400, 800);
-  draft.number('B08');
-  draft.spread();
+  draft.numberSeats('B08');
+  draft.spaceEvenly();
   assert.deepEqual(
     draft.items.map(({ text, x }) => `${text} ${x}`),
     ['B10 2200', 'B08 200', 'B09 1200'],
@@ -123,8 +123,8 @@ test('seats are numbered in reading order and spread evenly', () => {
 });
 
 test('an opened plan needs saving only if it has seats without a position', () => {
-  assert.equal(new Draft(row(400, 800), []).isChanged, false);
-  assert.equal(new Draft([...row(400, 800), { id: 3, label: 'A3' }], []).isChanged, true);
+  assert.equal(new PlanDraft(row(400, 800), []).isChanged, false);
+  assert.equal(new PlanDraft([...row(400, 800), { id: 3, label: 'A3' }], []).isChanged, true);
 });
 
 test('edits during a save stay unsaved, and new seats get their ids', () => {
@@ -132,9 +132,9 @@ test('edits during a save stay unsaved, and new seats get their ids', () => {
   draft.addRows(1, 1, 'A3', []);
   const sent = draft.items;
   draft.move(200, 0);
-  draft.isSaved(sent, new Map([[sent[2].key, 7]]));
+  draft.markSaved(sent, new Map([[sent[2].key, 7]]));
   assert.deepEqual([draft.isChanged, draft.items[2].id], [true, 7]);
-  draft.isSaved(draft.items, new Map());
+  draft.markSaved(draft.items, new Map());
   assert.equal(draft.isChanged, false);
 });
 
@@ -143,15 +143,15 @@ const picture = { hash: 'a', width: 2000, height: 1000 };
 test('seats on a picture become smaller instead of moving', () => {
   const seats = row(400, 650, 1200, 1600, 2000, 2400, 2800, 3200);
   assert.deepEqual(
-    onPicture(seats, { picture }).seats.map(({ x, y }) => [x, y]),
+    layOutOnPicture(seats, { picture }).seats.map(({ x, y }) => [x, y]),
     seats.map(({ position }) => [position.x, 200]),
   );
 });
 
 test('a new picture and another seat size keep unsaved moves and their undo steps', () => {
-  const draft = new Draft(row(400, 800), []);
+  const draft = new PlanDraft(row(400, 800), []);
   const centre = () => [draft.items[0].x + draft.cell / 2, draft.items[0].y + draft.cell / 2];
-  draft.choose([draft.items[0]]);
+  draft.selectItems([draft.items[0]]);
   draft.move(1000, 1000);
   draft.usePicture(picture);
   draft.scaleSeats(0.5);
@@ -167,12 +167,12 @@ test('unplaced seats fit on a picture of any shape', () => {
     [500, 4000],
     [3000, 2000],
   ]) {
-    const draft = new Draft(
+    const draft = new PlanDraft(
       Array.from({ length: 200 }, (_, id) => ({ id: id + 1 })),
       [],
       { hash: 'a', width, height },
     );
-    assert.equal(draft.overlaps().size, 0);
+    assert.equal(draft.overlapFixes().size, 0);
     assert.ok(draft.items.every((each) => each.x + each.width <= draft.extent.width));
   }
 });

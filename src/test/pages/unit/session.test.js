@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { beforeEach, mock, test } from 'node:test';
-import { sessionBegins, sessionEnds, watchActivity } from '/session.js';
+import { markSignedIn, markSignedOut, watchActivity } from '/session.js';
 import { setNow } from './environment.js';
 
 const timers = mock.method(globalThis, 'setInterval');
@@ -20,7 +20,7 @@ function reloadsAt(time) {
 beforeEach(() => {
   setNow('2026-03-02T10:00Z');
   document.cookie = 'dlsms_idle=30';
-  sessionBegins();
+  markSignedIn();
   assert.equal(reloadsAt('10:29'), false);
 });
 
@@ -40,6 +40,6 @@ test('a page ignores other changes that another tab makes', () => {
 });
 
 test('a page that has signed out does not reload', () => {
-  sessionEnds();
+  markSignedOut();
   assert.equal(reloadsAt('10:33'), false);
 });

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import { csv, importOf } from '/staff/imports/csv.js';
+import { toCsv, toImportRequest } from '/staff/imports/csv.js';
 import * as figures from '/staff/reports/report-figures.js';
 import { checkDays } from '/staff/settings/rule-changes.js';
-import { changedFields, draft, edit, edited, layersOn, unsaved } from '/staff/settings/rule-draft.js';
-import { clockName } from '/staff/weekdays.js';
-import { clock, moment } from '/times.js';
+import { changedFields, draft, editRule, editedRulesOf, layersOn, unsavedEdits } from '/staff/settings/rule-draft.js';
+import { formatTimeOfDay } from '/staff/weekdays.js';
+import { formatClock, toInstant } from '/times.js';
 
 test('CSV cells are quoted, and none is a formula', () => {
-  assert.equal(csv([['=1+1', "'-2", 'Ada']]), '"\'=1+1","\'\'-2","Ada"\n');
+  assert.equal(toCsv([['=1+1', "'-2", 'Ada']]), '"\'=1+1","\'\'-2","Ada"\n');
   assert.equal(
-    csv(
+    toCsv(
       [
         ['@x', '+1'],
         ['say "hi"', 'a;\nb'],
@@ -22,7 +22,7 @@ test('CSV cells are quoted, and none is a formula', () => {
 });
 
 test('a table is imported as UTF-8', () => {
-  const { file, encoding } = importOf([['Zoë 图']]);
+  const { file, encoding } = toImportRequest([['Zoë 图']]);
   assert.deepEqual([Buffer.from(file, 'base64').toString(), encoding], ['"Zoë 图"\n', 'UTF-8']);
 });
 
@@ -50,7 +50,7 @@ test('the week merges the hours of all areas in order, without closed hours', ()
 test('a report has every day of its period, including closed ones', () => {
   const report = { first_day: '2028-02-28', last_day: '2028-03-01', days: [{ day: '2028-02-29', used_minutes: 5 }] };
   assert.deepEqual(
-    figures.everyDay(report).map((each) => `${each.day} ${each.used_minutes}`),
+    figures.dailyTotals(report).map((each) => `${each.day} ${each.used_minutes}`),
     ['2028-02-28 0', '2028-02-29 5', '2028-03-01 0'],
   );
 });
@@ -58,27 +58,30 @@ test('a report has every day of its period, including closed ones', () => {
 test('the effect of fewer seats follows from the minutes at each occupancy', () => {
   const area = { minutes_by_reserved_seats: ['100', '20', '3'] };
   assert.deepEqual(
-    [1, 2, 4].map((seats) => figures.minutesWith(area, seats)),
+    [1, 2, 4].map((seats) => figures.minutesWithAtLeast(area, seats)),
     [123, 23, 0],
   );
   assert.deepEqual(
-    [1, 2, 3].map((seats) => figures.minutesBeyond(area, seats)),
+    [1, 2, 3].map((seats) => figures.minutesOverCapacity(area, seats)),
     [26, 3, 0],
   );
 });
 
 test('hours have a decimal place only below ten', () => {
-  assert.deepEqual([90, 594, 620, 90_000].map(figures.hours), ['1.5', '9.9', '10', '1,500']);
+  assert.deepEqual([90, 594, 620, 90_000].map(figures.formatHours), ['1.5', '9.9', '10', '1,500']);
 });
 
 beforeEach(() => Object.assign(draft, { scope: {}, all: [], edits: new Map() }));
 
 test('restoring the saved value of a rule leaves nothing unsaved, and unknown rules are kept', () => {
   draft.all = [{ minutes_max: 240, from_a_later_release: 1 }];
-  edit('minutes_max', 60);
-  assert.deepEqual([changedFields(), edited().minutes_max, edited().from_a_later_release], [['minutes_max'], 60, 1]);
-  edit('minutes_max', 240);
-  assert.deepEqual(unsaved(), []);
+  editRule('minutes_max', 60);
+  assert.deepEqual(
+    [changedFields(), editedRulesOf().minutes_max, editedRulesOf().from_a_later_release],
+    [['minutes_max'], 60, 1],
+  );
+  editRule('minutes_max', 240);
+  assert.deepEqual(unsavedEdits(), []);
 });
 
 test('rules apply in the order group, area, branch, library, and dated rules first', () => {
@@ -110,5 +113,8 @@ test('a period of rules needs both days, in order', () => {
 });
 
 test('regular hours are written like the times in the calendar', () => {
-  assert.equal(clockName('08:00').replace(/\s/g, ' '), clock(moment('2026-12-21', '08:00')).replace(/\s/g, ' '));
+  assert.equal(
+    formatTimeOfDay('08:00').replace(/\s/g, ' '),
+    formatClock(toInstant('2026-12-21', '08:00')).replace(/\s/g, ' '),
+  );
 });

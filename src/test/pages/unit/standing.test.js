@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nextClosing, nextOpening, availability, stillWaits } from '/standing.js';
+import { nextClosing, nextOpening, availability, isStillWaiting } from '/standing.js';
 import { setNow } from './environment.js';
 
 const at = (time) => new Date(`2026-03-04T${time}Z`);
@@ -64,5 +64,5 @@ test('the end of the loaded opening hours is no closing time', () => {
 
 test('a waitlist entry waits until it is notified or its period is over', () => {
   const entries = [{}, { desired_end_time: at('10:01') }, { desired_end_time: at('10:00') }, { notify_time: 'x' }];
-  assert.deepEqual(entries.map(stillWaits), [true, true, false, false]);
+  assert.deepEqual(entries.map(isStillWaiting), [true, true, false, false]);
 });

@@ -3,7 +3,7 @@ import { beforeEach, test } from 'node:test';
 import * as times from '/times.js';
 import { importIn, setNow, simplified } from './environment.js';
 
-const { date, moment, timeOfDay } = times;
+const { isoDate, toInstant, isoTime } = times;
 
 beforeEach(() => {
   setNow('2026-03-04T08:00:00Z');
@@ -12,34 +12,34 @@ beforeEach(() => {
 });
 
 test('a local time becomes an instant on both sides of a daylight saving change', () => {
-  assert.equal(moment('2026-03-29', '01:30').toJSON(), '2026-03-29T00:30:00.000Z');
-  assert.equal(moment('2026-03-29', '03:00').toJSON(), '2026-03-29T01:00:00.000Z');
-  assert.equal(moment('2026-10-25', '00:00').toJSON(), '2026-10-24T22:00:00.000Z');
-  assert.equal(moment('2026-10-25', '04:00').toJSON(), '2026-10-25T03:00:00.000Z');
+  assert.equal(toInstant('2026-03-29', '01:30').toJSON(), '2026-03-29T00:30:00.000Z');
+  assert.equal(toInstant('2026-03-29', '03:00').toJSON(), '2026-03-29T01:00:00.000Z');
+  assert.equal(toInstant('2026-10-25', '00:00').toJSON(), '2026-10-24T22:00:00.000Z');
+  assert.equal(toInstant('2026-10-25', '04:00').toJSON(), '2026-10-25T03:00:00.000Z');
 });
 
 test('repeated and skipped local times resolve as on the server, east and west of UTC', () => {
-  assert.equal(moment('2026-10-25', '02:30').toJSON(), '2026-10-25T00:30:00.000Z');
-  assert.equal(moment('2026-03-29', '02:30').toJSON(), '2026-03-29T01:30:00.000Z');
+  assert.equal(toInstant('2026-10-25', '02:30').toJSON(), '2026-10-25T00:30:00.000Z');
+  assert.equal(toInstant('2026-03-29', '02:30').toJSON(), '2026-03-29T01:30:00.000Z');
   times.useZone('America/New_York');
-  assert.equal(moment('2026-11-01', '01:30').toJSON(), '2026-11-01T05:30:00.000Z');
-  assert.equal(moment('2026-03-08', '02:30').toJSON(), '2026-03-08T07:30:00.000Z');
+  assert.equal(toInstant('2026-11-01', '01:30').toJSON(), '2026-11-01T05:30:00.000Z');
+  assert.equal(toInstant('2026-03-08', '02:30').toJSON(), '2026-03-08T07:30:00.000Z');
 });
 
 test('a period in the skipped hour keeps its length', () => {
   const ends = ['2026-03-28', '2026-03-29'].map((day) =>
-    timeOfDay(times.endAfter(moment(day, '02:00'), moment(day, '03:00'), 3_600_000)),
+    isoTime(times.endAfter(toInstant(day, '02:00'), toInstant(day, '03:00'), 3_600_000)),
   );
   assert.deepEqual(ends, ['03:00', '04:00']);
 });
 
 test('dates and times follow a change of the time zone, but calendar days do not', () => {
   const instant = new Date('2026-12-31T23:30:00Z');
-  assert.deepEqual([date(instant), timeOfDay(instant)], ['2027-01-01', '00:30']);
+  assert.deepEqual([isoDate(instant), isoTime(instant)], ['2027-01-01', '00:30']);
   times.useZone('America/Los_Angeles');
-  assert.deepEqual([date(instant), timeOfDay(instant)], ['2026-12-31', '15:30']);
-  assert.equal(times.calendarDay('2027-04-01'), '1 Apr 2027');
-  assert.deepEqual([times.weekday(1), times.weekday(7, 'short')], ['Monday', 'Sun']);
+  assert.deepEqual([isoDate(instant), isoTime(instant)], ['2026-12-31', '15:30']);
+  assert.equal(times.formatDate('2027-04-01'), '1 Apr 2027');
+  assert.deepEqual([times.formatWeekday(1), times.formatWeekday(7, 'short')], ['Monday', 'Sun']);
 });
 
 test('a long period past midnight names its last day', () => {
@@ -48,21 +48,24 @@ test('a long period past midnight names its last day', () => {
     ['10:00', '00:00'],
     ['22:00', '02:00'],
   ]
-    .map(([from, until]) => times.period(moment('2026-03-04', from), moment('2026-03-05', until)))
+    .map(([from, until]) => times.formatPeriod(toInstant('2026-03-04', from), toInstant('2026-03-05', until)))
     .map((text) => simplified(text.split(' – ')[1]).replace(/^0(?=\d)/, ''));
   assert.deepEqual(ends, ['Thu 5 Mar 10:00', '0:00', '2:00']);
 });
 
 test('a time has a date unless it is today', () => {
-  assert.equal(times.formatTimeOrDate(moment('2026-03-04', '23:59')), '23:59');
-  assert.equal(simplified(times.formatTimeOrDate(moment('2026-03-05', '10:00'))), 'Thu 5 Mar 10:00');
+  assert.equal(times.formatTimeOrDate(toInstant('2026-03-04', '23:59')), '23:59');
+  assert.equal(simplified(times.formatTimeOrDate(toInstant('2026-03-05', '10:00'))), 'Thu 5 Mar 10:00');
 });
 
 test('a deadline at midnight is shown as the last minute of the day before', () => {
   assert.equal(times.formatDeadline('2026-03-04T23:00:00Z'), '23:59');
   assert.equal(times.formatDeadline('2026-03-04T22:00:00Z'), '23:00');
-  assert.equal(times.deadline(new Date('2027-01-09T15:00:00Z'), 'Asia/Tokyo').toJSON(), '2027-01-09T14:59:00.000Z');
-  assert.equal(times.lastDay(moment('2026-04-01', '00:00')), '31 Mar 2026');
+  assert.equal(
+    times.shownDeadline(new Date('2027-01-09T15:00:00Z'), 'Asia/Tokyo').toJSON(),
+    '2027-01-09T14:59:00.000Z',
+  );
+  assert.equal(times.formatLastDay(toInstant('2026-04-01', '00:00')), '31 Mar 2026');
 });
 
 test('durations omit zero hours and zero minutes', () => {
@@ -76,7 +79,7 @@ test('the remaining time is rounded down, and given in days from 24 hours on', (
 });
 
 test('days are counted by the calendar', () => {
-  const days = (day, time) => times.daysUntil(moment(day, time));
+  const days = (day, time) => times.daysUntil(toInstant(day, time));
   assert.deepEqual([days('2026-03-04', '23:59'), days('2026-03-05', '00:00'), days('2026-03-30', '00:00')], [0, 1, 26]);
 });
 
@@ -94,9 +97,9 @@ for (const [locale, expected] of [
   ['de-DE', 'Tuesday 8 December 15:30'],
 ]) {
   test(`English uses the formats of the browser's region: ${locale}`, async () => {
-    const { clock, day, useZone } = await importIn(locale, '/times.js', 'en');
+    const { formatClock, formatDay, useZone } = await importIn(locale, '/times.js', 'en');
     const instant = new Date('2026-12-08T15:30:00Z');
     useZone('UTC');
-    assert.equal(simplified(`${day(instant)} ${clock(instant)}`), expected);
+    assert.equal(simplified(`${formatDay(instant)} ${formatClock(instant)}`), expected);
   });
 }

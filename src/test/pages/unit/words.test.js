@@ -1,19 +1,19 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { sentence } from '/refusals.js';
+import { refusalText } from '/refusals.js';
 import { ruleLists } from '/student/account/rules.js';
 import { useZone } from '/times.js';
-import { byName, count, localName, toSearchText, say } from '/words.js';
+import { byName, sayCount, localName, toSearchText, say } from '/words.js';
 import { importIn, markupOf, setNow, simplified } from './environment.js';
 
 test('the count selects the plural form of the language', async () => {
   assert.deepEqual(
-    [0, 1, 2].map((days) => simplified(count('span.days', days))),
+    [0, 1, 2].map((days) => simplified(sayCount('span.days', days))),
     ['0 days', '1 day', '2 days'],
   );
   const french = await importIn('fr-FR', '/words.js');
   assert.deepEqual(
-    [0, 2].map((days) => simplified(french.count('span.days', days))),
+    [0, 2].map((days) => simplified(french.sayCount('span.days', days))),
     ['0 jour', '2 jours'],
   );
 });
@@ -58,16 +58,16 @@ test('rules use the singular for every number', () => {
 });
 
 test('a refusal shows the English detail if its reason is unknown or a value is missing', () => {
-  assert.equal(sentence({ reason: 'FROM_A_LATER_RELEASE', detail: 'not today' }), 'not today');
-  assert.equal(sentence({ reason: 'LONGER_THAN_ALLOWED', detail: 'too long' }), 'too long');
-  assert.equal(sentence({}), say('NO_ANSWER'));
+  assert.equal(refusalText({ reason: 'FROM_A_LATER_RELEASE', detail: 'not today' }), 'not today');
+  assert.equal(refusalText({ reason: 'LONGER_THAN_ALLOWED', detail: 'too long' }), 'too long');
+  assert.equal(refusalText({}), say('NO_ANSWER'));
 });
 
 test('a refusal gives whole hours as hours, and a wait in seconds or minutes', () => {
-  const tooLong = (minutes) => sentence({ reason: 'LONGER_THAN_ALLOWED', details: { minutes_max: minutes } });
+  const tooLong = (minutes) => refusalText({ reason: 'LONGER_THAN_ALLOWED', details: { minutes_max: minutes } });
   assert.match(tooLong('240'), /4 hours/);
   assert.match(tooLong('90'), /90 minutes/);
-  const busy = (millis) => sentence({ reason: 'BUSY', retry_after_ms: millis });
+  const busy = (millis) => refusalText({ reason: 'BUSY', retry_after_ms: millis });
   assert.match(busy(0), /in 1 second\b/);
   assert.match(busy(90_000), /in 90 seconds/);
   assert.match(busy(90_001), /in 2 minutes/);
@@ -77,7 +77,7 @@ test('a refusal says from when the request is possible, with the date unless tha
   setNow('2026-03-04T08:00:00Z');
   useZone('UTC');
   const from = (time) =>
-    sentence({ reason: 'LONGER_THAN_ALLOWED', details: { minutes_max: '90', possible_from_time: time } });
+    refusalText({ reason: 'LONGER_THAN_ALLOWED', details: { minutes_max: '90', possible_from_time: time } });
   assert.match(from('2026-03-04T16:00:00Z'), /16:00/);
   assert.doesNotMatch(from('2026-03-04T16:00:00Z'), /Mar/);
   assert.match(from('2026-03-05T16:00:00Z'), /5 Mar.*16:00/);

@@ -1,7 +1,7 @@
 /** Sends API requests on behalf of the signed-in user. */
 
-import { sentence } from './refusals.js';
-import { write } from './taps.js';
+import { refusalText } from './refusals.js';
+import { trackWrite } from './taps.js';
 import { setClock } from './times.js';
 import { localName } from './words.js';
 
@@ -12,7 +12,7 @@ export class Problem extends Error {
    * @param {import('./refusals.js').Refused} body
    */
   constructor(status, body) {
-    super(sentence(body));
+    super(refusalText(body));
     this.status = status;
     this.reason = body.reason ?? '';
     this.detail = body.detail ?? '';
@@ -26,13 +26,13 @@ export class Problem extends Error {
   }
 
   /** Whether the server didn't respond or is unavailable (HTTP 503), so that a retry may succeed. */
-  get isPassing() {
+  get isOutage() {
     return this.status === 0 || this.status === 503;
   }
 
   /** Whether a later retry may succeed: the server didn't respond, is unavailable, is busy, or is running a draw. */
   get isTemporary() {
-    return this.isPassing || ['BUSY', 'DRAW_UNDER_WAY'].includes(this.reason);
+    return this.isOutage || ['BUSY', 'DRAW_UNDER_WAY'].includes(this.reason);
   }
 
   /** Whether the call failed because it needs a higher cluster level, or because the node has not been upgraded yet. */
@@ -42,7 +42,7 @@ export class Problem extends Error {
 
   /** Whether a retry may succeed, either with a different presence code or with the same code later. */
   get allowsAnotherCode() {
-    return this.reason.startsWith('CODE_') || this.status === 429 || this.isPassing;
+    return this.reason.startsWith('CODE_') || this.status === 429 || this.isOutage;
   }
 
   /**
@@ -114,7 +114,7 @@ function setIndex(index) {
   }
 }
 
-export const forgetIndex = () => setIndex(0);
+export const resetLogIndex = () => setIndex(0);
 
 /** The timeout for a read's response headers. Users won't wait any longer for a page. */
 const readMillisMax = 6_000;
@@ -192,7 +192,7 @@ export function ask(path, options = {}) {
   const requestToSend =
     unansweredWrite?.action === action && Date.now() < unansweredWrite.until ? unansweredWrite.request : request;
   unansweredWrite = undefined;
-  return write(() =>
+  return trackWrite(() =>
     sendWithRetries(path, requestToSend, writeMillisMax + (text?.length ?? 0) / uploadBytesPerMilliMin, isPersistent)
       .finally(detectSlowRequest)
       .catch((error) => {
@@ -229,7 +229,7 @@ async function sendWithRetries(path, request, millisMax, isPersistent = false) {
       ? Math.max(backoff * (0.5 + Math.random()), answer.retry_after_ms ?? 0)
       : backoff;
     if (
-      !(shouldKeepRetrying || (problem.isPassing && attempt < attemptsMax))
+      !(shouldKeepRetrying || (problem.isOutage && attempt < attemptsMax))
       || Date.now() + pauseMillis >= deadlineMillis
     ) {
       throw problem;
@@ -283,7 +283,7 @@ export function newIdempotencyKey() {
  * Returns all booking rules that staff have set, including rules that apply only on certain weekdays.
  * @returns {Promise<import('dlsms/api').components['schemas']['BookingRules'][]>}
  */
-export async function allRules() {
+export async function fetchAllRules() {
   const { booking_rules: regularRules = [], weekday_rules: weekdayRules = [] } = await ask('/v1/bookingRules');
   return [...regularRules, ...weekdayRules];
 }

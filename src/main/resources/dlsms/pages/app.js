@@ -5,28 +5,28 @@ import './prompts.js';
 import { html, nothing, render } from './lib/lit-html.js';
 import { loadLibrary } from './library.js';
 import { handleSignInRedirect, watchActivity } from './session.js';
-import { meTab } from './student/account/me.js';
-import { signIn } from './student/account/sign-in.js';
-import { enter, enterWithRetries, refreshMine } from './student/data.js';
+import { accountTab } from './student/account/me.js';
+import { signInPage } from './student/account/sign-in.js';
+import { loadFirstView, loadFirstViewWithRetries, refreshMine } from './student/data.js';
 import { leaveSheet, recordView, restoreTime } from './student/history.js';
 import { cachePages, showOfflineData } from './student/kept.js';
 import { loanAttentionCount } from './student/loans/loan-data.js';
 import { loansPage } from './student/loans/loans.js';
-import { lookAfterPhone } from './student/messages/phone.js';
+import { syncPushSubscription } from './student/messages/phone.js';
 import { newsCount } from './student/news.js';
-import { openFromUrl, setRenderer, go, page, show } from './student/page.js';
-import { deskPage } from './student/presence/desk.js';
-import { digitsPage, herePage } from './student/presence/here.js';
-import { isDigitsFormShown, scanNote, takeScan } from './student/presence/proof.js';
+import { openFromUrl, setRenderer, goToTab, page, show } from './student/page.js';
+import { scannedSeatPage } from './student/presence/desk.js';
+import { digitsPage, arrivalPage } from './student/presence/here.js';
+import { isDigitsFormShown, scanNote, handleScanUrl } from './student/presence/proof.js';
 import { scanTab } from './student/presence/scan.js';
 import { placeRefusal, refusalSlot } from './student/refusal.js';
-import { isDue } from './student/reservations/card.js';
-import { mineTab } from './student/reservations/mine.js';
+import { isCheckInDue } from './student/reservations/card.js';
+import { mySeatsTab } from './student/reservations/mine.js';
 import { undoBar } from './student/reservations/undo.js';
 import { isPlanningAhead } from './student/reservations/wish.js';
 import { closeSheet } from './student/seats/dock.js';
 import { seatsTab, updatePlan } from './student/seats/seats.js';
-import { count, say } from './words.js';
+import { sayCount, say } from './words.js';
 
 watchActivity();
 
@@ -40,9 +40,9 @@ const backgroundDelayMillis = 2_000;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 
-const pages = { seats: seatsTab, mine: mineTab, scan: scanTab, me: meTab, here: herePage, loans: loansPage };
+const pages = { seats: seatsTab, mine: mySeatsTab, scan: scanTab, me: accountTab, here: arrivalPage, loans: loansPage };
 
-const currentPage = () => (isDigitsFormShown() ? digitsPage() : page.desk ? deskPage() : pages[page.tab]());
+const currentPage = () => (isDigitsFormShown() ? digitsPage() : page.desk ? scannedSeatPage() : pages[page.tab]());
 
 setRenderer(() => {
   const title = say('seats.title');
@@ -55,7 +55,7 @@ setRenderer(() => {
       : page.isSlow
         ? loadingPage()
         : page.isKnown
-          ? signIn([refusalSlot('top'), scanNote()])
+          ? signInPage([refusalSlot('top'), scanNote()])
           : nothing,
     root,
   );
@@ -72,7 +72,7 @@ let wasStreamLost = false;
 
 /** When the seat stream is lost, sends a request to check the connection. If that fails too, buttons are disabled. */
 function probeConnection() {
-  const isLost = Boolean(page.live?.isKnown && page.live.isOld());
+  const isLost = Boolean(page.live?.isKnown && page.live.mayBeStale());
   if (isLost && !wasStreamLost) {
     refresh();
   }
@@ -96,8 +96,8 @@ const tabs = /** @type {const} */ (['seats', 'mine', 'scan', 'me']).filter(
 const shell = (content) => html`
   <div class="page">
     ${refusalSlot('top')}
-    <p class="unseen" role="status">${page.said}</p>
-    <p class="unseen heard" aria-live="assertive">${page.heard}</p>
+    <p class="unseen" role="status">${page.statusMessage}</p>
+    <p class="unseen heard" aria-live="assertive">${page.announcement}</p>
     ${content}
     ${page.undo && !page.isBusy ? undoBar() : nothing}
   </div>
@@ -106,7 +106,7 @@ const shell = (content) => html`
       (tab) => html`
       <a href=${tab === 'seats' ? '/' : `/#${tab}`} class=${`to-${tab}`} @click=${(/** @type {Event} */ event) => {
         event.preventDefault();
-        go(tab);
+        goToTab(tab);
       }} aria-current=${!page.desk && page.tab === tab ? 'page' : 'false'}>
         <span>${say(`nav.${tab}`)}${tab === 'mine' ? badge() : nothing}</span></a>`,
     )}
@@ -120,10 +120,10 @@ function badge() {
   const attentionCount =
     newsCount()
     + (page.isSettled ? loanAttentionCount() : 0)
-    + Number(page.tab === 'seats' && isPlanningAhead() && page.mine.some(isDue));
+    + Number(page.tab === 'seats' && isPlanningAhead() && page.mine.some(isCheckInDue));
   return attentionCount
     ? html`<b class="badge" aria-hidden="true">${attentionCount}</b>
-    <span class="unseen">${count('nav.news', attentionCount)}</span>`
+    <span class="unseen">${sayCount('nav.news', attentionCount)}</span>`
     : nothing;
 }
 
@@ -132,19 +132,19 @@ async function startBackgroundWork() {
   page.isSettled = true;
   show();
   await cachePages().catch(() => {}); // if the browser refuses, the pages only work online
-  lookAfterPhone();
+  syncPushSubscription();
 }
 
 // Startup ------------------------------------------------------------------------------------------------------------
 
 window.addEventListener('popstate', () => {
   if (!leaveSheet()) {
-    takeScan();
+    handleScanUrl();
     openFromUrl();
   }
 });
 page.notice = handleSignInRedirect();
-takeScan();
+handleScanUrl();
 openFromUrl();
 restoreTime();
 
@@ -158,15 +158,15 @@ setInterval(() => {
 const refresh = () => {
   if (page.user && !document.hidden && !page.isBusy) {
     // Reload everything if the page shows saved data or has no branches. A failure is retried a minute later.
-    (page.asOf || !page.branches.length ? enter() : refreshMine())
+    (page.cachedAt || !page.branches.length ? loadFirstView() : refreshMine())
       .catch((error) => {
         if (error.status === 0) {
           showOfflineData();
-          page.live?.renew(); // the event stream may have failed silently too
+          page.live?.reconnect(); // the event stream may have failed silently too
         }
       })
       .finally(() => {
-        lookAfterPhone();
+        syncPushSubscription();
         show();
       });
   }
@@ -179,7 +179,7 @@ const guestPollsMax = 50;
 let guestPollCount = 0;
 const isAwaitingGuests = () =>
   page.tab === 'mine'
-  && !page.asOf
+  && !page.cachedAt
   && page.mine.some(({ party }) => party?.guests.some(({ answer }) => answer === 'INVITED'));
 setInterval(() => {
   guestPollCount = isAwaitingGuests() ? guestPollCount + 1 : 0;
@@ -190,7 +190,7 @@ setInterval(() => {
 
 window.addEventListener('online', refresh);
 window.addEventListener('offline', () => {
-  page.live?.lose();
+  page.live?.markLost();
   refresh();
 });
 document.addEventListener('visibilitychange', refresh);
@@ -216,7 +216,7 @@ async function loadSession() {
   const { visit, tab, desk } = page;
   const slowResponseTimer = setTimeout(showSavedDataOrSlowNotice, slowResponseMillis);
   try {
-    await enterWithRetries(showSavedDataOrSlowNotice);
+    await loadFirstViewWithRetries(showSavedDataOrSlowNotice);
     if (page.visit === visit && (desk || tab !== 'seats' || !page.mine.length) && page.tab === 'mine') {
       Object.assign(page, { tab, desk }); // return from the saved data to the requested page
     }

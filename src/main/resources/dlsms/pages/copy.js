@@ -37,6 +37,6 @@ async function copy(event) {
  * @param {string} text
  * @param {string} [className] a class for the element that holds the text
  */
-export const copyable = (text, className = '') => html`<span class="copyable"><code class=${className}
+export const copyableText = (text, className = '') => html`<span class="copyable"><code class=${className}
   dir="ltr" translate="no">${text}</code><button type="button" aria-description=${text}
   @click=${copy}>${accountText('copy.button')}</button><small aria-live="polite"></small></span>`;

@@ -2,7 +2,7 @@
 
 import { ask, Problem } from './api.js';
 import { html, nothing, render } from './lib/lit-html.js';
-import { isFromUniversity, signOutOfUniversity, sessionEnds, staysSignedIn } from './session.js';
+import { isFromUniversity, signOutOfUniversity, markSignedOut, staysSignedIn } from './session.js';
 import { closeDialog, openDialog } from './staff/dialog.js';
 import { loadTexts, say } from './words.js';
 
@@ -113,7 +113,7 @@ export async function signInAgain() {
       html`<p>${accountText('again.university')}</p>`,
       async () => {
         await ask('/v1/sessions/current', { verb: 'DELETE' });
-        sessionEnds();
+        markSignedOut();
         signOutOfUniversity();
       },
       say('sign-out'),

@@ -2,7 +2,7 @@
 
 import { ask } from './api.js';
 import { html, nothing } from './lib/lit-html.js';
-import { language, languages, say, speak } from './words.js';
+import { language, languages, say, switchLanguage } from './words.js';
 
 /** @typedef {Partial<import('dlsms/api').components['schemas']['Library']>} Library */
 
@@ -33,7 +33,7 @@ export function useLibrary(library) {
 export const useLibraryExceptLogo = (library) => useLibrary({ ...library, logo: currentLibrary.logo });
 
 /** Renders the library's name and logo. */
-export function brand(library = currentLibrary) {
+export function nameAndLogo(library = currentLibrary) {
   const logo = library.logo ? html`<img src=${library.logo} alt=${library.name ? '' : say('library.logo')}>` : nothing;
   return library.name || library.logo ? html`<p class="brand">${logo}${library.name}</p>` : nothing;
 }
@@ -56,7 +56,8 @@ export function legalLinks(library = currentLibrary) {
 export const languageButtons = () => html`
   <p class="languages">${Object.entries(languages).map(
     ([tag, name]) => html`
-    <button class="quiet" lang=${tag} aria-pressed=${tag === language} @click=${() => speak(tag)}>${name}</button>`,
+    <button class="quiet" lang=${tag} aria-pressed=${tag === language} @click=${() =>
+      switchLanguage(tag)}>${name}</button>`,
   )}
   </p>`;
 

@@ -6,10 +6,10 @@
 import { ask, Problem } from './api.js';
 import './prompts.js';
 import { html, nothing, render } from './lib/lit-html.js';
-import { brand, legalLinks, loadLibrary } from './library.js';
-import { sentence } from './refusals.js';
-import { contextOf } from './standing.js';
-import { formatEnd, time, useZone, formatTimeOrDate } from './times.js';
+import { nameAndLogo, legalLinks, loadLibrary } from './library.js';
+import { refusalText } from './refusals.js';
+import { textContext } from './standing.js';
+import { formatEnd, parseTime, useZone, formatTimeOrDate } from './times.js';
 import { localName, say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ActionLink']} ActionLink */
@@ -69,7 +69,7 @@ function renderPage() {
   render(
     html`
     <main class="reads desk">
-      ${brand()}
+      ${nameAndLogo()}
       ${link ? linkView(link) : title()}
       ${refusalMessage ? html`<p class="alert" role="alert">${refusalMessage}</p>` : nothing}
       ${refusalMessage && !link ? html`<a class="main" href="/">${say('mine.find')}</a>` : nothing}
@@ -86,9 +86,12 @@ function linkView({ action, state, reason, text, details, whole_series: isForSer
   const [promptKey, buttonKey, confirmationKey] = texts[/** @type {keyof typeof texts} */ (action)];
   /** @type {import('./words.js').Values} */
   const values = seat.start_time
-    ? { from: formatTimeOrDate(time(seat.start_time)), until: formatEnd(time(seat.end_time), time(seat.start_time)) }
+    ? {
+        from: formatTimeOrDate(parseTime(seat.start_time)),
+        until: formatEnd(parseTime(seat.end_time), parseTime(seat.start_time)),
+      }
     : {};
-  values.context = contextOf(seat.group_room);
+  values.context = textContext(seat.group_room);
   const place = [localName(seat.branch_names) ?? seat.branch, localName(seat.area_names) ?? seat.area]
     .filter(Boolean)
     .join(' · ');
@@ -110,7 +113,7 @@ function linkView({ action, state, reason, text, details, whole_series: isForSer
       <p class="state" role="status">${
         action === 'TAKE_SEAT' && expiredOfferReasons.includes(reason ?? '')
           ? say('link.offer-over')
-          : sentence({ reason, detail: text, details })
+          : refusalText({ reason, detail: text, details })
       }</p>
       ${
         reason === 'TERMS_NOT_ACCEPTED'

@@ -18,7 +18,7 @@ export class LiveSeats {
   constructor(branch, changed, onOwnDataChange = () => {}) {
     this.branch = branch;
     this.changed = changed;
-    this.own = onOwnDataChange;
+    this.onOwnChange = onOwnDataChange;
     /** @type {Map<number, Seat>} */
     this.seats = new Map();
     this.index = '0';
@@ -30,37 +30,37 @@ export class LiveSeats {
      */
     this.lostAt = Date.now();
     /** @type {ReturnType<typeof setTimeout> | undefined} */
-    this.again = undefined;
+    this.retryTimer = undefined;
     /** A counter that is incremented whenever a seat is added, removed or moved. */
     this.layout = 0;
     /** @type {EventSource | undefined} */
     this.events = undefined;
-    this.look = () => (document.hidden ? this.pause() : this.resume());
-    document.addEventListener('visibilitychange', this.look);
-    this.look();
+    this.syncStream = () => (document.hidden ? this.pause() : this.resume());
+    document.addEventListener('visibilitychange', this.syncStream);
+    this.syncStream();
   }
 
   /** Whether the seats may be stale. Outages of up to two seconds are ignored. */
-  isOld() {
+  mayBeStale() {
     return this.lostAt !== undefined && Date.now() - this.lostAt > staleAfterMillis;
   }
 
   /** Closes a broken connection and reconnects. */
-  renew() {
-    this.lose();
+  reconnect() {
+    this.markLost();
     this.pause();
-    this.look();
+    this.syncStream();
   }
 
-  lose() {
+  markLost() {
     this.lostAt ??= Date.now();
     setTimeout(() => this.changed(), staleAfterMillis + 1);
-    clearTimeout(this.again);
-    this.again = setTimeout(() => {
+    clearTimeout(this.retryTimer);
+    this.retryTimer = setTimeout(() => {
       if (this.lostAt !== undefined && this.events) {
         // Reconnect, because a server may accept the connection but never respond.
         this.pause();
-        this.look();
+        this.syncStream();
       }
     }, responseMillisMax);
   }
@@ -76,27 +76,27 @@ export class LiveSeats {
       return;
     }
     this.events = new EventSource(`/v1/branches/${encodeURIComponent(this.branch)}/live?after_index=${this.index}`);
-    this.lose();
+    this.markLost();
     this.events.onopen = () => {
       this.lostAt = undefined;
-      this.own();
+      this.onOwnChange();
       this.changed();
     };
-    this.events.onmessage = (event) => this.take(JSON.parse(event.data));
+    this.events.onmessage = (event) => this.applyChange(JSON.parse(event.data));
     this.events.onerror = () => {
-      this.lose();
+      this.markLost();
       // The browser reconnects by itself, unless the request was refused.
       if (this.events?.readyState === EventSource.CLOSED) {
         this.pause();
-        setTimeout(this.look, 3000);
+        setTimeout(this.syncStream, 3000);
       }
     };
   }
 
   /** @param {import('dlsms/api').components['schemas']['SeatsChange']} change */
-  take(change) {
+  applyChange(change) {
     if (change.notices?.length) {
-      this.own();
+      this.onOwnChange();
       return;
     }
     this.isKnown = true;
@@ -119,7 +119,7 @@ export class LiveSeats {
   }
 
   close() {
-    document.removeEventListener('visibilitychange', this.look);
+    document.removeEventListener('visibilitychange', this.syncStream);
     this.pause();
   }
 }

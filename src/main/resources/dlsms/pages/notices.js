@@ -1,6 +1,6 @@
 /** Turns a notice into a sentence. */
 
-import { clock, day, deadline, formatEnd, time } from './times.js';
+import { formatClock, formatDay, shownDeadline, formatEnd, parseTime } from './times.js';
 import { say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
@@ -9,11 +9,11 @@ import { say } from './words.js';
  * @param {Notice} notice
  * @param {import('./words.js').Values} seatValues the values that name the seat or room
  */
-export function sentence(notice, seatValues) {
-  const from = `${day(time(notice.start_time))}, ${clock(time(notice.start_time))}`;
-  const when = `${from} – ${formatEnd(time(notice.end_time), time(notice.start_time))}`;
-  const end = deadline(time(notice.end_time));
-  const until = `${day(end)}, ${clock(end)}`;
+export function noticeText(notice, seatValues) {
+  const from = `${formatDay(parseTime(notice.start_time))}, ${formatClock(parseTime(notice.start_time))}`;
+  const when = `${from} – ${formatEnd(parseTime(notice.end_time), parseTime(notice.start_time))}`;
+  const end = shownDeadline(parseTime(notice.end_time));
+  const until = `${formatDay(end)}, ${formatClock(end)}`;
   const reasonSuffix = notice.reason ? ` ${say('news.reason', { reason: notice.reason })}` : '';
   switch (notice.kind) {
     case 'SEAT_FREE':
@@ -41,9 +41,9 @@ export function sentence(notice, seatValues) {
     case 'STAYED_AWAY':
       return say('news.stayed-away', seatValues);
     case 'PAUSED':
-      return say('news.paused', { day: day(time(notice.end_time)) });
+      return say('news.paused', { day: formatDay(parseTime(notice.end_time)) });
     case 'PAUSED_HERE':
-      return say('me.paused-here', { place: notice.reason ?? '', day: day(time(notice.end_time)) });
+      return say('me.paused-here', { place: notice.reason ?? '', day: formatDay(parseTime(notice.end_time)) });
     case 'SEAT_RESTORED':
       return say('news.seat-restored', { ...seatValues, when });
     case 'NO_SHOW_WITHDRAWN':
@@ -98,7 +98,7 @@ export function sentence(notice, seatValues) {
     case 'DRAW_SKIPPED':
       return (
         say('news.DRAW_SKIPPED', { when })
-        + (notice.resume_time ? ` ${say('news.draw-resumes', { day: day(time(notice.resume_time)) })}` : '')
+        + (notice.resume_time ? ` ${say('news.draw-resumes', { day: formatDay(parseTime(notice.resume_time)) })}` : '')
         + reasonSuffix
       );
     case 'REPORTED_EMPTY':

@@ -59,7 +59,7 @@ function explainRefusal(error) {
  * Starts a reset, and returns the function that renders its current step.
  * @param {Host} host
  */
-export async function passwordReset({ ways, idLabel, isForStaff, attempt, enter, leave }) {
+export async function createPasswordReset({ ways, idLabel, isForStaff, attempt, enter, leave }) {
   const { contact } = await ask('/v1/library', { token: '' });
   let id = typedId();
   /** @type {'request' | 'sent' | 'has-code' | 'no-email' | 'staff'} */

@@ -2,7 +2,7 @@
 
 import { ask } from './api.js';
 import { saveFile } from './save-file.js';
-import { date, time } from './times.js';
+import { isoDate, parseTime } from './times.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['PersonalData']} PersonalData */
 
@@ -10,12 +10,12 @@ import { date, time } from './times.js';
 const millisMax = 60_000;
 
 /** @param {number | 'me'} user @returns {Promise<PersonalData>} */
-export const personalData = (user) => ask(`/v1/users/${user}/personalData`, { millisMax });
+export const fetchPersonalData = (user) => ask(`/v1/users/${user}/personalData`, { millisMax });
 
 /** @param {PersonalData} data */
-export function saveData(data) {
+export function savePersonalData(data) {
   saveFile(
-    `library-data-${data.account.student_id}-${date(time(data.create_time))}.json`,
+    `library-data-${data.account.student_id}-${isoDate(parseTime(data.create_time))}.json`,
     new Blob([`${JSON.stringify(data, null, 2)}\n`], { type: 'application/json' }),
   );
 }

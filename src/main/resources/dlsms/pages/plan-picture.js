@@ -15,14 +15,14 @@ export const apiPlanSize = 10_000;
 const retryMillis = 30_000;
 
 /** @param {Picture} picture */
-export const addressOf = ({ hash }) => `/v1/pictures/${hash}`;
+export const pictureUrl = ({ hash }) => `/v1/pictures/${hash}`;
 
 /**
  * Returns the size of a plan in square units.
  * @param {Picture} [picture]
  * @returns {Size}
  */
-export function extentOf(picture) {
+export function planExtent(picture) {
   const { width = 1, height = 1 } = picture?.hash ? picture : {};
   const longerSide = Math.max(width, height);
   return { width: (apiPlanSize * width) / longerSide, height: (apiPlanSize * height) / longerSide };
@@ -34,7 +34,7 @@ export function extentOf(picture) {
  * @param {Box} box
  * @param {Size} to
  */
-export function rescaled(box, to, from = extentOf()) {
+export function rescaled(box, to, from = planExtent()) {
   const { x = 0, y = 0, width = 0, height = 0 } = box;
   const [scaleX, scaleY] = [to.width / from.width, to.height / from.height];
   return { ...box, x: x * scaleX, y: y * scaleY, width: width * scaleX, height: height * scaleY };
@@ -46,9 +46,9 @@ export function rescaled(box, to, from = extentOf()) {
  * @param {Picture} picture
  * @param {Size} size
  */
-export const backdrop = (picture, { width, height } = extentOf(picture)) => svg`<g class="backdrop">
+export const planBackground = (picture, { width, height } = planExtent(picture)) => svg`<g class="backdrop">
   <rect fill="#fff" width=${width} height=${height}></rect>
-  <image href=${addressOf(picture)} width=${width} height=${height} preserveAspectRatio="none"
+  <image href=${pictureUrl(picture)} width=${width} height=${height} preserveAspectRatio="none"
     @load=${hideIfFailed} @error=${hideIfFailed}></image>
   <rect class="veil" width=${width} height=${height}></rect></g>`;
 

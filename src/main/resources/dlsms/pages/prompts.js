@@ -6,12 +6,12 @@
 
 import { ask, onFailedWrite } from './api.js';
 import { retryWithCredentials } from './credentials.js';
-import { askToAccept } from './terms.js';
+import { askToAcceptTerms } from './terms.js';
 
 const credentialRefusals = ['SECOND_FACTOR_NEEDED', 'SECOND_FACTOR_MISSING', 'SIGN_IN_AGAIN'];
 
 onFailedWrite(async (error, path, options) => {
-  if (error.reason === 'TERMS_NOT_ACCEPTED' && (await askToAccept(options.token))) {
+  if (error.reason === 'TERMS_NOT_ACCEPTED' && (await askToAcceptTerms(options.token))) {
     return ask(path, options);
   }
   if (credentialRefusals.includes(error.reason)) {

@@ -3,7 +3,7 @@
  * sentences.
  */
 
-import { clock, date, libraryNow, shortDay, time } from './times.js';
+import { formatClock, isoDate, libraryNow, formatShortDay, parseTime } from './times.js';
 import { locale, say, texts } from './words.js';
 
 /** @typedef {import('./words.js').Text} Text */
@@ -40,7 +40,7 @@ const limitKeySuffixes = {
 };
 
 /** @param {Refused} refusal @returns {string} */
-export function sentence(refusal) {
+export function refusalText(refusal) {
   const { reason = '', detail, details = {} } = refusal;
   const text = findTextKey(reason, details);
   if (!text && detail) {
@@ -93,7 +93,7 @@ const formatDetails = (details) =>
  */
 function formatDetail(name, value, start) {
   if (name.endsWith('_time')) {
-    return formatTimeNear(time(value), name === 'end_time' && start ? time(start) : libraryNow());
+    return formatTimeNear(parseTime(value), name === 'end_time' && start ? parseTime(start) : libraryNow());
   }
   if (name === 'status') {
     return say(/** @type {Text} */ (`was-${value}`));
@@ -112,9 +112,9 @@ function formatDetail(name, value, start) {
  * @param {Date} referenceTime
  */
 const formatTimeNear = (moment, referenceTime) =>
-  date(moment) === date(referenceTime)
-    ? clock(moment)
-    : say('refusal-moment', { day: shortDay(moment), clock: clock(moment) });
+  isoDate(moment) === isoDate(referenceTime)
+    ? formatClock(moment)
+    : say('refusal-moment', { day: formatShortDay(moment), clock: formatClock(moment) });
 
 /**
  * Formats a duration, such as “4 hours”.

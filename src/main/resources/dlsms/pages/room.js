@@ -1,9 +1,9 @@
 /** Renders the seats of an area: at their positions if every seat has one, otherwise in rows. */
 
 import { html, nothing, svg } from './lib/lit-html.js';
-import { backdrop, extentOf, rescaled } from './plan-picture.js';
-import { isRoom, nameOf } from './standing.js';
-import { clock, lastDay, libraryNow, shortDay, currentZone } from './times.js';
+import { planBackground, planExtent, rescaled } from './plan-picture.js';
+import { isRoom, seatLabel } from './standing.js';
+import { formatClock, formatLastDay, libraryNow, formatShortDay, currentZone } from './times.js';
 import { say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
@@ -60,7 +60,7 @@ const showDateAfterMillis = 20 * 3_600_000;
  */
 export function seatStateText({ kind, until }) {
   const showsDate = until && until.getTime() - libraryNow().getTime() > showDateAfterMillis;
-  const time = !until ? '' : showsDate ? `${shortDay(until)}, ${clock(until)}` : clock(until);
+  const time = !until ? '' : showsDate ? `${formatShortDay(until)}, ${formatClock(until)}` : formatClock(until);
   switch (kind) {
     case 'free':
       return until ? say('seats.free-until', { time }) : say('seats.free');
@@ -73,7 +73,7 @@ export function seatStateText({ kind, until }) {
     case 'closed':
       return until ? say('seats.closed-until', { time }) : say('seats.closed');
     case 'lent':
-      return until ? say('seats.lent-until', { day: lastDay(until) }) : say('seats.legend-lent');
+      return until ? say('seats.lent-until', { day: formatLastDay(until) }) : say('seats.legend-lent');
     default:
       return say('seats.yours');
   }
@@ -91,7 +91,7 @@ function label({ seat, now }) {
     return cached.text;
   }
   const text = say(isRoom(seat) ? 'room.label' : 'seats.label', {
-    seat: nameOf(seat),
+    seat: seatLabel(seat),
     people: seat.people ?? 1,
     state: seatStateText(now),
   });
@@ -113,14 +113,14 @@ const seatButton = (shownSeat, name, isChosen, isTabStop) => html`<li data-seat=
       aria-describedby=${shownSeat.fits ? nothing : 'filtered'}>${name}</button></li>`;
 
 /** Returns the display width of a text. Wide characters count as two. */
-export const widthOf = (/** @type {string} */ text) => text.replace(/[\u2e80-\ud7af…]/g, '..').length;
+export const displayWidth = (/** @type {string} */ text) => text.replace(/[\u2e80-\ud7af…]/g, '..').length;
 
 /**
  * Abbreviates an area's long seat names, using the first abbreviation style that keeps most of them distinct.
  * @param {string[]} names
  */
 export function shortNames(names, widthMax = labelCharsMax) {
-  const fits = (/** @type {string} */ text) => widthOf(text) <= widthMax;
+  const fits = (/** @type {string} */ text) => displayWidth(text) <= widthMax;
   if (names.every(fits)) {
     return names;
   }
@@ -160,18 +160,18 @@ const hasPositions = (seats, area) =>
  * Returns an area's shapes in square units.
  * @param {Area} [area]
  */
-export const shapesOf = (area) => (area?.plan?.shapes ?? []).map((each) => rescaled(each, extentOf(area?.picture)));
+export const shapesOf = (area) => (area?.plan?.shapes ?? []).map((each) => rescaled(each, planExtent(area?.picture)));
 
 /**
  * @param {Shown[]} seats
  * @param {Shown[]} chosenSeats
  * @param {Area} [area]
  */
-export function room(seats, chosenSeats, area) {
+export function planView(seats, chosenSeats, area) {
   const tabStopSeat = chosenSeats[0] ?? seats.find((each) => each.fits) ?? seats[0];
   const allSeats = seats.map((each) => each.seat);
   const isPlan = hasPositions(allSeats, area);
-  const names = isPlan ? shortNames(allSeats.map(nameOf)) : allSeats.map(nameOf);
+  const names = isPlan ? shortNames(allSeats.map(seatLabel)) : allSeats.map(seatLabel);
   const picture = isPlan && area?.picture?.hash ? area.picture : undefined;
   const shapes = isPlan ? shapesOf(area).map(planShape) : [];
   return html`
@@ -179,7 +179,7 @@ export function room(seats, chosenSeats, area) {
       ${
         picture
           ? html`
-        <svg class="shapes" role="img" aria-label=${say('seats.picture')}>${backdrop(picture)}${shapes}</svg>`
+        <svg class="shapes" role="img" aria-label=${say('seats.picture')}>${planBackground(picture)}${shapes}</svg>`
           : shapes.length
             ? html`<svg class="shapes" aria-hidden="true">${shapes}</svg>`
             : nothing
@@ -215,20 +215,23 @@ function planShape({ kind, x = 0, y = 0, width = 0, height = 0, text }) {
  * @param {Area} [area]
  * @returns {PlanSize | undefined} undefined if the seats are laid out in rows
  */
-export function arrange(floor, allSeats, area) {
+export function positionSeats(floor, allSeats, area) {
   const list = /** @type {HTMLElement} */ (floor.querySelector('.room'));
   const items = /** @type {HTMLElement[]} */ ([...list.children]);
   const isPlan = hasPositions(allSeats, area);
   list.classList.toggle('plan', isPlan);
   list.classList.toggle('few', !isPlan && allSeats.length <= largeSeatCountMax);
-  list.classList.toggle('long-names', !isPlan && allSeats.some((seat) => widthOf(nameOf(seat)) > labelCharsMax));
+  list.classList.toggle(
+    'long-names',
+    !isPlan && allSeats.some((seat) => displayWidth(seatLabel(seat)) > labelCharsMax),
+  );
   list.removeAttribute('style');
   if (!isPlan) {
     items.forEach((item) => item.removeAttribute('style'));
     return undefined;
   }
   const { cell, seats, corners } = area?.picture?.hash
-    ? onPicture(allSeats, area)
+    ? layOutOnPicture(allSeats, area)
     : layoutWithoutPicture(allSeats, area);
   const points = [...seats, ...corners];
   const [left, right] = minAndMax(points.map((each) => each.x));
@@ -286,8 +289,8 @@ function layoutWithoutPicture(allSeats, area) {
  * @param {Area} area
  * @returns {Placed}
  */
-export function onPicture(allSeats, { picture }) {
-  const extent = extentOf(picture);
+export function layOutOnPicture(allSeats, { picture }) {
+  const extent = planExtent(picture);
   const positions = allSeats.map((seat) => rescaled(seatPosition(seat), extent));
   const typical = Math.min(typicalDistance(positions) ?? Infinity, cellOnPictureMax);
   const { cell, seats } = [1, 0.8, 0.64, 0.5]

@@ -2,7 +2,7 @@
 
 import { ask, Problem } from './api.js';
 import { html } from './lib/lit-html.js';
-import { sentence } from './refusals.js';
+import { refusalText } from './refusals.js';
 import { say } from './words.js';
 
 const signedInKey = 'dlsms.signed-in';
@@ -33,9 +33,9 @@ if (staysSignedIn() && localStorage.getItem(signedInKey) === null) {
 /** Whether the user has authenticated at the university but must still prove ownership of the matching account. */
 let isUnlinked = false;
 
-export const needsLink = () => isUnlinked;
+export const needsAccountLink = () => isUnlinked;
 
-export function sessionBegins() {
+export function markSignedIn() {
   isUnlinked = false;
   localStorage.setItem(signedInKey, 'yes');
   if (idleMinutes()) {
@@ -43,7 +43,7 @@ export function sessionBegins() {
   }
 }
 
-export function sessionEnds() {
+export function markSignedOut() {
   localStorage.removeItem(signedInKey);
   localStorage.removeItem(lastActivityKey);
   document.cookie = 'dlsms_stays=; Path=/; Max-Age=0';
@@ -83,7 +83,7 @@ export function watchActivity() {
     }
   }, minute);
 
-  // Also reload when another tab ends that session. `sessionEnds` removes the key, and only other tabs get the event.
+  // Also reload when another tab ends that session. `markSignedOut` removes the key; only other tabs get the event.
   addEventListener('storage', ({ key, newValue }) => {
     if (key === lastActivityKey && !newValue) {
       location.reload();
@@ -109,7 +109,7 @@ export function handleSignInRedirect() {
   const refusalReason = parameters.get('refused');
   const reason = refusalReason === 'ID_TOKEN_INVALID' && mayHaveSession() ? '' : refusalReason;
   if (parameters.has('signed-in')) {
-    sessionBegins();
+    markSignedIn();
   }
   isUnlinked = refusalReason === 'LINK_NEEDS_PASSWORD';
   if (parameters.has('signed-in') || isUnlinked) {
@@ -119,7 +119,7 @@ export function handleSignInRedirect() {
     history.replaceState(null, '', location.pathname + (sessionStorage.getItem(returnFragmentKey) || location.hash));
     sessionStorage.removeItem(returnFragmentKey);
   }
-  return reason ? sentence({ reason }) : '';
+  return reason ? refusalText({ reason }) : '';
 }
 
 /**
@@ -152,7 +152,7 @@ async function sendLatestInput() {
     } catch (error) {
       const areCredentialsWrong =
         error instanceof Problem && error.reason === 'CREDENTIALS_WRONG' && !error.details.account;
-      if (areCredentialsWrong && path === '/v1/sessions' && !needsLink()) {
+      if (areCredentialsWrong && path === '/v1/sessions' && !needsAccountLink()) {
         // only this form has the button for a forgotten password
         error.message = say('CREDENTIALS_WRONG-forgot');
       }
@@ -225,7 +225,7 @@ const serviceLabels = /** @type {const} */ ({
  * Renders the form that links an account to a university identity. The identity is held in a cookie.
  * @param {(event: SubmitEvent) => unknown} submit posts the fields to `/v1/sessions`
  */
-export const linkForm = (submit) => html`
+export const accountLinkForm = (submit) => html`
   <form class="link" @submit=${submit}>
     <label class="field">${say('enter.own-password')}
       <input name="password" type="password" autocomplete="current-password" required></label>

@@ -1,6 +1,6 @@
 /** Computes a seat's availability for a requested period, and the state of waitlist entries. */
 
-import { libraryNow, time } from './times.js';
+import { libraryNow, parseTime } from './times.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
@@ -83,7 +83,7 @@ export function availability(seat, { from, until, closing }, ownReservations) {
  * Whether the seat has a report that is still open at that time. The pages never suggest such a seat.
  * @param {Seat} seat @param {Date} from
  */
-export const isReported = ({ report }, from) => Boolean(report) && time(report?.end_time) > from;
+export const isReported = ({ report }, from) => Boolean(report) && parseTime(report?.end_time) > from;
 
 /**
  * A seat counts as taken if a reservation starts less than this long after the requested start. The margin is needed
@@ -113,12 +113,12 @@ const freeFrom = (takenSpans, end) =>
  */
 export function nextClosing(openPeriods, from) {
   const extendThrough = (/** @type {Date} */ last, /** @type {Period} */ each) =>
-    time(each.start_time) <= last && time(each.end_time) > last ? time(each.end_time) : last;
+    parseTime(each.start_time) <= last && parseTime(each.end_time) > last ? parseTime(each.end_time) : last;
   const end = openPeriods ? openPeriods.reduce(extendThrough, from) : never;
   // Opening hours are loaded for a limited number of days, so the end of the last period may not be a real closing
   // time. If that end is more than two days after `from`, report no closing time.
   return openPeriods?.length
-    && end >= time(openPeriods[openPeriods.length - 1].end_time)
+    && end >= parseTime(openPeriods[openPeriods.length - 1].end_time)
     && end.getTime() - from.getTime() > 48 * 3.6e6
     ? never
     : end;
@@ -129,13 +129,13 @@ export function nextClosing(openPeriods, from) {
  * @param {Date} from
  */
 export function nextOpening(openPeriods, from) {
-  const nextPeriod = openPeriods.find((each) => time(each.start_time) > from);
-  return nextPeriod && time(nextPeriod.start_time);
+  const nextPeriod = openPeriods.find((each) => parseTime(each.start_time) > from);
+  return nextPeriod && parseTime(nextPeriod.start_time);
 }
 
 /** @param {{start_time?: string, end_time?: string}} slot @param {Date} from @param {Date} until */
 export function overlaps(slot, from, until) {
-  return time(slot.start_time) < until && time(slot.end_time) > from;
+  return parseTime(slot.start_time) < until && parseTime(slot.end_time) > from;
 }
 
 /**
@@ -151,7 +151,7 @@ export const isClosed = (seat) => seat.state === 'CLOSED' && !seat.lent;
  * @param {Date} at
  */
 export const loanPeriodAt = (seat, at) =>
-  seat.lent_periods?.find((each) => time(each.start_time) <= at && time(each.end_time) > at);
+  seat.lent_periods?.find((each) => parseTime(each.start_time) <= at && parseTime(each.end_time) > at);
 
 /**
  * Whether the seat is a group room.
@@ -163,13 +163,13 @@ export const isRoom = (seat) => Boolean(seat?.features?.includes('group_room'));
  * Returns the `context` for a text that has a variant for group rooms.
  * @param {boolean | undefined} isGroupRoom
  */
-export const contextOf = (isGroupRoom) => (isGroupRoom ? 'room' : '');
+export const textContext = (isGroupRoom) => (isGroupRoom ? 'room' : '');
 
 /**
  * Returns the seat's label, or its id if it has none.
  * @param {{id: number, label?: string}} seat
  */
-export const nameOf = (seat) => seat.label || String(seat.id);
+export const seatLabel = (seat) => seat.label || String(seat.id);
 
 export const labelCharsMax = 80;
 
@@ -179,8 +179,8 @@ export const labelCharsMax = 80;
  * Whether a waitlist entry is still waiting: the user has not been notified and the requested period is not over.
  * @param {WaitlistEntry} entry
  */
-export const stillWaits = (entry) =>
-  !entry.notify_time && (!entry.desired_end_time || time(entry.desired_end_time) > libraryNow());
+export const isStillWaiting = (entry) =>
+  !entry.notify_time && (!entry.desired_end_time || parseTime(entry.desired_end_time) > libraryNow());
 
 /**
  * Returns a fingerprint of the current waitlist offers, used to detect changes.

@@ -1,6 +1,6 @@
 /** Finds a user's current suspensions. */
 
-import { libraryNow, time } from './times.js';
+import { libraryNow, parseTime } from './times.js';
 
 /**
  * Returns the suspensions that have not ended. One without a branch applies to the whole library, and comes first.
@@ -8,4 +8,4 @@ import { libraryNow, time } from './times.js';
  * @returns {{branch?: string, area?: string, end_time?: string}[]}
  */
 export const currentSuspensions = ({ paused_until_time: until, local_suspensions: local = [] }) =>
-  [{ end_time: until }, ...local].filter(({ end_time: end }) => end && time(end) > libraryNow());
+  [{ end_time: until }, ...local].filter(({ end_time: end }) => end && parseTime(end) > libraryNow());

@@ -150,7 +150,7 @@ addEventListener('input', onTyping, true);
  * @template T
  * @param {() => Promise<T>} work
  */
-export async function write(work) {
+export async function trackWrite(work) {
   if (lastTap && performance.now() - lastTap.at < attributionMillis) {
     lastTap.writes = true;
     lastTap.now = fingerprintAt(lastTap);

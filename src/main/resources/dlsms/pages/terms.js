@@ -9,7 +9,7 @@ import { loadTexts, localName } from './words.js';
 
 const accountText = await loadTexts('account');
 
-export const title = accountText('terms.title');
+export const termsTitle = accountText('terms.title');
 
 /**
  * Returns the tag of the translation that the user reads, or undefined for the main text.
@@ -54,7 +54,7 @@ const showDialog = (terms, haveChanged) =>
     dialog.addEventListener('keydown', (event) => event.stopPropagation()); // keep Escape from the page's handler
     render(
       html`
-    <h2 id="terms-title" tabindex="-1">${title}</h2>
+    <h2 id="terms-title" tabindex="-1">${termsTitle}</h2>
     <p>${accountText(haveChanged ? 'terms.changed' : 'terms.first')}</p>
     ${termsText(terms)}
     <button class="main wide" @click=${answer(true)}>${accountText('terms.accept')}</button>
@@ -70,7 +70,7 @@ const showDialog = (terms, haveChanged) =>
  * Asks the user to accept the current terms, and returns whether the refused request should be sent again.
  * @param {string} [token] as for {@link ask}
  */
-export async function askToAccept(token) {
+export async function askToAcceptTerms(token) {
   for (let isRepeated = false; ; isRepeated = true) {
     const [terms, user] = await Promise.all([ask('/v1/terms', { token }), ask('/v1/users/me', { token })]);
     if (!terms.version || terms.version === user.terms_version) {

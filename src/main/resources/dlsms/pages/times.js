@@ -1,6 +1,6 @@
 /** Formats dates, times and durations in the branch's time zone and the user's locale. */
 
-import { count, locale, say } from './words.js';
+import { sayCount, locale, say } from './words.js';
 
 /**
  * The branch's time zone. The browser's zone is used until it is set.
@@ -41,33 +41,33 @@ function format(moment, options, formatLocale = locale) {
  * Formats the time of day so that it stays on one line.
  * @param {Date} moment
  */
-export const clock = (moment) => format(moment, { hour: 'numeric', minute: '2-digit' }).replace(/ /g, '\u00a0');
+export const formatClock = (moment) => format(moment, { hour: 'numeric', minute: '2-digit' }).replace(/ /g, '\u00a0');
 
 /**
  * Formats a full hour for a time axis, such as “2 PM”. In locales where that would be a bare number, the minutes are
  * added: “14:00”.
  * @param {Date} moment
  */
-export const hourOf = (moment) => format(moment, { hour: 'numeric' }).replace(/^\d+$/, clock(moment));
+export const formatHour = (moment) => format(moment, { hour: 'numeric' }).replace(/^\d+$/, formatClock(moment));
 
 /**
  * Formats a date with full weekday and month names.
  * @param {Date} moment
  */
-export const day = (moment) => format(moment, { weekday: 'long', day: 'numeric', month: 'long' });
+export const formatDay = (moment) => format(moment, { weekday: 'long', day: 'numeric', month: 'long' });
 
 /**
  * Formats a date with abbreviated weekday and month names.
  * @param {Date} moment
  */
-export const shortDay = (moment) => format(moment, { weekday: 'short', day: 'numeric', month: 'short' });
+export const formatShortDay = (moment) => format(moment, { weekday: 'short', day: 'numeric', month: 'short' });
 
 /**
  * Returns the name of a day of the week.
  * @param {number} number 1 for Monday, which is also the first day of 2024
  * @param {'long' | 'short'} length
  */
-export const weekday = (number, length = 'long') =>
+export const formatWeekday = (number, length = 'long') =>
   format(new Date(Date.UTC(2024, 0, number)), { weekday: length, timeZone: 'UTC' });
 
 /** The days of the week as the API names them. */
@@ -87,38 +87,38 @@ export const weekdayOf = (day) => weekdays[(new Date(day).getUTCDay() + 6) % 7];
 /** @param {readonly string[]} days as the API names them @param {'long' | 'short'} [length] */
 export const weekdayList = (days, length) =>
   new Intl.ListFormat(locale).format(
-    weekdays.flatMap((each, at) => (days.includes(each) ? [weekday(at + 1, length)] : [])),
+    weekdays.flatMap((each, at) => (days.includes(each) ? [formatWeekday(at + 1, length)] : [])),
   );
 
 /**
  * Formats a date with its year, for periods that last months.
  * @param {Date} moment
  */
-export const fullDate = (moment) => format(moment, { dateStyle: 'medium' });
+export const formatFullDate = (moment) => format(moment, { dateStyle: 'medium' });
 
 /**
  * Formats a calendar date with its year. The result does not depend on the time zone.
  * @param {string} day such as `2027-04-01`
  */
-export const calendarDay = (day) => format(new Date(day), { dateStyle: 'medium', timeZone: 'UTC' });
+export const formatDate = (day) => format(new Date(day), { dateStyle: 'medium', timeZone: 'UTC' });
 
 /**
  * Formats the last day of a period, given its exclusive end (often midnight).
  * @param {Date} end
  */
-export const lastDay = (end) => fullDate(new Date(end.getTime() - 1));
+export const formatLastDay = (end) => formatFullDate(new Date(end.getTime() - 1));
 
 /**
  * Formats a date for an input field, such as `2026-12-24`.
  * @param {Date} moment
  */
-export const date = (moment) => format(moment, { year: 'numeric', month: '2-digit', day: '2-digit' }, 'sv-SE');
+export const isoDate = (moment) => format(moment, { year: 'numeric', month: '2-digit', day: '2-digit' }, 'sv-SE');
 
 /**
  * Formats a time for an input field, such as `08:30`.
  * @param {Date} moment
  */
-export const timeOfDay = (moment) => format(moment, { hour: '2-digit', minute: '2-digit' }, 'sv-SE');
+export const isoTime = (moment) => format(moment, { hour: '2-digit', minute: '2-digit' }, 'sv-SE');
 
 /**
  * Converts a local date and time in the branch's time zone to an instant. As on the server, an ambiguous time resolves
@@ -126,7 +126,7 @@ export const timeOfDay = (moment) => format(moment, { hour: '2-digit', minute: '
  * @param {string} date such as `2026-12-24`
  * @param {string} time such as `08:30`
  */
-export function moment(date, time) {
+export function toInstant(date, time) {
   const wallTime = Date.parse(`${date}T${time}Z`);
   const wallTimeAt = (/** @type {number} */ at) =>
     Date.parse(
@@ -175,7 +175,7 @@ export function setClock(date) {
  * Parses a timestamp from the API.
  * @param {string | undefined} text
  */
-export const time = (text) => new Date(text ?? 0);
+export const parseTime = (text) => new Date(text ?? 0);
 
 const minute = 60_000;
 
@@ -195,7 +195,7 @@ export function formatMinutes(minutes) {
  * @param {Date} moment
  */
 export const formatTimeOrDate = (moment) =>
-  date(moment) === date(libraryNow()) ? clock(moment) : `${shortDay(moment)}, ${clock(moment)}`;
+  isoDate(moment) === isoDate(libraryNow()) ? formatClock(moment) : `${formatShortDay(moment)}, ${formatClock(moment)}`;
 
 /**
  * Formats the end of a period. The day is included if the period lasts 12 hours or more and runs past midnight.
@@ -204,20 +204,23 @@ export const formatTimeOrDate = (moment) =>
  */
 export function formatEnd(until, from = libraryNow()) {
   const isLong = until.getTime() - from.getTime() >= 720 * minute;
-  return isLong && date(new Date(until.getTime() - 1)) !== date(from)
-    ? `${shortDay(until)}, ${clock(until)}`
-    : clock(until);
+  return isLong && isoDate(new Date(until.getTime() - 1)) !== isoDate(from)
+    ? `${formatShortDay(until)}, ${formatClock(until)}`
+    : formatClock(until);
 }
 
 /** @param {Date} from @param {Date} until */
-export const period = (from, until) => `${formatTimeOrDate(from)} – ${formatEnd(until, from)}`;
+export const formatPeriod = (from, until) => `${formatTimeOrDate(from)} – ${formatEnd(until, from)}`;
 
 /**
  * Formats a period from the API, always with its first day.
  * @param {string | undefined} start @param {string | undefined} end
  */
-export const datedPeriod = (start, end) =>
-  `${shortDay(time(start))}, ${clock(time(start))} – ${formatEnd(time(end), time(start))}`;
+export const formatDatedPeriod = (start, end) =>
+  `${formatShortDay(parseTime(start))}, ${formatClock(parseTime(start))} – ${formatEnd(
+    parseTime(end),
+    parseTime(start),
+  )}`;
 
 /**
  * Formats the time remaining until `moment`.
@@ -228,21 +231,21 @@ export function formatTimeLeft(moment) {
   if (minutes < 1) {
     return say('span.soon');
   }
-  return minutes < 1440 ? formatMinutes(minutes) : count('span.days', Math.floor(minutes / 1440));
+  return minutes < 1440 ? formatMinutes(minutes) : sayCount('span.days', Math.floor(minutes / 1440));
 }
 
 /**
  * Returns the number of calendar days from today: 1 for any time tomorrow.
  * @param {Date} moment
  */
-export const daysUntil = (moment) => (Date.parse(date(moment)) - Date.parse(date(libraryNow()))) / dayMillis;
+export const daysUntil = (moment) => (Date.parse(isoDate(moment)) - Date.parse(isoDate(libraryNow()))) / dayMillis;
 
 /**
  * Returns the time to display for a deadline. Midnight becomes 23:59, because "10 Jan, 00:00" suggests that
  * 10 January is still in time.
  * @param {Date} moment
  */
-export function deadline(moment, timeZone = zone) {
+export function shownDeadline(moment, timeZone = zone) {
   const isMidnight = format(moment, { hour: '2-digit', minute: '2-digit', timeZone }, 'sv-SE') === '00:00';
   return isMidnight ? new Date(moment.getTime() - minute) : moment;
 }
@@ -251,4 +254,4 @@ export function deadline(moment, timeZone = zone) {
  * Formats a deadline from the API, adding the date unless it is today.
  * @param {string | undefined} text
  */
-export const formatDeadline = (text) => formatTimeOrDate(deadline(time(text)));
+export const formatDeadline = (text) => formatTimeOrDate(shownDeadline(parseTime(text)));

@@ -1,6 +1,6 @@
 /**
  * The four states of a view: loading, failed, empty and loaded. A view renders everything that depends on a response
- * inside `loaded`, so that it shows nothing misleading before the response arrives. `staff/view-state.js` and
+ * inside `whenLoaded`, so that it shows nothing misleading before the response arrives. `staff/view-state.js` and
  * `student/reads.js` decide when a read starts.
  */
 
@@ -47,7 +47,7 @@ export class Read {
           this.host.escalate(error);
         } else if (isLatest()) {
           this.problem = error.message;
-          setTimeout(() => error.isPassing && isLatest() && this.host.isShown() && this.start(), retryMillis);
+          setTimeout(() => error.isOutage && isLatest() && this.host.isShown() && this.start(), retryMillis);
         }
       }
     });
@@ -61,17 +61,17 @@ export class Read {
  * @param {(value: T) => View} view
  * @param {string} [emptyText] replaces the view if it is not an empty string
  */
-export function loaded(read, view, emptyText = '') {
+export function whenLoaded(read, view, emptyText = '') {
   if (read.isLoaded) {
     return emptyText ? html`<p class="lead">${emptyText}</p>` : view(/** @type {T} */ (read.value));
   }
-  return read.problem ? failed(read) : loading();
+  return read.problem ? failureView(read) : loading();
 }
 
 export const loading = () => html`<p class="lead loading" role="status">${say('loading')}</p>`;
 
 /** @param {Read<any>} read */
-export function failed(read, text = read.problem) {
+export function failureView(read, text = read.problem) {
   const retry = () => {
     document.getElementById('content')?.focus({ preventScroll: true }); // the button is about to disappear
     read.problem = '';

@@ -2,7 +2,7 @@
 
 import { loadSection, pageSections, preferredLanguages } from './language.js';
 
-export { switchLanguage as speak } from './language.js';
+export { switchLanguage } from './language.js';
 
 /** @typedef {typeof import('../languages/en.json')} English */
 /**
@@ -94,7 +94,7 @@ function translate(sectionTexts, key, values, untranslatedKeys = englishPlurals)
 export const say = (text, values = {}) => translate(texts, text, values);
 
 /** @param {Text} text @param {number} count @param {Values} [values] */
-export const count = (text, count, values = {}) => say(text, { count, ...values });
+export const sayCount = (text, count, values = {}) => say(text, { count, ...values });
 
 /**
  * Returns the equivalent of {@link say} for another section.

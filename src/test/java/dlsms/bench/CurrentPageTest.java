@@ -57,7 +57,7 @@ class CurrentPageTest {
             while (!page.isSettled || page.isBusy) {
               await new Promise((resolve) => setTimeout(resolve, 20));
             }
-            await (await import('/student/messages/phone.js')).lookAfterPhone();
+            await (await import('/student/messages/phone.js')).syncPushSubscription();
             await new Promise(requestAnimationFrame);
             return 'settled';""";
 

@@ -50,7 +50,7 @@ class BrowserTest {
     @Test
     void consecutivePressesAtTheSamePlaceAreAllAccepted() {
         browser.ask("""
-                button.onclick = () => taps.write(async () => {
+                button.onclick = () => taps.trackWrite(async () => {
                   await fetch('/v1/sessions', { method: 'POST' });
                   button.textContent = 'Second';
                 });
@@ -85,7 +85,7 @@ class BrowserTest {
     @Test
     void pressFailsIfThePageIgnoresTheClick() {
         // the write never ends, so the guard keeps blocking
-        browser.ask("button.onclick = () => { taps.write(() => new Promise(() => {})); }");
+        browser.ask("button.onclick = () => { taps.trackWrite(() => new Promise(() => {})); }");
         browser.press("button");
         assertThatThrownBy(() -> browser.press("button")).hasMessageContaining("swallowed a deliberate press");
         assertThatThrownBy(() -> browser.pressText("First")).hasMessageContaining("swallowed a deliberate press");
@@ -94,7 +94,7 @@ class BrowserTest {
 
     @Test
     void enterFailsIfThePageIgnoresIt() {
-        browser.ask("button.focus(); button.onclick = () => { taps.write(() => new Promise(() => {})); }");
+        browser.ask("button.focus(); button.onclick = () => { taps.trackWrite(() => new Promise(() => {})); }");
         browser.enter();
         assertThatThrownBy(browser::enter).hasMessageContaining("swallowed a deliberate press");
         assertClicks("First");

@@ -66,7 +66,7 @@ class OneTapTest {
         Object all = browser.run("""
                 const { page } = await import('/student/page.js');
                 while (!page.isSettled || page.isBusy) await new Promise(requestAnimationFrame);
-                (await import('/student/messages/phone.js')).lookAfterPhone();
+                (await import('/student/messages/phone.js')).syncPushSubscription();
                 await new Promise(requestAnimationFrame);
                 return calls.map(each => each[arguments[0]] ?? '');
                 """, part);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PageTextsTest {
 
     private static final Path PAGES = Path.of("src/main/resources/dlsms/pages");
-    private static final Pattern SAID = Pattern.compile("\\b(?:say|count)\\(\\s*'([^']+)'");
+    private static final Pattern SAID = Pattern.compile("\\b(?:say|sayCount)\\(\\s*'([^']+)'");
 
     @ParameterizedTest
     @CsvSource({"., 1, student refusals", "student, 2, student refusals", "hall, 1, student refusals hall"})

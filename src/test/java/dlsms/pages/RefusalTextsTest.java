@@ -101,9 +101,9 @@ class RefusalTextsTest {
 
     private static final String SAY = """
             const { useZone } = await import('/times.js');
-            const { sentence } = await import('/refusals.js');
+            const { refusalText } = await import('/refusals.js');
             useZone('UTC');
-            return JSON.parse(arguments[0]).map(sentence);
+            return JSON.parse(arguments[0]).map(refusalText);
             """;
 
     private WebNode node;

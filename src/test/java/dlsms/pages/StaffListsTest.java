@@ -67,8 +67,8 @@ class StaffListsTest {
     @Test
     void exportedWorkbookKeepsCellsAsText() {
         String file = (String) browser.run("""
-                const { xlsx } = await import('/staff/imports/xlsx.js');
-                const file = xlsx([['student_id', 'name'], ['0042', '=1+1 <Zoë> & "Z"']]);
+                const { toXlsx } = await import('/staff/imports/xlsx.js');
+                const file = toXlsx([['student_id', 'name'], ['0042', '=1+1 <Zoë> & "Z"']]);
                 return btoa(String.fromCharCode(...new Uint8Array(await file.arrayBuffer())));""");
         Column id = Column.of("student_id");
         Column name = Column.of("name");

@@ -1,10 +1,10 @@
 /** Shows an allocation's announced terms and its history. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { copyable } from '../copy.js';
+import { copyableText } from '../copy.js';
 import { locale } from '../words.js';
 import { decidingSource, isFrozenAfter } from './list.js';
-import { applicationDeadline, formatNumber, formatDateTime, periodOf, sourceLink, drawText } from './words.js';
+import { applicationDeadline, formatNumber, formatDateTime, loanPeriodText, sourceLink, drawText } from './words.js';
 
 /** @typedef {import('./list.js').Allocation} Allocation */
 
@@ -12,7 +12,7 @@ import { applicationDeadline, formatNumber, formatDateTime, periodOf, sourceLink
 const formatList = (parts) => new Intl.ListFormat(locale, { style: 'narrow' }).format(parts);
 
 /** @param {Allocation} allocation */
-export function announcement(allocation) {
+export function announcementSection(allocation) {
   const { terms, time_zone: zone } = allocation;
   const source = (/** @type {import('./list.js').NumberSource} */ each) => html`${sourceLink(each)}
     <small>${formatDateTime(each.time, zone)} ·
@@ -21,7 +21,7 @@ export function announcement(allocation) {
   /** @type {[import('./words.js').Text, unknown][]} */
   const facts = [
     ['terms.places', formatNumber(allocation.place_count)],
-    ['terms.period', periodOf(allocation)],
+    ['terms.period', loanPeriodText(allocation)],
     ['terms.apply-until', formatDateTime(applicationDeadline(allocation), zone)],
     [
       'terms.who',
@@ -56,12 +56,12 @@ export function announcement(allocation) {
  */
 
 /** @param {Allocation} allocation */
-export function history(allocation) {
+export function historySection(allocation) {
   const steps = [
     { at: allocation.create_time, what: drawText('history.announced') },
     ...listSteps(allocation),
     ...numberSteps(allocation),
-    ...(allocation.cancel_time ? [{ at: allocation.cancel_time, what: cancellation(allocation) }] : []),
+    ...(allocation.cancel_time ? [{ at: allocation.cancel_time, what: cancellationNote(allocation) }] : []),
   ];
   return html`
     <section class="card" id="history" aria-labelledby="history-title">
@@ -86,10 +86,11 @@ export function history(allocation) {
 }
 
 /** @param {Allocation} allocation */
-export const cancellation = ({ cancel_reason: reason }) => html`${drawText('history.cancelled')} ${reasonOf(reason)}`;
+export const cancellationNote = ({ cancel_reason: reason }) =>
+  html`${drawText('history.cancelled')} ${reasonNote(reason)}`;
 
 /** @param {string} reason */
-export const reasonOf = (reason) =>
+export const reasonNote = (reason) =>
   html`<span class="reason">${reason ? drawText('changes.reason', { reason }) : drawText('changes.no-reason')}</span>`;
 
 /** @param {Allocation} allocation @returns {Step[]} */
@@ -106,7 +107,7 @@ function listSteps(allocation) {
   const description = html`${drawText('history.frozen', {
     count: formatNumber(count),
     quantity: count,
-  })}${copyable(hash, 'sha256')}
+  })}${copyableText(hash, 'sha256')}
     ${isFrozenAfter(allocation, terms.number) ? html`<p class="warning">${drawText(lateWarningKey)}</p>` : nothing}`;
   return [{ at, what: description }];
 }
@@ -125,7 +126,7 @@ function numberSteps(allocation) {
         ]
       : [];
   if (drawTime) {
-    const description = html`${drawText('history.drawn')} ${sourceLink(source)}${copyable(
+    const description = html`${drawText('history.drawn')} ${sourceLink(source)}${copyableText(
       allocation.number,
       'number',
     )}`;

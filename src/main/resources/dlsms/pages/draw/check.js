@@ -1,15 +1,15 @@
 /** The page section in which visitors verify an allocation themselves. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { copyable } from '../copy.js';
+import { copyableText } from '../copy.js';
 import { saveFile } from '../save-file.js';
 import { canonicalNumber, decidingSource } from './list.js';
-import { verify } from './verify.js';
+import { verifyDraw } from './verify.js';
 import { formatNumber, sourceLink, drawText } from './words.js';
 
 /** @typedef {'hash' | 'number'} Compared */
 
-export class Check {
+export class DrawCheck {
   /**
    * @param {import('./record.js').DrawRecord} record
    * @param {() => void} show renders the page
@@ -18,7 +18,7 @@ export class Check {
     this.record = record;
     this.show = show;
     this.isRunning = false;
-    this.share = 0;
+    this.progress = 0;
     /** @type {import('./verify.js').Finding[]} */
     this.findings = [];
     this.failure = '';
@@ -29,11 +29,11 @@ export class Check {
     if (this.isRunning) {
       return;
     }
-    Object.assign(this, { isRunning: true, share: 0, findings: [], failure: '' });
+    Object.assign(this, { isRunning: true, progress: 0, findings: [], failure: '' });
     this.show();
     try {
-      this.findings = await verify(this.record, (fractionDone) => {
-        this.share = fractionDone;
+      this.findings = await verifyDraw(this.record, (fractionDone) => {
+        this.progress = fractionDone;
         this.show();
       });
     } catch (error) {
@@ -56,12 +56,12 @@ export class Check {
         <div role="status">${this.verdict()}</div>
         ${
           this.isRunning
-            ? html`<progress aria-label=${drawText('check.running')} value=${this.share}></progress>`
+            ? html`<progress aria-label=${drawText('check.running')} value=${this.progress}></progress>`
             : nothing
         }
         ${
           this.findings.length
-            ? html`<ul class="findings">${this.findings.map((each) => this.finding(each))}</ul>`
+            ? html`<ul class="findings">${this.findings.map((each) => this.findingItem(each))}</ul>`
             : nothing
         }
         <h3>${drawText('compare.title')}</h3>
@@ -73,7 +73,7 @@ export class Check {
           <small>${drawText('compare.source')} ${sourceLink(decidingSource(allocation))}</small>`
             : nothing
         }
-        ${this.files()}
+        ${this.downloads()}
       </section>`
       : nothing;
   }
@@ -90,7 +90,7 @@ export class Check {
   }
 
   /** @param {import('./verify.js').Finding} finding */
-  finding({ step, differences }) {
+  findingItem({ step, differences }) {
     const { list, draw } = this.record;
     const counts = {
       tickets: formatNumber(list.tickets.length),
@@ -127,7 +127,7 @@ export class Check {
       </div>`;
   }
 
-  files() {
+  downloads() {
     const { draw, allocation, isDrawn } = this.record;
     const [list, record] = [`list-${allocation.id}.txt`, `draw-${allocation.id}.json`];
     return html`
@@ -139,7 +139,9 @@ export class Check {
           @click=${() => saveFile(record, new Blob([JSON.stringify(draw)], { type: 'application/json' }))}>
           ${drawText('files.record')}</button>
       </p>
-      <p>${drawText('files.hash')}${copyable(`sha256sum ${list}`)}</p>
-      ${isDrawn ? html`<p>${drawText('files.python')}${copyable(`python3 check-draw.py ${record}`)}</p>` : nothing}`;
+      <p>${drawText('files.hash')}${copyableText(`sha256sum ${list}`)}</p>
+      ${
+        isDrawn ? html`<p>${drawText('files.python')}${copyableText(`python3 check-draw.py ${record}`)}</p>` : nothing
+      }`;
   }
 }

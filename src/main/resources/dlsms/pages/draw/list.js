@@ -15,7 +15,7 @@
  */
 
 /** @param {string} text */
-export function readList(text) {
+export function parseFrozenList(text) {
   const lines = text.split('\n').filter(Boolean);
   const placeLines = lines.filter((line) => line.startsWith('place '));
   return {
@@ -26,7 +26,7 @@ export function readList(text) {
   };
 }
 
-/** @typedef {ReturnType<typeof readList>} List */
+/** @typedef {ReturnType<typeof parseFrozenList>} List */
 
 /** @param {string} line @returns {Listed} */
 function readTicket(line) {

@@ -5,12 +5,12 @@
 
 import { ask, Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { brand, languageButtons, legalLinks, loadLibrary } from '../library.js';
-import { announcement, history } from './announcement.js';
-import { Check } from './check.js';
+import { nameAndLogo, languageButtons, legalLinks, loadLibrary } from '../library.js';
+import { announcementSection, historySection } from './announcement.js';
+import { DrawCheck } from './check.js';
 import { DrawRecord } from './record.js';
-import { Tickets } from './tickets.js';
-import { periodOf, stageOf, drawText } from './words.js';
+import { TicketsView } from './tickets.js';
+import { loanPeriodText, stageText, drawText } from './words.js';
 
 /** @typedef {import('./list.js').Allocation} Allocation */
 
@@ -20,7 +20,7 @@ const allocationId = location.pathname.split('/')[2];
 /** A longer request timeout, because thousands of applicants open the page at the same time. */
 const requestMillisMax = 20_000;
 
-/** @type {{record: DrawRecord, tickets: Tickets, check: Check} | undefined} */
+/** @type {{record: DrawRecord, tickets: TicketsView, check: DrawCheck} | undefined} */
 let currentDraw;
 /** @type {Allocation[] | undefined} */
 let allAllocations;
@@ -40,7 +40,7 @@ async function load() {
       const record = new DrawRecord(
         await ask(`/v1/allocations/${allocationId}/draw`, { token: '', millisMax: requestMillisMax }),
       );
-      currentDraw = { record, tickets: new Tickets(record, show), check: new Check(record, show) };
+      currentDraw = { record, tickets: new TicketsView(record, show), check: new DrawCheck(record, show) };
     } else {
       allAllocations = (await ask('/v1/allocations', { token: '' })).allocations;
     }
@@ -76,7 +76,7 @@ function show() {
   render(
     html`
     <main>
-      ${brand()}
+      ${nameAndLogo()}
       ${allocationId ? html`<a class="back" href="/draw">${drawText('all')}</a>` : nothing}
       <h1>${title}</h1>
       ${
@@ -97,14 +97,16 @@ function show() {
 
 /** @param {Problem} failure */
 const failureAlert = (failure) =>
-  failure.isPassing || failure.status === 429
+  failure.isOutage || failure.status === 429
     ? html`
   <p class="alert" role="alert">${failure.message}</p><button @click=${load}>${drawText('again')}</button>`
     : html`<p class="alert" role="alert">${failure.status < 500 ? drawText('unknown') : failure.message}</p>`;
 
 /** @param {Allocation} allocation */
 const branchAndPeriod = (allocation) =>
-  html`<small>${branchNames.get(allocation.terms.branch) || allocation.terms.branch} · ${periodOf(allocation)}</small>`;
+  html`<small>${
+    branchNames.get(allocation.terms.branch) || allocation.terms.branch
+  } · ${loanPeriodText(allocation)}</small>`;
 
 /** @param {Allocation[]} allocations */
 const overview = (allocations) => html`
@@ -114,7 +116,7 @@ const overview = (allocations) => html`
       ? html`<ul class="allocations">${allocations.map(
           (each) => html`
     <li class="card"><h2><a href=${`/draw/${each.id}`}>${each.terms.title}</a></h2>
-      ${branchAndPeriod(each)}<p>${stageOf(each)}</p></li>`,
+      ${branchAndPeriod(each)}<p>${stageText(each)}</p></li>`,
         )}</ul>`
       : html`<p class="card">${drawText('none')}</p>`
   }`;
@@ -142,16 +144,16 @@ function scrollToSection(id) {
 /** @param {NonNullable<typeof currentDraw>} parts */
 const allocationPage = ({ record: { allocation, draw }, tickets, check }) => html`
   ${branchAndPeriod(allocation)}
-  <p class="stage" data-stage=${allocation.stage}>${stageOf(allocation)}</p>
+  <p class="stage" data-stage=${allocation.stage}>${stageText(allocation)}</p>
   ${allocation.stage === 'OPEN' ? html`<a class="main" href="/#loans">${drawText('apply')}</a>` : nothing}
-  ${tickets.chosen()}
-  ${draw.list ? tableOfContents() : announcement(allocation)}
-  ${history(allocation)}
+  ${tickets.chosenTicketView()}
+  ${draw.list ? tableOfContents() : announcementSection(allocation)}
+  ${historySection(allocation)}
   ${check.section()}
   ${tickets.changeList()}
   ${tickets.ticketList()}
   ${tickets.placeList()}
-  ${draw.list ? announcement(allocation) : nothing}
+  ${draw.list ? announcementSection(allocation) : nothing}
   <section class="card" id="method" aria-labelledby="method-title">
     <h2 id="method-title">${drawText('method.title')}</h2>
     <ol>${

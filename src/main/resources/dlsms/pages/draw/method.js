@@ -39,7 +39,7 @@ function createYielder(progress) {
  * Sorts the tickets by hash. A ticket of weight w has w hashes and is ranked by the smallest.
  * @param {string} number @param {Listed[]} tickets @param {Progress} progress
  */
-export async function orderOf(number, tickets, progress) {
+export async function drawOrder(number, tickets, progress) {
   const yieldIfDue = createYielder(progress);
   const hashedTickets = [];
   for (let at = 0; at < tickets.length; at += ticketBatchSize) {
@@ -75,7 +75,7 @@ export async function orderOf(number, tickets, progress) {
  * @param {number[]} places in ascending order
  * @param {Progress} progress
  */
-export async function placesOf(draw, order, places, progress) {
+export async function replayRounds(draw, order, places, progress) {
   const yieldIfDue = createYielder(progress);
   const ticketsByCode = new Map(draw.tickets.map((ticket) => [ticket.code, ticket]));
   /** @type {Claim[]} */
@@ -89,7 +89,7 @@ export async function placesOf(draw, order, places, progress) {
   /** @type {Set<number>} */
   const withdrawnPlaces = new Set();
   for (let completedRounds = 0; completedRounds <= draw.rounds; completedRounds++) {
-    const lostPlaces = changePlaces(
+    const lostPlaces = applyPlaceChanges(
       withdrawnPlaces,
       draw.changes.filter((change) => change.after_round === completedRounds),
     );
@@ -114,7 +114,7 @@ export async function placesOf(draw, order, places, progress) {
  * @param {Set<number>} withdrawnPlaces
  * @param {Draw['changes']} changes
  */
-export function changePlaces(withdrawnPlaces, changes) {
+export function applyPlaceChanges(withdrawnPlaces, changes) {
   const lostPlaces = new Set();
   for (const { kind, place_id: place } of changes) {
     if (kind === 'PUT_BACK') {

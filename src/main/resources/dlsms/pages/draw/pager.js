@@ -26,13 +26,13 @@ export class Pager {
    * Switches to the page that contains the given row.
    * @param {Row} row
    */
-  turnTo(row) {
+  goToRow(row) {
     this.search('');
     this.page = Math.floor(this.rows.indexOf(row) / rowsPerPage);
   }
 
   /** @param {number} page */
-  turn(page) {
+  goToPage(page) {
     this.page = page;
     this.show();
     const countElement = /** @type {HTMLElement} */ (document.querySelector(`#${this.id} .count`));
@@ -41,7 +41,7 @@ export class Pager {
   }
 
   /** @param {string} label */
-  field(label) {
+  searchField(label) {
     return html`<label>${label}<input type="search" autocomplete="off" spellcheck="false" .value=${this.query}
       @input=${(/** @type {Event} */ event) => {
         this.search(/** @type {HTMLInputElement} */ (event.target).value);
@@ -61,7 +61,7 @@ export class Pager {
     };
     const button = (/** @type {'first' | 'previous' | 'next' | 'last'} */ name, /** @type {number} */ page) => html`
       <button class=${name} ?disabled=${page < 0 || page > lastPage || page === this.page}
-        @click=${() => this.turn(page)}>${drawText(`pages.${name}`)}</button>`;
+        @click=${() => this.goToPage(page)}>${drawText(`pages.${name}`)}</button>`;
     return html`
       <p class="count small" role="status" tabindex="-1">${drawText(
         visibleRows.length ? 'pages.range' : 'pages.none',

@@ -1,8 +1,8 @@
 /** Combines, indexes and searches an allocation's public record. */
 
 import { byName, toSearchText } from '../words.js';
-import { readList } from './list.js';
-import { changePlaces } from './method.js';
+import { parseFrozenList } from './list.js';
+import { applyPlaceChanges } from './method.js';
 
 /** @typedef {import('./list.js').Draw} Draw */
 /** @typedef {import('./list.js').Schemas['LoanPlace']} Place */
@@ -28,7 +28,7 @@ export class DrawRecord {
     this.draw = draw;
     this.allocation = draw.allocation;
     this.isDrawn = Boolean(draw.allocation.draw_time);
-    this.list = readList(draw.list);
+    this.list = parseFrozenList(draw.list);
     const listedTickets = new Map(this.list.tickets.map((ticket) => [ticket.code, ticket]));
     /**
      * The tickets. Their weights and preferences are taken only from the frozen list, which can be verified by its
@@ -43,32 +43,32 @@ export class DrawRecord {
       ...listedTickets.get(ticket.code),
       rank: this.isDrawn ? at + 1 : 0,
     }));
-    this.byCode = new Map(this.tickets.map((ticket) => [normalizeCode(ticket.code), ticket]));
+    this.ticketsByCode = new Map(this.tickets.map((ticket) => [normalizeCode(ticket.code), ticket]));
     this.holders = new Map(this.tickets.filter((each) => each.place_id).map((each) => [each.place_id, each]));
     this.places = [...draw.allocation.places].sort(
       (one, other) => byName(one.area, other.area) || byName(one.label, other.label),
     );
-    this.byId = new Map(this.places.map((place) => [place.id, place]));
+    this.placesById = new Map(this.places.map((place) => [place.id, place]));
     this.hasUniqueLabels = new Set(this.places.map((place) => place.label)).size === this.places.length;
     /**
      * The ids of the places that staff have withdrawn.
      * @type {Set<number>}
      */
-    this.out = new Set();
-    changePlaces(this.out, draw.changes);
+    this.withdrawnPlaceIds = new Set();
+    applyPlaceChanges(this.withdrawnPlaceIds, draw.changes);
   }
 
   /** @param {string} code may be written in lower case or without hyphens */
-  ticket(code) {
-    return this.byCode.get(normalizeCode(code));
+  ticketByCode(code) {
+    return this.ticketsByCode.get(normalizeCode(code));
   }
 
   /**
    * Returns the label of a place, prefixed with its area if labels are not unique.
    * @param {number} id
    */
-  nameOf(id) {
-    const place = this.byId.get(id);
+  placeLabel(id) {
+    const place = this.placesById.get(id);
     return !place ? `#${id}` : this.hasUniqueLabels ? place.label : `${place.area} / ${place.label}`;
   }
 
@@ -83,11 +83,11 @@ export class DrawRecord {
     }
     const places = new Set(
       this.places
-        .filter(({ id, label }) => toSearchText(label) === text || toSearchText(this.nameOf(id)) === text)
+        .filter(({ id, label }) => toSearchText(label) === text || toSearchText(this.placeLabel(id)) === text)
         .map(({ id }) => id),
     );
     const isCode = digits.length >= codeDigitsMin || !places.size;
-    return [...this.byCode]
+    return [...this.ticketsByCode]
       .filter(
         ([code, ticket]) =>
           (isCode && code.includes(digits))

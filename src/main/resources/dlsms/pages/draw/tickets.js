@@ -1,8 +1,8 @@
 /** Shows an allocation's tickets, its places and the changes made by staff. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { time } from '../times.js';
-import { cancellation, reasonOf } from './announcement.js';
+import { parseTime } from '../times.js';
+import { cancellationNote, reasonNote } from './announcement.js';
 import { Pager } from './pager.js';
 import { formatNumber, formatDateTime, drawText } from './words.js';
 
@@ -18,7 +18,7 @@ const staffLeavingReasons = ['REMOVED', 'ERASED', 'GAVE_BACK_AT_DESK'];
 /** @param {Ticket} ticket */
 const link = ({ code }) => html`<a class="code" href=${`#${code}`}>${code}</a>`;
 
-export class Tickets {
+export class TicketsView {
   /**
    * @param {import('./record.js').DrawRecord} record
    * @param {() => void} show renders the page
@@ -30,22 +30,22 @@ export class Tickets {
     this.places = new Pager('places', (query) => record.findPlaces(query), show);
     this.changes = new Pager('changes', () => this.allChanges(), show);
     /** The ticket code from the URL fragment. */
-    this.wanted = '';
+    this.chosenCode = '';
   }
 
   /** @param {string} code */
   choose(code) {
-    this.wanted = code;
-    const ticket = this.record.ticket(code);
+    this.chosenCode = code;
+    const ticket = this.record.ticketByCode(code);
     if (ticket) {
-      this.tickets.turnTo(ticket);
+      this.tickets.goToRow(ticket);
     }
   }
 
   /** Renders the ticket named in the URL, and the holders of its requested places. */
-  chosen() {
-    const { record, wanted: requestedCode } = this;
-    const ticket = record.ticket(requestedCode);
+  chosenTicketView() {
+    const { record, chosenCode: requestedCode } = this;
+    const ticket = record.ticketByCode(requestedCode);
     const missingReasonKey =
       record.allocation.stage === 'ARCHIVED'
         ? 'stage.ARCHIVED'
@@ -69,11 +69,11 @@ export class Tickets {
       .slice(0, rank - 1)
       .filter((each) => !each.place_id && !each.leaving).length;
     return html`
-      <p class="fate">${this.fate(ticket)}</p>
+      <p class="fate">${this.outcomeText(ticket)}</p>
       ${
         leaving
-          ? html`<p>${this.at(leaving.time)}${
-              staffLeavingReasons.includes(leaving.why) ? html` · ${reasonOf(leaving.reason)}` : nothing
+          ? html`<p>${this.formatTime(leaving.time)}${
+              staffLeavingReasons.includes(leaving.why) ? html` · ${reasonNote(leaving.reason)}` : nothing
             }</p>`
           : nothing
       }
@@ -90,18 +90,20 @@ export class Tickets {
       ${leaving?.after_round ? html`<p>${drawText('ticket.left-after', { round: leaving.after_round })}</p>` : nothing}
       <h3>${drawText('ticket.wishes')}</h3>
       <ol class="wishes">
-        ${ticket.wishes.map((wish) => html`<li><b>${record.nameOf(wish)}</b> ${this.holder(wish, ticket)}</li>`)}
+        ${ticket.wishes.map(
+          (wish) => html`<li><b>${record.placeLabel(wish)}</b> ${this.holderView(wish, ticket)}</li>`,
+        )}
         ${ticket.anyOther ? html`<li>${drawText('ticket.any')}</li>` : nothing}
       </ol>`;
   }
 
   /** @param {Ticket} ticket */
-  fate({ leaving, place_id: id, offered }) {
+  outcomeText({ leaving, place_id: id, offered }) {
     if (leaving) {
       return drawText(/** @type {Text} */ (`left.${leaving.why}`));
     }
     if (id) {
-      return drawText(offered ? 'fate.offered' : 'fate.accepted', { place: this.record.nameOf(id) });
+      return drawText(offered ? 'fate.offered' : 'fate.accepted', { place: this.record.placeLabel(id) });
     }
     const isUndecided = ['FROZEN', 'AWAITS_NUMBER'].includes(this.record.allocation.stage);
     return drawText(this.isRunning ? 'fate.waits' : isUndecided ? 'fate.listed' : 'fate.none');
@@ -112,10 +114,14 @@ export class Tickets {
    * @param {number} id
    * @param {Ticket} [viewedTicket]
    */
-  holder(id, viewedTicket) {
+  holderView(id, viewedTicket) {
     const ticket = this.record.holders.get(id);
     if (!ticket) {
-      return this.record.out.has(id) ? drawText('place.out') : this.record.isDrawn ? drawText('place.free') : nothing;
+      return this.record.withdrawnPlaceIds.has(id)
+        ? drawText('place.out')
+        : this.record.isDrawn
+          ? drawText('place.free')
+          : nothing;
     }
     return ticket === viewedTicket
       ? drawText('place.own')
@@ -127,14 +133,14 @@ export class Tickets {
 
   ticketList() {
     const { record } = this;
-    const chosenTicket = record.ticket(this.wanted);
+    const chosenTicket = record.ticketByCode(this.chosenCode);
     const wish = (/** @type {Ticket} */ ticket, /** @type {number} */ id) =>
-      id === ticket.place_id ? html`<b>${record.nameOf(id)}</b> ` : html`<span>${record.nameOf(id)}</span> `;
+      id === ticket.place_id ? html`<b>${record.placeLabel(id)}</b> ` : html`<span>${record.placeLabel(id)}</span> `;
     return record.tickets.length
       ? html`
       <section class="card" id="tickets" aria-labelledby="tickets-title">
         <h2 id="tickets-title">${drawText(record.isDrawn ? 'tickets.drawn' : 'tickets.listed')}</h2>
-        ${this.tickets.field(drawText('tickets.search'))}
+        ${this.tickets.searchField(drawText('tickets.search'))}
         ${this.tickets.list(
           (ticket) => html`
           <li aria-current=${ticket === chosenTicket} data-code=${ticket.code}>
@@ -144,7 +150,7 @@ export class Tickets {
                 : nothing
             }
             ${link(ticket)}
-            <span class=${ticket.place_id ? 'fate has' : 'fate'}>${this.fate(ticket)}</span>
+            <span class=${ticket.place_id ? 'fate has' : 'fate'}>${this.outcomeText(ticket)}</span>
             <small class="wished">${drawText('tickets.wishes', { weight: ticket.weight })}
               ${ticket.wishes.map((id) => wish(ticket, id))}
               ${ticket.anyOther ? html`<span>${drawText('ticket.any')}</span>` : nothing}</small>
@@ -159,11 +165,11 @@ export class Tickets {
       ? html`
       <section class="card" id="places" aria-labelledby="places-title">
         <h2 id="places-title">${drawText('terms.places')}</h2>
-        ${this.places.field(drawText('places.search'))}
+        ${this.places.searchField(drawText('places.search'))}
         ${this.places.list(
           ({ id, area, label, kind }) => html`
           <li><b>${label}</b> <span class="small">${drawText(/** @type {Text} */ (`kind.${kind}`))} · ${area}</span>
-            <span class="fate">${this.holder(id)}</span></li>`,
+            <span class="fate">${this.holderView(id)}</span></li>`,
         )}
       </section>`
       : nothing;
@@ -177,7 +183,7 @@ export class Tickets {
         <h2 id="changes-title">${drawText('changes.title')}</h2>
         ${
           this.changes.rows.length
-            ? this.changes.list(({ at, what }) => html`<li><p><small>${this.at(at)}</small>${what()}</p></li>`)
+            ? this.changes.list(({ at, what }) => html`<li><p><small>${this.formatTime(at)}</small>${what()}</p></li>`)
             : html`<p>${drawText('changes.none')}</p>`
         }
       </section>`;
@@ -189,25 +195,30 @@ export class Tickets {
     const { allocation } = record;
     const places = record.draw.changes.map(({ kind, place_id: id, time: at, reason }) => ({
       at,
-      what: () => html`${drawText(/** @type {Text} */ (`changes.${kind}`), { place: record.nameOf(id) })}
-        ${reasonOf(reason)}`,
+      what: () => html`${drawText(/** @type {Text} */ (`changes.${kind}`), { place: record.placeLabel(id) })}
+        ${reasonNote(reason)}`,
     }));
     const tickets = record.tickets.flatMap((ticket) => {
       const { leaving } = ticket;
       return leaving && staffLeavingReasons.includes(leaving.why)
-        ? [{ at: leaving.time, what: () => html`${link(ticket)} ${this.fate(ticket)} ${reasonOf(leaving.reason)}` }]
+        ? [
+            {
+              at: leaving.time,
+              what: () => html`${link(ticket)} ${this.outcomeText(ticket)} ${reasonNote(leaving.reason)}`,
+            },
+          ]
         : [];
     });
     const cancellations = allocation.cancel_time
-      ? [{ at: allocation.cancel_time, what: () => cancellation(allocation) }]
+      ? [{ at: allocation.cancel_time, what: () => cancellationNote(allocation) }]
       : [];
     return [...places, ...tickets, ...cancellations].sort(
-      (one, other) => time(one.at).getTime() - time(other.at).getTime(),
+      (one, other) => parseTime(one.at).getTime() - parseTime(other.at).getTime(),
     );
   }
 
   /** @param {string} at */
-  at(at) {
+  formatTime(at) {
     return formatDateTime(at, this.record.allocation.time_zone);
   }
 }

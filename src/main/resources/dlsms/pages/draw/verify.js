@@ -1,8 +1,8 @@
 /** Compares the library's record of an allocation with what this browser computes from the frozen list. */
 
-import { libraryNow, time } from '../times.js';
+import { libraryNow, parseTime } from '../times.js';
 import { canonicalNumber, decidingSource, isFrozenAfter, placeLines, termLines } from './list.js';
-import { orderOf, placesOf } from './method.js';
+import { drawOrder, replayRounds } from './method.js';
 import { sha256 } from './sha256.js';
 import { formatNumber, drawText } from './words.js';
 
@@ -26,7 +26,7 @@ const hourMillis = 3_600_000;
  * @param {import('./method.js').Progress} progress
  * @returns {Promise<Finding[]>}
  */
-export async function verify(record, progress) {
+export async function verifyDraw(record, progress) {
   const { draw, list, allocation } = record;
   const hash = await sha256(draw.list);
   const codes = draw.tickets.map((ticket) => ticket.code);
@@ -45,10 +45,10 @@ export async function verify(record, progress) {
   if (!allocation.draw_time) {
     return findings;
   }
-  const order = await orderOf(allocation.number, list.tickets, (share) => progress(share / 2));
+  const order = await drawOrder(allocation.number, list.tickets, (share) => progress(share / 2));
   const drawToReplay = { ...draw, rounds: countRoundsToReplay(draw) };
-  const places = await placesOf(drawToReplay, order, list.places, (share) => progress((1 + share) / 2));
-  const placeName = (/** @type {number} */ id) => (id ? record.nameOf(id) : drawText('differs.none'));
+  const places = await replayRounds(drawToReplay, order, list.places, (share) => progress((1 + share) / 2));
+  const placeName = (/** @type {number} */ id) => (id ? record.placeLabel(id) : drawText('differs.none'));
   return [
     ...findings,
     finding('number', numberDifferences(allocation)),
@@ -122,12 +122,12 @@ function findUnmatchedLines(listed, shown) {
  */
 function numberDifferences(allocation) {
   const { number, terms, substituted } = allocation;
-  const drawTime = time(allocation.draw_time);
+  const drawTime = parseTime(allocation.draw_time);
   const source = decidingSource(allocation);
-  const isLate = drawTime >= time(terms.substitute.time);
+  const isLate = drawTime >= parseTime(terms.substitute.time);
   return [
     number && canonicalNumber(number, source) === number ? '' : drawText('differs.spelling'),
-    drawTime >= time(source.time) && isLate === substituted ? '' : drawText('differs.source'),
+    drawTime >= parseTime(source.time) && isLate === substituted ? '' : drawText('differs.source'),
     isFrozenAfter(allocation, source) ? drawText('differs.frozen-late') : '',
   ].filter(Boolean);
 }

@@ -1,7 +1,7 @@
 /** UI strings, number formats and time formats for the public draw page. */
 
 import { html } from '../lib/lit-html.js';
-import { calendarDay, deadline, time } from '../times.js';
+import { formatDate, shownDeadline, parseTime } from '../times.js';
 import { loadTexts, locale } from '../words.js';
 
 /** @typedef {import('../words.js').TextOf<'draw'>} Text */
@@ -16,17 +16,17 @@ export const formatNumber = new Intl.NumberFormat(locale).format;
  * @param {string} zone
  */
 export const formatDateTime = (at, zone) =>
-  time(at).toLocaleString(locale, { timeZone: zone || undefined, dateStyle: 'medium', timeStyle: 'short' });
+  parseTime(at).toLocaleString(locale, { timeZone: zone || undefined, dateStyle: 'medium', timeStyle: 'short' });
 
 /** Returns the application deadline as it is displayed. @param {import('./list.js').Allocation} allocation */
 export const applicationDeadline = ({ terms, time_zone: zone }) =>
-  deadline(time(terms.apply_until_time), zone || undefined).toISOString();
+  shownDeadline(parseTime(terms.apply_until_time), zone || undefined).toISOString();
 
 /** @param {import('./list.js').Allocation} allocation */
-export const periodOf = ({ terms }) => `${calendarDay(terms.first_day)} – ${calendarDay(terms.last_day)}`;
+export const loanPeriodText = ({ terms }) => `${formatDate(terms.first_day)} – ${formatDate(terms.last_day)}`;
 
 /** @param {import('./list.js').Allocation} allocation */
-export const stageOf = ({ stage }) => drawText(/** @type {Text} */ (`stage.${stage}`));
+export const stageText = ({ stage }) => drawText(/** @type {Text} */ (`stage.${stage}`));
 
 /**
  * Renders a link to the site that publishes the public number.

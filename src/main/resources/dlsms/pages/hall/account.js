@@ -26,7 +26,7 @@ export const isSetUp = () => hasAccount() && !isSignInRefused;
  * Creates the screen's account.
  * @param {string} name the name that staff see
  */
-export async function setUp(name) {
+export async function createAccount(name) {
   const account = { student_id: `screen-${randomSecret().slice(0, 10)}`, password: randomSecret() };
   useSession(await ask('/v1/users:register', { verb: 'POST', body: { ...account, name }, token: '' }));
   localStorage.setItem(accountStorageKey, JSON.stringify(account));
@@ -43,7 +43,7 @@ function useSession(answer) {
 }
 
 /** Returns a session token that is not about to expire. */
-export async function token() {
+export async function sessionToken() {
   if (session && session.end - Date.now() > renewalMarginMillis) {
     return session.token;
   }
@@ -62,9 +62,9 @@ export function discardToken() {
 }
 
 /** @param {string} path @returns {Promise<any>} */
-export async function read(path) {
+export async function askAsScreen(path) {
   try {
-    return await ask(path, { token: await token() });
+    return await ask(path, { token: await sessionToken() });
   } catch (error) {
     if (error instanceof Problem && error.status === 401) {
       discardToken();

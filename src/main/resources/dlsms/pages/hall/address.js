@@ -27,7 +27,7 @@ const enteredAddress = () => localStorage.getItem(addressStorageKey) ?? location
  * Returns the base URL to print, without a path.
  * @returns {URL | undefined} undefined if the input is not a valid web address
  */
-export function printedAddress() {
+export function printedBaseUrl() {
   try {
     const url = new URL(enteredAddress());
     return /^https?:$/.test(url.protocol) && url.host.length <= hostCharsMax ? new URL(url.origin) : undefined;
@@ -37,7 +37,7 @@ export function printedAddress() {
 }
 
 function findWarningKey() {
-  const host = printedAddress()?.hostname;
+  const host = printedBaseUrl()?.hostname;
   return !host
     ? 'codes-bad-address'
     : loopbackHost.test(host)
@@ -51,7 +51,7 @@ function findWarningKey() {
  * Renders the input field for the base URL, with a warning if the URL is unsuitable.
  * @param {() => void} changed
  */
-export function addressField(changed) {
+export function baseUrlField(changed) {
   const warningKey = findWarningKey();
   const saveAddress = (/** @type {Event} */ event) => {
     localStorage.setItem(addressStorageKey, /** @type {HTMLInputElement} */ (event.target).value.trim());
@@ -59,7 +59,7 @@ export function addressField(changed) {
   };
   return html`
     <label class="field address">${say('codes-address')}
-      <input type="url" name="address" .value=${enteredAddress()} aria-invalid=${!printedAddress()}
+      <input type="url" name="address" .value=${enteredAddress()} aria-invalid=${!printedBaseUrl()}
         aria-describedby=${warningKey ? 'address-flaw' : nothing} @change=${saveAddress}></label>
     ${warningKey ? html`<p id="address-flaw" class="alert address" role="alert">${say(warningKey)}</p>` : nothing}`;
 }
@@ -68,5 +68,5 @@ export function addressField(changed) {
  * Renders a warning for a printed QR code or sign-in code if the base URL is a loopback address. Such a URL works only
  * on this computer, so staff should not distribute the printout.
  */
-export const slipWarning = () =>
+export const loopbackWarning = () =>
   findWarningKey() === 'codes-local' ? html`<small class="trial">${say('codes-trial')}</small>` : nothing;

@@ -3,13 +3,13 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { floorName } from '../library.js';
 import { loanPeriodAt } from '../standing.js';
-import { clock } from '../times.js';
-import { count, say } from '../words.js';
-import { contextOfAll, nextFree, summary } from './free.js';
+import { formatClock } from '../times.js';
+import { sayCount, say } from '../words.js';
+import { seatsTextContext, earliestFreeTime, freeSeatSummary } from './free.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Area']} Area */
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
-/** @typedef {import('./hours.js').Hours} Hours */
+/** @typedef {import('./hours.js').OpeningHours} Hours */
 
 /** @typedef {(area: string) => string} Address returns the URL of an area's plan */
 
@@ -55,8 +55,8 @@ export function areaCards(areas, seats, hours, times, address) {
 /** @param {Area} area @param {Seat[]} seats @param {Hours} hours @param {Times} times @param {Address} address */
 function card(area, seats, hours, { now, known }, address) {
   const id = area.id ?? '';
-  const closingTime = hours.closes(id, now);
-  const { free, kind, all } = summary(seats, known, Boolean(closingTime));
+  const closingTime = hours.nextClosing(id, now);
+  const { free, kind, all } = freeSeatSummary(seats, known, Boolean(closingTime));
   const headline = kind === 'closed' ? say('hall-closed') : kind === 'full' ? say('hall-full') : String(free);
   return html`
     <section class="area ${kind}" aria-label=${area.name ?? ''}>
@@ -75,14 +75,14 @@ function card(area, seats, hours, { now, known }, address) {
 /** @param {string} kind @param {Seat[]} seats @param {Hours} hours @param {Date} now @param {Date} [closingTime] */
 function availabilityText(kind, seats, hours, now, closingTime) {
   if (kind === 'full') {
-    const nextFreeTime = nextFree(seats, now);
+    const nextFreeTime = earliestFreeTime(seats, now);
     return nextFreeTime && closingTime && nextFreeTime < closingTime
-      ? say('hall-next', { time: clock(nextFreeTime), context: contextOfAll(seats) })
+      ? say('hall-next', { time: formatClock(nextFreeTime), context: seatsTextContext(seats) })
       : say('hall-none-today');
   }
   const lentCount = seats.filter((seat) => loanPeriodAt(seat, now)).length;
   return [
-    count(contextOfAll(seats) ? 'hall-rooms' : 'hall-seats', seats.length),
+    sayCount(seatsTextContext(seats) ? 'hall-rooms' : 'hall-seats', seats.length),
     ...(lentCount ? [say('hall-lent', { count: lentCount })] : []),
   ].join(' · ');
 }
@@ -95,4 +95,4 @@ const commonFeatures = (seats) =>
   features
     .filter((feature) => seats.every((seat) => seat.features?.includes(feature)))
     .slice(0, 2)
-    .map((feature) => say(`hall-${feature}`, { context: contextOfAll(seats) }));
+    .map((feature) => say(`hall-${feature}`, { context: seatsTextContext(seats) }));

@@ -2,10 +2,10 @@
 
 import { ask, Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { widthOf } from '../room.js';
-import { contextOf, isRoom, nameOf } from '../standing.js';
+import { displayWidth } from '../room.js';
+import { textContext, isRoom, seatLabel } from '../standing.js';
 import { say } from '../words.js';
-import { addressField, printedAddress, slipWarning } from './address.js';
+import { baseUrlField, printedBaseUrl, loopbackWarning } from './address.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {{id: string, name: string}} Place */
@@ -50,7 +50,7 @@ async function load() {
 
 function show() {
   document.title = say('codes-title');
-  const address = printedAddress()?.origin;
+  const address = printedBaseUrl()?.origin;
   render(
     html`<main>
     <h1>${say('codes-title')}</h1>
@@ -80,7 +80,7 @@ function optionsForm(address) {
         ${placeSelect([{ id: '', name: say('codes-all') }, ...page.areas], page.area, (id) =>
           choose(page.branch, id),
         )}</label>
-      ${addressField(show)}
+      ${baseUrlField(show)}
       <button class="main" type="button" ?disabled=${!address || !page.seats.length} @click=${() => print()}>
         ${say('codes-print')}</button>
     </form>`;
@@ -103,13 +103,13 @@ function choose(branch, area) {
 
 /** @param {Seat} seat @param {string} address */
 function qrCodeItem(seat, address) {
-  const label = nameOf(seat);
-  const lengthClass = widthOf(label) > 32 ? 'very-long' : widthOf(label) > 9 ? 'long' : '';
+  const label = seatLabel(seat);
+  const lengthClass = displayWidth(label) > 32 ? 'very-long' : displayWidth(label) > 9 ? 'long' : '';
   const pictureUrl = `/code.svg?${new URLSearchParams({ address: `${address}/s/${seat.id}` })}`;
   return html`
     <li data-seat=${seat.id}><strong class=${lengthClass}>${label}</strong><img src=${pictureUrl}
-      alt=${say('codes-seat', { label, context: contextOf(isRoom(seat)) })}>
-      <small>${say('codes-scan')}</small>${slipWarning()}
+      alt=${say('codes-seat', { label, context: textContext(isRoom(seat)) })}>
+      <small>${say('codes-scan')}</small>${loopbackWarning()}
       <small>${page.areas.find((each) => each.id === seat.area)?.name ?? seat.area}</small></li>`;
 }
 

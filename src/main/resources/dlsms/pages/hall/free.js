@@ -2,8 +2,8 @@
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 
-import { contextOf, isClosed, isRoom } from '../standing.js';
-import { time } from '../times.js';
+import { textContext, isClosed, isRoom } from '../standing.js';
+import { parseTime } from '../times.js';
 
 /** A seat does not count as free if a reservation starts within this time. */
 const freeMillisMin = 15 * 60_000;
@@ -16,7 +16,7 @@ const nearlyFullFraction = 0.1;
  * rooms, otherwise an empty string.
  * @param {Seat[]} seats
  */
-export const contextOfAll = (seats) => contextOf(seats.length > 0 && seats.every(isRoom));
+export const seatsTextContext = (seats) => textContext(seats.length > 0 && seats.every(isRoom));
 
 /** @param {Seat} seat @param {Date} now */
 export const isFree = (seat, now) => !isClosed(seat) && !blockingPeriod(seat, now.getTime());
@@ -24,7 +24,7 @@ export const isFree = (seat, now) => !isClosed(seat) && !blockingPeriod(seat, no
 /** @param {Seat} seat @param {number} from */
 const blockingPeriod = (seat, from) =>
   (seat.taken ?? []).find(
-    (each) => time(each.start_time).getTime() < from + freeMillisMin && time(each.end_time).getTime() > from,
+    (each) => parseTime(each.start_time).getTime() < from + freeMillisMin && parseTime(each.end_time).getTime() > from,
   );
 
 /**
@@ -33,13 +33,13 @@ const blockingPeriod = (seat, from) =>
  * @param {Date} now
  * @returns {Date | undefined} undefined if there is no open seat
  */
-export function nextFree(seats, now) {
+export function earliestFreeTime(seats, now) {
   const freeTimes = seats
     .filter((seat) => !isClosed(seat))
     .map((seat) => {
       let from = now.getTime();
       for (let takenPeriod = blockingPeriod(seat, from); takenPeriod; takenPeriod = blockingPeriod(seat, from)) {
-        from = time(takenPeriod.end_time).getTime();
+        from = parseTime(takenPeriod.end_time).getTime();
       }
       return from;
     });
@@ -51,7 +51,7 @@ export function nextFree(seats, now) {
  * @param {Date} now
  * @param {boolean} isOpen
  */
-export function summary(seats, now, isOpen) {
+export function freeSeatSummary(seats, now, isOpen) {
   const free = isOpen ? seats.filter((seat) => isFree(seat, now)).length : 0;
   const nearlyFullCount = Math.max(1, seats.length * nearlyFullFraction);
   const kind = !isOpen

@@ -6,7 +6,7 @@
 import { ask, Problem } from '../api.js';
 import '../prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { day, libraryNow, time } from '../times.js';
+import { formatDay, libraryNow, parseTime } from '../times.js';
 import { say } from '../words.js';
 import { reloadIfChanged } from './version.js';
 
@@ -182,12 +182,12 @@ function codePanel() {
 }
 
 function footer() {
-  const end = time(state.code?.key_expire_time);
+  const end = parseTime(state.code?.key_expire_time);
   const isExpiringSoon = state.code && end.getTime() - libraryNow().getTime() < expiryWarningMillis;
   return html`
     <footer>
       <p>${say('here.staff')}</p>
-      ${isExpiringSoon ? html`<p class="expires">${say('screen-expires', { day: day(end) })}</p>` : nothing}
+      ${isExpiringSoon ? html`<p class="expires">${say('screen-expires', { day: formatDay(end) })}</p>` : nothing}
     </footer>`;
 }
 

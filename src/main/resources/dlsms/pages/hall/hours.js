@@ -1,14 +1,14 @@
 /** The opening hours of a branch and its areas. A week is prefetched to cover overnight outages. */
 
-import { time, useZone } from '../times.js';
-import { read } from './account.js';
+import { parseTime, useZone } from '../times.js';
+import { askAsScreen } from './account.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['OpenDay']} OpenDay */
 
 const hourMillis = 3_600_000;
 const daysAhead = 8;
 
-export class Hours {
+export class OpeningHours {
   /** @param {string} branch */
   constructor(branch) {
     this.branch = branch;
@@ -23,7 +23,7 @@ export class Hours {
   async refresh(areas) {
     for (const area of ['', ...areas]) {
       const query = new URLSearchParams({ day_count: String(daysAhead), area });
-      const answer = await read(`/v1/branches/${encodeURIComponent(this.branch)}/openDays?${query}`);
+      const answer = await askAsScreen(`/v1/branches/${encodeURIComponent(this.branch)}/openDays?${query}`);
       useZone(answer.time_zone);
       this.periods.set(area, mergedPeriods(answer.days));
     }
@@ -34,8 +34,8 @@ export class Hours {
    * @param {Date} now
    * @returns {Date | undefined} the next closing time, or undefined if the area is closed
    */
-  closes(area, now) {
-    const currentPeriod = this.of(area).find((each) => each.start <= now.getTime() && now.getTime() < each.end);
+  nextClosing(area, now) {
+    const currentPeriod = this.periodsOf(area).find((each) => each.start <= now.getTime() && now.getTime() < each.end);
     return currentPeriod && new Date(currentPeriod.end);
   }
 
@@ -44,8 +44,8 @@ export class Hours {
    * @param {Date} now
    * @returns {Date | undefined} the next opening time, or undefined if there is none in the loaded days
    */
-  opens(area, now) {
-    const nextPeriod = this.of(area).find((each) => each.start > now.getTime());
+  nextOpening(area, now) {
+    const nextPeriod = this.periodsOf(area).find((each) => each.start > now.getTime());
     return nextPeriod && new Date(nextPeriod.start);
   }
 
@@ -60,7 +60,7 @@ export class Hours {
   }
 
   /** @param {string} area */
-  of(area) {
+  periodsOf(area) {
     return this.periods.get(area) ?? this.periods.get('') ?? [{ start: 0, end: Infinity }];
   }
 }
@@ -74,10 +74,10 @@ export function mergedPeriods(days) {
   const periods = [];
   for (const { start_time: start, end_time: end } of days.flatMap((day) => day.open_periods ?? [])) {
     const last = periods[periods.length - 1];
-    if (last && time(start).getTime() <= last.end) {
-      last.end = Math.max(last.end, time(end).getTime());
+    if (last && parseTime(start).getTime() <= last.end) {
+      last.end = Math.max(last.end, parseTime(end).getTime());
     } else {
-      periods.push({ start: time(start).getTime(), end: time(end).getTime() });
+      periods.push({ start: parseTime(start).getTime(), end: parseTime(end).getTime() });
     }
   }
   return periods;

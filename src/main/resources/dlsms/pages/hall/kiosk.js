@@ -7,11 +7,11 @@ import { ask, Problem } from '../api.js';
 import '../prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
 import { languageButtons } from '../library.js';
-import { sentence } from '../refusals.js';
+import { refusalText } from '../refusals.js';
 import { signInMethods, universityLinks, watchActivity } from '../session.js';
-import { language, say, speak } from '../words.js';
+import { language, say, switchLanguage } from '../words.js';
 import { isServerReachable, reloadIfChanged } from './version.js';
-import { Visit } from './visit.js';
+import { KioskVisit } from './visit.js';
 
 watchActivity();
 
@@ -42,7 +42,7 @@ export class Kiosk {
   constructor(root, branch) {
     this.root = root;
     this.branch = branch;
-    /** @type {Visit | undefined} */
+    /** @type {KioskVisit | undefined} */
     this.visit = undefined;
     this.notice = '';
     this.isBusy = false;
@@ -77,12 +77,12 @@ export class Kiosk {
       this.branch = new URLSearchParams(savedQuery).get('branch') ?? '';
     }
     sessionStorage.setItem(queryStorageKey, location.search);
-    this.notice = parameters.has('refused') ? sentence({ reason: parameters.get('refused') ?? '' }) : '';
+    this.notice = parameters.has('refused') ? refusalText({ reason: parameters.get('refused') ?? '' }) : '';
     this.show();
     this.focus();
     this.hasCookie = true;
     if (parameters.has('signed-in')) {
-      await this.attempt(() => new Visit(undefined, this.branch).look());
+      await this.attempt(() => new KioskVisit(undefined, this.branch).refresh());
     } else {
       // End any session that staff left behind when they set up the kiosk, so that students can't use it.
       await this.signOut();
@@ -106,7 +106,7 @@ export class Kiosk {
 
   tick() {
     if (this.secondsLeft() <= 0) {
-      this.startAgain();
+      this.resetVisit();
       if (Date.now() - this.renewedAt > versionCheckMillis) {
         this.renewedAt = Date.now();
         reloadIfChanged();
@@ -117,7 +117,7 @@ export class Kiosk {
   }
 
   /** Resets the kiosk and clears the previous user's data. */
-  startAgain() {
+  resetVisit() {
     this.touchedAt = Date.now();
     this.visit = undefined;
     findOpenDialog()?.dispatchEvent(new Event('cancel'));
@@ -133,7 +133,7 @@ export class Kiosk {
     this.focus();
     const defaultLanguage = sessionStorage.getItem(defaultLanguageKey) ?? language;
     if (defaultLanguage !== language) {
-      isServerReachable().then((isReachable) => isReachable && speak(defaultLanguage));
+      isServerReachable().then((isReachable) => isReachable && switchLanguage(defaultLanguage));
     }
   }
 
@@ -148,10 +148,10 @@ export class Kiosk {
   }
 
   show() {
-    render(this.visit ? this.choices(this.visit) : this.start(), this.root);
+    render(this.visit ? this.visitView(this.visit) : this.signInView(), this.root);
   }
 
-  start() {
+  signInView() {
     const methods = signInMethods(() => this.show());
     return html`
       <main>
@@ -166,24 +166,24 @@ export class Kiosk {
             autocomplete="off" autocapitalize="off" spellcheck="false" required></label>
           <button class="main wide" ?disabled=${this.isBusy}>${say('kiosk-next')}</button>
         </form>
-        ${this.alert()}
+        ${this.errorAlert()}
         ${languageButtons()}
       </main>`;
   }
 
-  alert() {
+  errorAlert() {
     return this.notice ? html`<p class="alert" role="alert">${this.notice}</p>` : nothing;
   }
 
-  /** @param {Visit} visit */
-  choices(visit) {
+  /** @param {KioskVisit} visit */
+  visitView(visit) {
     const remainingSeconds = this.secondsLeft();
     return html`
       <main>
         <h1>${say('kiosk-title')}</h1>
         ${visit.view(this.isBusy, (work) => this.attempt(work))}
-        ${this.alert()}
-        <button class="wide done" @click=${() => this.startAgain()}>${say('kiosk-done')}</button>
+        ${this.errorAlert()}
+        <button class="wide done" @click=${() => this.resetVisit()}>${say('kiosk-done')}</button>
         <p class="small left">${
           remainingSeconds <= warnSeconds ? say('kiosk-left', { seconds: remainingSeconds }) : ''
         }</p>
@@ -203,15 +203,15 @@ export class Kiosk {
     const body = Object.fromEntries(new FormData(form));
     this.attempt(async () => {
       const { token } = await ask('/v1/sessions', { verb: 'POST', body, token: '' });
-      const visit = new Visit(token, this.branch);
-      await visit.look();
+      const visit = new KioskVisit(token, this.branch);
+      await visit.refresh();
       return visit;
     });
   }
 
   /**
    * Runs an action and shows any refusal. If the kiosk has been reset meanwhile, the result is discarded.
-   * @param {() => Promise<Visit>} work
+   * @param {() => Promise<KioskVisit>} work
    */
   async attempt(work) {
     const attemptToken = {};
@@ -241,7 +241,7 @@ export class Kiosk {
         this.isBusy = false;
         this.touchedAt = Date.now(); // waiting for a response is not idle time
         this.show();
-        if (this.visit?.asked) {
+        if (this.visit?.actionAwaitingCode) {
           this.focus();
         }
       }

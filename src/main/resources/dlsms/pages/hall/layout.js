@@ -1,7 +1,15 @@
 /** Scales and arranges an area's seats, tables and walls to fill the screen. */
 
-import { extentOf } from '../plan-picture.js';
-import { cellMax, cellMin, onPicture, seatPosition, separateOverlapping, shapesOf, typicalDistance } from '../room.js';
+import { planExtent } from '../plan-picture.js';
+import {
+  cellMax,
+  cellMin,
+  layOutOnPicture,
+  seatPosition,
+  separateOverlapping,
+  shapesOf,
+  typicalDistance,
+} from '../room.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /** @typedef {{x: number, y: number}} Point */
@@ -32,7 +40,7 @@ const rotationGainMin = 1.3;
  * @param {Schemas['Picture']} [picture]
  * @returns {Layout & {isBeside: boolean}} `isBeside` is true if the seat count goes beside the plan instead of above it
  */
-export function arrange(seats, shapes, screen, canRotate, picture) {
+export function layOutPlan(seats, shapes, screen, canRotate, picture) {
   const sortedSeats = [...seats].sort((one, other) => (one.id ?? 0) - (other.id ?? 0));
   const positionedLayout =
     !sortedSeats.length || sortedSeats.some((seat) => !seat.position)
@@ -113,8 +121,8 @@ function layoutFromPositions(seats, apiShapes) {
  */
 function layoutOnPicture(seats, apiShapes, picture) {
   const area = { plan: { shapes: apiShapes }, picture };
-  const { cell, seats: points } = onPicture(seats, area);
-  const pictureShape = { x: 0, y: 0, ...extentOf(picture), picture };
+  const { cell, seats: points } = layOutOnPicture(seats, area);
+  const pictureShape = { x: 0, y: 0, ...planExtent(picture), picture };
   const isUncropped = Math.max(pictureShape.width, pictureShape.height) <= uncroppedCellsMax * cell;
   const boxes = points.map((each) => squareAround(each, isUncropped ? cell : cell * (1 + 2 * cropMarginCells)));
   return scaleToSvg(

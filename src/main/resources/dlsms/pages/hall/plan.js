@@ -1,11 +1,11 @@
 /** Renders an area's plan as a full-screen SVG. Free seats have a frame, and taken seats have a bar. */
 
 import { html, nothing, svg } from '../lib/lit-html.js';
-import { backdrop } from '../plan-picture.js';
+import { planBackground } from '../plan-picture.js';
 import { shortNames } from '../room.js';
-import { nameOf } from '../standing.js';
+import { seatLabel } from '../standing.js';
 import { say } from '../words.js';
-import { contextOfAll, isFree, summary } from './free.js';
+import { seatsTextContext, isFree, freeSeatSummary } from './free.js';
 import { seatPitch } from './layout.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
@@ -24,17 +24,17 @@ const fontSizeMax = 36;
 const lineCharsMax = 6;
 
 /** @param {Layout} layout @param {Date} now @param {boolean} isOpen */
-export function planOf({ places, shapes, width, height }, now, isOpen) {
-  const { free, kind, all } = summary(
+export function planView({ places, shapes, width, height }, now, isOpen) {
+  const { free, kind, all } = freeSeatSummary(
     places.map(({ seat }) => seat),
     now,
     isOpen,
   );
   const headline = kind === 'closed' ? say('hall-closed') : kind === 'full' ? say('hall-full') : String(free);
-  const counts = { free, all, count: all, context: contextOfAll(places.map(({ seat }) => seat)) };
+  const counts = { free, all, count: all, context: seatsTextContext(places.map(({ seat }) => seat)) };
   const captionSizeMax = Math.max(30, Math.max(width, height) / 60);
   const names = shortNames(
-    places.map(({ seat }) => nameOf(seat)),
+    places.map(({ seat }) => seatLabel(seat)),
     2 * lineCharsMax,
   );
   return html`
@@ -53,7 +53,7 @@ export function planOf({ places, shapes, width, height }, now, isOpen) {
 /** @param {import('./layout.js').Shape} shape @param {import('../plan-picture.js').Picture} picture */
 const backgroundPicture = ({ x, y, width, height, isTurned }, picture) => svg`
   <g class="sheet" transform=${isTurned ? `translate(${x + width} ${y}) rotate(90)` : `translate(${x} ${y})`}>
-    ${backdrop(picture, isTurned ? { width: height, height: width } : { width, height })}</g>`;
+    ${planBackground(picture, isTurned ? { width: height, height: width } : { width, height })}</g>`;
 
 /** @param {import('./layout.js').Shape} shape */
 const outline = ({ kind, x, y, width, height }) =>

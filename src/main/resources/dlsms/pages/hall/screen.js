@@ -2,14 +2,14 @@
 
 import { Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { brand, languageButtons, loadLibrary } from '../library.js';
-import { clock, date, libraryNow, shortDay } from '../times.js';
+import { nameAndLogo, languageButtons, loadLibrary } from '../library.js';
+import { formatClock, isoDate, libraryNow, formatShortDay } from '../times.js';
 import { say } from '../words.js';
-import { hasAccount, isSetUp, read, setUp } from './account.js';
+import { hasAccount, isSetUp, askAsScreen, createAccount } from './account.js';
 import { areaCards } from './areas.js';
-import { Hours } from './hours.js';
-import { arrange } from './layout.js';
-import { planOf } from './plan.js';
+import { OpeningHours } from './hours.js';
+import { layOutPlan } from './layout.js';
+import { planView } from './plan.js';
 import { ScreenSeats, sleep } from './seats.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Branch']} Branch */
@@ -26,7 +26,7 @@ export class Screen {
   /** @param {HTMLElement} root @param {URLSearchParams} urlParameters */
   constructor(root, urlParameters) {
     this.root = root;
-    this.wanted = urlParameters;
+    this.parameters = urlParameters;
     this.notice = '';
     this.isBusy = false;
     /** @type {Branch[]} */
@@ -48,9 +48,9 @@ export class Screen {
   async run() {
     while (!this.seats && hasAccount()) {
       try {
-        await this.findPlaces();
+        await this.loadBranch();
       } catch (error) {
-        this.fail(error);
+        this.showProblem(error);
       }
       if (!this.seats) {
         await sleep(retryMillis);
@@ -58,41 +58,41 @@ export class Screen {
     }
   }
 
-  async findPlaces() {
-    this.branches = (await read('/v1/branches')).branches;
-    this.branch = this.branches.find((each) => each.id === this.wanted.get('branch')) ?? this.branches[0];
+  async loadBranch() {
+    this.branches = (await askAsScreen('/v1/branches')).branches;
+    this.branch = this.branches.find((each) => each.id === this.parameters.get('branch')) ?? this.branches[0];
     this.notice = this.branch ? '' : say('hall-empty');
     if (!this.branch) {
       this.show();
       return;
     }
     const id = this.branch.id ?? '';
-    this.hours = new Hours(id);
-    await this.findAreas();
+    this.hours = new OpeningHours(id);
+    await this.loadAreas();
     this.seats = new ScreenSeats(id, () => this.show());
   }
 
   /** Reloads the areas and opening hours. */
-  async findAreas() {
-    this.lookedAt = Date.now();
-    this.branches = (await read('/v1/branches')).branches;
+  async loadAreas() {
+    this.areasLoadedAt = Date.now();
+    this.branches = (await askAsScreen('/v1/branches')).branches;
     this.branch = this.branches.find((each) => each.id === this.branch?.id) ?? this.branch;
-    this.areas = (await read(`/v1/branches/${encodeURIComponent(this.branch?.id ?? '')}/areas`)).areas;
+    this.areas = (await askAsScreen(`/v1/branches/${encodeURIComponent(this.branch?.id ?? '')}/areas`)).areas;
     await this.hours?.refresh(this.areas.map((each) => each.id ?? ''));
   }
 
   tick() {
     // Reload the area when its seats have moved, because staff have probably moved tables and walls too.
-    const hasMoved = this.wanted.has('area') && this.seats?.layout !== this.layout;
+    const hasMoved = this.parameters.has('area') && this.seats?.layout !== this.layout;
     this.layout = this.seats?.layout;
-    if (this.seats && (hasMoved || Date.now() - (this.lookedAt ?? 0) > reloadMillis)) {
-      this.findAreas().catch(() => {}); // the loaded hours stay valid for days
+    if (this.seats && (hasMoved || Date.now() - (this.areasLoadedAt ?? 0) > reloadMillis)) {
+      this.loadAreas().catch(() => {}); // the loaded hours stay valid for days
     }
     this.show();
   }
 
   /** @param {unknown} error */
-  fail(error) {
+  showProblem(error) {
     if (!(error instanceof Problem)) {
       throw error;
     }
@@ -106,15 +106,15 @@ export class Screen {
 
   show() {
     this.root.classList.remove('plan', 'beside');
-    render(!isSetUp() ? this.welcome() : this.seats?.heardAt ? this.wall() : this.waiting(), this.root);
+    render(!isSetUp() ? this.setupView() : this.seats?.lastDataAt ? this.displayView() : this.loadingView(), this.root);
   }
 
-  waiting() {
+  loadingView() {
     return html`<main class="welcome"><h1>${say('hall-title')}</h1>
       <p role="status">${this.notice}</p></main>`;
   }
 
-  welcome() {
+  setupView() {
     return html`
       <main class="welcome">
         <h1>${say('hall-title')}</h1>
@@ -130,10 +130,10 @@ export class Screen {
     this.isBusy = true;
     this.show();
     try {
-      await setUp(say('hall-account'));
+      await createAccount(say('hall-account'));
       this.notice = '';
     } catch (error) {
-      this.fail(error);
+      this.showProblem(error);
     } finally {
       this.isBusy = false;
       this.show();
@@ -143,18 +143,18 @@ export class Screen {
     }
   }
 
-  wall() {
+  displayView() {
     const now = libraryNow();
     const seats = [...(this.seats?.seats.values() ?? [])];
-    const hours = /** @type {Hours} */ (this.hours);
-    const area = this.areas.find((each) => each.id === this.wanted.get('area'));
+    const hours = /** @type {OpeningHours} */ (this.hours);
+    const area = this.areas.find((each) => each.id === this.parameters.get('area'));
     const layout =
       area
-      && arrange(
+      && layOutPlan(
         seats.filter((each) => each.area === area.id),
         area.plan?.shapes ?? [],
         { width: innerWidth, height: innerHeight },
-        !this.wanted.has('upright'),
+        !this.parameters.has('upright'),
         area.picture,
       );
     // Freeze the seat counts while offline. Otherwise seats would appear to become free as reservations end.
@@ -166,31 +166,31 @@ export class Screen {
     this.root.classList.toggle('beside', Boolean(layout?.isBeside));
     return html`
       <header><h1>${area ? area.name : isStale ? say('hall-then', textValues) : say('hall-now')}</h1>
-        <p class="where"><a href=${this.address(this.branch)}>${this.branch?.name}</a></p>
-        <time>${clock(now)}</time></header>
-      ${this.wanted.get('branch') === this.branch?.id ? nothing : this.choice()}
+        <p class="where"><a href=${this.urlOf(this.branch)}>${this.branch?.name}</a></p>
+        <time>${formatClock(now)}</time></header>
+      ${this.parameters.get('branch') === this.branch?.id ? nothing : this.branchLinks()}
       ${
         layout
-          ? planOf(layout, seatDataTime, Boolean(hours.closes(area.id ?? '', now)))
-          : areaCards(this.areas, seats, hours, { now, known: seatDataTime }, (id) => this.address(this.branch, id))
+          ? planView(layout, seatDataTime, Boolean(hours.nextClosing(area.id ?? '', now)))
+          : areaCards(this.areas, seats, hours, { now, known: seatDataTime }, (id) => this.urlOf(this.branch, id))
       }
-      <footer>${brand()}<p role="status" class=${isStale ? 'lost' : nothing}>${
-        isStale ? say('hall-lost', textValues) : hours.closes('', now) ? say('hall-hint') : ''
-      }</p><p>${this.opening(now)}</p></footer>`;
+      <footer>${nameAndLogo()}<p role="status" class=${isStale ? 'lost' : nothing}>${
+        isStale ? say('hall-lost', textValues) : hours.nextClosing('', now) ? say('hall-hint') : ''
+      }</p><p>${this.openingText(now)}</p></footer>`;
   }
 
   /** Renders links to all branches. They are hidden once a branch has been chosen. */
-  choice() {
+  branchLinks() {
     return html`<nav aria-label=${say('hall-choose')}>${this.branches.map(
       (each) => html`
-      <a href=${this.address(each)} aria-current=${each === this.branch ? 'true' : nothing}>${each.name}</a>`,
+      <a href=${this.urlOf(each)} aria-current=${each === this.branch ? 'true' : nothing}>${each.name}</a>`,
     )}</nav>`;
   }
 
   /** @param {Branch | undefined} branch @param {string} [area] */
-  address(branch, area) {
+  urlOf(branch, area) {
     const query = new URLSearchParams({ branch: branch?.id ?? '', ...(area && { area }) });
-    return `?${query}${['light', 'upright'].map((each) => (this.wanted.has(each) ? `&${each}` : '')).join('')}`;
+    return `?${query}${['light', 'upright'].map((each) => (this.parameters.has(each) ? `&${each}` : '')).join('')}`;
   }
 
   isStale() {
@@ -198,12 +198,12 @@ export class Screen {
   }
 
   /** @param {Date} now */
-  opening(now) {
-    const closingTime = this.hours?.closes('', now);
+  openingText(now) {
+    const closingTime = this.hours?.nextClosing('', now);
     if (closingTime) {
-      return this.hours?.isEndless(closingTime, now) ? '' : say('hall-open', { time: clock(closingTime) });
+      return this.hours?.isEndless(closingTime, now) ? '' : say('hall-open', { time: formatClock(closingTime) });
     }
-    const openingTime = this.hours?.opens('', now);
+    const openingTime = this.hours?.nextOpening('', now);
     return !openingTime ? say('hall-closed') : say('hall-opens', { time: formatTimeWithDay(openingTime, now) });
   }
 }
@@ -214,4 +214,4 @@ export class Screen {
  * @param {Date} now
  */
 const formatTimeWithDay = (moment, now) =>
-  `${date(moment) === date(now) ? '' : `${shortDay(moment)} `}${clock(moment)}`;
+  `${isoDate(moment) === isoDate(now) ? '' : `${formatShortDay(moment)} `}${formatClock(moment)}`;

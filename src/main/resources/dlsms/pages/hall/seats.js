@@ -1,7 +1,7 @@
 /** Watches the seats of a branch for an unattended screen, and reconnects after every failure. */
 
 import { LiveSeats } from '../live.js';
-import { discardToken, token } from './account.js';
+import { discardToken, sessionToken } from './account.js';
 import { reloadIfChanged } from './version.js';
 
 const reconnectDelayMillis = 1_000;
@@ -13,14 +13,14 @@ const silenceMillisMax = 40_000;
 // Streams seats with `fetch`, because EventSource can't send a token and would use the signed-in user's session.
 export class ScreenSeats extends LiveSeats {
   pause() {
-    this.stopper?.abort();
-    this.stopper = undefined;
+    this.abortController?.abort();
+    this.abortController = undefined;
   }
 
   resume() {
-    if (!this.stopper) {
-      this.stopper = new AbortController();
-      this.keepWatching(this.stopper.signal);
+    if (!this.abortController) {
+      this.abortController = new AbortController();
+      this.keepWatching(this.abortController.signal);
     }
   }
 
@@ -53,7 +53,7 @@ export class ScreenSeats extends LiveSeats {
       // Each stream starts with a full seat list and lasts at most half an hour, so time-dependent state is refreshed
       // regularly.
       const response = await fetch(`/v1/branches/${encodeURIComponent(this.branch)}/live`, {
-        headers: { Authorization: `Bearer ${await token()}` },
+        headers: { Authorization: `Bearer ${await sessionToken()}` },
         credentials: 'omit',
         signal: controller.signal,
       });
@@ -61,7 +61,7 @@ export class ScreenSeats extends LiveSeats {
         discardToken();
         throw new Error(`refused: ${response.status}`);
       }
-      if (this.heardAt) {
+      if (this.lastDataAt) {
         reloadIfChanged();
       }
       let text = '';
@@ -71,8 +71,8 @@ export class ScreenSeats extends LiveSeats {
         clearTimeout(timer);
         timer = setTimeout(abortRequest, silenceMillisMax);
         onData();
-        text = this.takeEvents(text + decoder.decode(chunk.value, { stream: true }));
-        this.heardAt = Date.now();
+        text = this.applyEvents(text + decoder.decode(chunk.value, { stream: true }));
+        this.lastDataAt = Date.now();
       }
     } finally {
       clearTimeout(timer);
@@ -84,13 +84,13 @@ export class ScreenSeats extends LiveSeats {
    * @param {string} text
    * @returns {string} the trailing text of an incomplete event
    */
-  takeEvents(text) {
+  applyEvents(text) {
     const events = text.split('\n\n');
     const rest = events.pop() ?? '';
     for (const event of events) {
       const data = event.split('\n').find((line) => line.startsWith('data:'));
       if (data) {
-        this.take(JSON.parse(data.slice('data:'.length)));
+        this.applyChange(JSON.parse(data.slice('data:'.length)));
       }
     }
     return rest;
@@ -101,7 +101,7 @@ export class ScreenSeats extends LiveSeats {
    * @returns {number} in milliseconds
    */
   silentMillis() {
-    return Date.now() - (this.heardAt ?? 0);
+    return Date.now() - (this.lastDataAt ?? 0);
   }
 }
 

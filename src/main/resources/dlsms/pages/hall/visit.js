@@ -3,18 +3,18 @@
 import { ask, Problem } from '../api.js';
 import { digitsForm } from '../digits.js';
 import { html, nothing } from '../lib/lit-html.js';
-import { sentence } from '../refusals.js';
-import { widthOf } from '../room.js';
-import { contextOf, isRoom, nameOf } from '../standing.js';
+import { refusalText } from '../refusals.js';
+import { displayWidth } from '../room.js';
+import { textContext, isRoom, seatLabel } from '../standing.js';
 import { elapsedMillisMax, possibleEnds } from '../student/reservations/slots.js';
-import { clock, formatEnd, libraryNow, time, useZone } from '../times.js';
+import { formatClock, formatEnd, libraryNow, parseTime, useZone } from '../times.js';
 import { byName, say } from '../words.js';
 import { mergedPeriods } from './hours.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['SeatActions']} SeatActions */
-/** @typedef {(work: () => Promise<Visit>) => void} Attempt */
+/** @typedef {(work: () => Promise<KioskVisit>) => void} Attempt */
 
 const hourMillis = 3_600_000;
 const minuteMillis = 60_000;
@@ -59,7 +59,7 @@ function chooseSlotEnd(now, millis, rules, freeUntil, closesAt) {
 /** Maps each kiosk action to its API method. */
 const methods = /** @type {const} */ ({ CHECK_IN: 'checkIn', END: 'end' });
 
-export class Visit {
+export class KioskVisit {
   /**
    * @param {string | undefined} token the session token, or undefined to use the browser's session
    * @param {string} branch
@@ -70,22 +70,22 @@ export class Visit {
     /** @type {{reservation: Reservation, label: string, actions: SeatActions}[]} */
     this.mine = [];
     /** @type {Seat[]} */
-    this.free = [];
+    this.availableSeats = [];
     this.area = '';
     /**
      * The area names by id.
      * @type {Map<string, string>}
      */
-    this.names = new Map();
+    this.areaNames = new Map();
     this.hours = 2;
     /** @type {{start: number, end: number}[]} */
-    this.open = [];
-    this.done = '';
+    this.openPeriods = [];
+    this.confirmationText = '';
     /**
      * The action that is waiting for the user to enter a presence code.
-     * @type {((code?: string) => Promise<Visit>) | undefined}
+     * @type {((code?: string) => Promise<KioskVisit>) | undefined}
      */
-    this.asked = undefined;
+    this.actionAwaitingCode = undefined;
   }
 
   /** @param {string} path @param {object} [body] @returns {Promise<any>} */
@@ -98,7 +98,7 @@ export class Visit {
    * render during loading.
    * @param {string} [confirmation]
    */
-  async look(confirmation = '') {
+  async refresh(confirmation = '') {
     const { branches } = await this.ask('/v1/branches');
     this.branch = (branches.find((/** @type {{id: string}} */ each) => each.id === this.branch) ?? branches[0])?.id;
     const branchPath = `/v1/branches/${encodeURIComponent(this.branch)}`;
@@ -118,35 +118,37 @@ export class Visit {
     const { seats } = hasStartedReservation(mine)
       ? { seats: [] }
       : await this.ask(`${branchPath}/seats?available_only=true`);
-    this.names = new Map(areas.map((/** @type {{id: string, name: string}} */ { id, name }) => [id, name]));
-    this.open = mergedPeriods(hours.days);
-    this.free = seats.sort((/** @type {Seat} */ one, /** @type {Seat} */ other) => byName(nameOf(one), nameOf(other)));
-    const first = this.free.find((seat) => !isRoom(seat)) ?? this.free[0];
-    this.area = this.free.some((seat) => seat.area === this.area) ? this.area : (first?.area ?? '');
+    this.areaNames = new Map(areas.map((/** @type {{id: string, name: string}} */ { id, name }) => [id, name]));
+    this.openPeriods = mergedPeriods(hours.days);
+    this.availableSeats = seats.sort((/** @type {Seat} */ one, /** @type {Seat} */ other) =>
+      byName(seatLabel(one), seatLabel(other)),
+    );
+    const first = this.availableSeats.find((seat) => !isRoom(seat)) ?? this.availableSeats[0];
+    this.area = this.availableSeats.some((seat) => seat.area === this.area) ? this.area : (first?.area ?? '');
     this.mine = mine;
-    this.done = confirmation;
+    this.confirmationText = confirmation;
     return this;
   }
 
   /** @param {boolean} isBusy @param {Attempt} attempt */
   view(isBusy, attempt) {
-    const { asked: pendingAction } = this;
+    const { actionAwaitingCode: pendingAction } = this;
     if (pendingAction) {
-      const send = (/** @type {string} */ digits) => isBusy || attempt(() => this.proven(pendingAction, digits));
+      const send = (/** @type {string} */ digits) => isBusy || attempt(() => this.withProof(pendingAction, digits));
       return digitsForm(send, () =>
         attempt(async () => {
-          this.asked = undefined;
+          this.actionAwaitingCode = undefined;
           return this;
         }),
       );
     }
     return html`
-      ${this.done ? html`<p class="done-now" role="status">✓ ${this.done}</p>` : nothing}
+      ${this.confirmationText ? html`<p class="done-now" role="status">✓ ${this.confirmationText}</p>` : nothing}
       ${this.mine.map((each) => this.card(each, isBusy, attempt))}
-      ${hasStartedReservation(this.mine) ? nothing : this.freeSeats(isBusy, attempt)}`;
+      ${hasStartedReservation(this.mine) ? nothing : this.freeSeatsView(isBusy, attempt)}`;
   }
 
-  /** @param {Visit['mine'][number]} mine @param {boolean} isBusy @param {Attempt} attempt */
+  /** @param {KioskVisit['mine'][number]} mine @param {boolean} isBusy @param {Attempt} attempt */
   card({ reservation, label, actions }, isBusy, attempt) {
     const isPresent = reservation.status === 'CHECKED_IN' && !reservation.check_in_deadline && !reservation.away;
     const kioskActions = (actions.actions ?? []).flatMap((each) =>
@@ -159,21 +161,21 @@ export class Visit {
     const refusedCheckIn = kioskActions.find(
       (each) => isSameReservation && !allowedActions.length && each.kind === 'CHECK_IN',
     );
-    const from = time(reservation.start_time);
-    const times = { from: clock(from), until: formatEnd(time(reservation.end_time), from) };
+    const from = parseTime(reservation.start_time);
+    const times = { from: formatClock(from), until: formatEnd(parseTime(reservation.end_time), from) };
     return html`
       <section class="card">
-        <h2>${say('kiosk-seat', { label, context: contextOf(reservation.group_room) })}</h2>
+        <h2>${say('kiosk-seat', { label, context: textContext(reservation.group_room) })}</h2>
         <p>${say('kiosk-times', times)}</p>
         ${allowedActions.map(
           ({ kind }) => html`
           <button class="wide ${kind === 'CHECK_IN' ? 'main' : ''}" data-action=${kind} ?disabled=${isBusy}
-            @click=${() => attempt(() => this.proven((code) => this.act(reservation, kind, label, code)))}>
+            @click=${() => attempt(() => this.withProof((code) => this.act(reservation, kind, label, code)))}>
             ${say(`kiosk-${kind}`)}</button>`,
         )}
         ${
           refusedCheckIn
-            ? html`<p class="small">${sentence({ ...refusedCheckIn, detail: refusedCheckIn.text })}</p>`
+            ? html`<p class="small">${refusalText({ ...refusedCheckIn, detail: refusedCheckIn.text })}</p>`
             : nothing
         }
       </section>`;
@@ -183,16 +185,16 @@ export class Visit {
    * @param {Reservation} reservation @param {keyof typeof methods} kind @param {string} label @param {string} [code]
    */
   async act(reservation, kind, label, code) {
-    const updatedReservation = await this.change(`/v1/reservations/${reservation.id}:${methods[kind]}`, { code });
-    const context = contextOf(updatedReservation.group_room);
-    return this.look(
-      say(`kiosk-${kind}-done`, { label, context, until: formatEnd(time(updatedReservation.end_time)) }),
+    const updatedReservation = await this.post(`/v1/reservations/${reservation.id}:${methods[kind]}`, { code });
+    const context = textContext(updatedReservation.group_room);
+    return this.refresh(
+      say(`kiosk-${kind}-done`, { label, context, until: formatEnd(parseTime(updatedReservation.end_time)) }),
     );
   }
 
   /** @param {boolean} isBusy @param {Attempt} attempt */
-  freeSeats(isBusy, attempt) {
-    const areas = [...new Set(this.free.map((seat) => seat.area ?? ''))];
+  freeSeatsView(isBusy, attempt) {
+    const areas = [...new Set(this.availableSeats.map((seat) => seat.area ?? ''))];
     if (!areas.length) {
       return html`<p>${say('kiosk-none')}</p>`;
     }
@@ -207,7 +209,7 @@ export class Visit {
                 this.area = area;
                 return this;
               })}>
-            ${this.names.get(area)}</button>`,
+            ${this.areaNames.get(area)}</button>`,
         )}</p>
         <p class="chips">${durationHours.map(
           (hours) => html`
@@ -219,12 +221,12 @@ export class Visit {
               })}>
             ${say('kiosk-hours', { hours })}</button>`,
         )}</p>
-        <ul class="free-seats">${this.free
+        <ul class="free-seats">${this.availableSeats
           .filter((seat) => seat.area === this.area)
           .map(
             (seat) => html`
-          <li class=${widthOf(nameOf(seat)) > 8 ? 'long' : ''}><button data-seat=${seat.id} ?disabled=${isBusy}
-            @click=${() => attempt(() => this.proven((code) => this.sitDown(seat, code)))}>
+          <li class=${displayWidth(seatLabel(seat)) > 8 ? 'long' : ''}><button data-seat=${seat.id} ?disabled=${isBusy}
+            @click=${() => attempt(() => this.withProof((code) => this.sitDown(seat, code)))}>
             ${seat.label || seat.id}</button></li>`,
           )}</ul>
       </section>`;
@@ -232,16 +234,17 @@ export class Visit {
 
   /**
    * Runs an action, and prompts for the presence code if the server requires one.
-   * @param {(code?: string) => Promise<Visit>} work
+   * @param {(code?: string) => Promise<KioskVisit>} work
    * @param {string} [digits]
    */
-  async proven(work, digits) {
+  async withProof(work, digits) {
     try {
       await work(digits);
-      this.asked = undefined;
+      this.actionAwaitingCode = undefined;
     } catch (error) {
       const isCodeNeeded = error instanceof Problem && error.reason === 'CODE_NEEDED';
-      this.asked = isCodeNeeded || (digits && error instanceof Problem && error.allowsAnotherCode) ? work : undefined;
+      this.actionAwaitingCode =
+        isCodeNeeded || (digits && error instanceof Problem && error.allowsAnotherCode) ? work : undefined;
       if (!isCodeNeeded) {
         throw error;
       }
@@ -255,19 +258,21 @@ export class Visit {
     const query = new URLSearchParams({ area: seat.area ?? '' });
     const rules = await this.ask(`/v1/branches/${encodeURIComponent(this.branch)}/bookingRules?${query}`);
     const millis = this.hours * hourMillis;
-    const freeUntil = seat.available_until ? time(seat.available_until).getTime() : Infinity;
-    const closesAt = this.open.find((each) => each.start <= now && now < each.end)?.end ?? Infinity;
+    const freeUntil = seat.available_until ? parseTime(seat.available_until).getTime() : Infinity;
+    const closesAt = this.openPeriods.find((each) => each.start <= now && now < each.end)?.end ?? Infinity;
     const end = Math.min(
       rules.slots ? chooseSlotEnd(now, millis, rules, freeUntil, closesAt) : roundEnd(now, millis, rules),
       freeUntil,
       closesAt,
     );
-    const newReservation = await this.change(`/v1/seats/${seat.id}:sitDown`, {
+    const newReservation = await this.post(`/v1/seats/${seat.id}:sitDown`, {
       end_time: new Date(end).toISOString(),
       code,
     });
-    const [label, context] = [nameOf(seat), contextOf(isRoom(seat))];
-    return this.look(say('kiosk-CHECK_IN-done', { label, context, until: formatEnd(time(newReservation.end_time)) }));
+    const [label, context] = [seatLabel(seat), textContext(isRoom(seat))];
+    return this.refresh(
+      say('kiosk-CHECK_IN-done', { label, context, until: formatEnd(parseTime(newReservation.end_time)) }),
+    );
   }
 
   /**
@@ -275,15 +280,16 @@ export class Visit {
    * @param {string} path
    * @param {object} body
    */
-  async change(path, body) {
+  async post(path, body) {
     try {
       return await this.ask(path, body);
     } catch (error) {
-      await this.look();
+      await this.refresh();
       throw error;
     }
   }
 }
 
-/** @param {Visit['mine']} mine */
-const hasStartedReservation = (mine) => mine.some(({ reservation }) => time(reservation.start_time) <= libraryNow());
+/** @param {KioskVisit['mine']} mine */
+const hasStartedReservation = (mine) =>
+  mine.some(({ reservation }) => parseTime(reservation.start_time) <= libraryNow());

@@ -3,7 +3,7 @@
  * numbers awaiting entry, and overdue keys.
  */
 
-import { allRules, ask } from '../api.js';
+import { fetchAllRules, ask } from '../api.js';
 import { desk, loadOptional, may, branchPath } from './desk.js';
 
 /** @typedef {import('./desk.js').Schemas} Schemas */
@@ -26,7 +26,7 @@ let latestAttention = noAttention;
 /** Requests are numbered, so that a late response doesn't overwrite a newer one. */
 const requestNumbers = { asked: 0, answered: 0 };
 
-export const attention = () => (latestAttention.branch === desk.branch ? latestAttention : noAttention);
+export const currentAttention = () => (latestAttention.branch === desk.branch ? latestAttention : noAttention);
 
 export async function loadAttention() {
   const { branch } = desk;
@@ -37,7 +37,7 @@ export async function loadAttention() {
   /** @type {[{reservations: import('./desk.js').Reservation[]}, Schemas['BookingRules'][]]} */
   const [{ reservations }, libraryRules] = await Promise.all([
     may('manage') ? ask(`${branchPath(branch)}/approvals`) : { reservations: [] },
-    allRules(),
+    fetchAllRules(),
   ]);
   const rules = libraryRules.filter((each) => !each.branch || each.branch === branch);
   /** @type {Schemas['AreaPresence'][]} */
@@ -70,7 +70,7 @@ const lending = {
   overdue: 0,
 };
 
-export async function loadLending() {
+export async function loadLoanAttention() {
   const { branch } = desk;
   if (!branch || !may('desk')) {
     return;
@@ -88,8 +88,8 @@ export async function loadLending() {
   }
 }
 
-export const lendingAttention = () => (lending.branch === desk.branch ? lending : { awaited: [], overdue: 0 });
+export const loanAttention = () => (lending.branch === desk.branch ? lending : { awaited: [], overdue: 0 });
 
-export const refreshAttention = () => Promise.all([loadOptional(loadAttention), loadOptional(loadLending)]);
+export const refreshAttention = () => Promise.all([loadOptional(loadAttention), loadOptional(loadLoanAttention)]);
 
 setInterval(() => !document.hidden && refreshAttention(), pollMillis);

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { ask, Problem } from '../api.js';
-import { datedPeriod } from '../times.js';
+import { formatDatedPeriod } from '../times.js';
 import { say } from '../words.js';
 import { desk, sayOfSeat, seatName } from './desk.js';
 
@@ -32,7 +32,7 @@ const seatText = (text, seat = '') =>
 function describeEffect(each) {
   switch (each.effect) {
     case 'SHORTENED':
-      return say('staff.will-keep', { when: datedPeriod(each.new_start_time, each.new_end_time) });
+      return say('staff.will-keep', { when: formatDatedPeriod(each.new_start_time, each.new_end_time) });
     case 'MOVED':
       return seatText('staff.will-move', each.new_seat);
     default:
@@ -41,7 +41,7 @@ function describeEffect(each) {
 }
 
 /** @param {Preview[]} previews */
-export const effects = (previews) => html`
+export const effectsView = (previews) => html`
   <p role="status">${effectNames
     .filter((name) => sum(previews, name))
     .map((name) => say(`staff.preview-${name}`, { count: sum(previews, name) }))
@@ -54,7 +54,7 @@ export const effects = (previews) => html`
       .map(
         (each) => html`
       <li>${each.user_name} <small>${seatText('staff.seat-named', each.seat)},
-        ${datedPeriod(each.start_time, each.end_time)}</small>
+        ${formatDatedPeriod(each.start_time, each.end_time)}</small>
         <span class="turns">→</span> ${describeEffect(each)}</li>`,
       )}</ul>`
       : nothing
@@ -66,13 +66,15 @@ export const effects = (previews) => html`
  * @param {string} path
  * @param {string} previewPath
  */
-export function previewedHours(path, previewPath) {
+export function hoursChangeWithPreview(path, previewPath) {
   /** @type {Preview[]} */
   let previews = [];
   const nonBlockingCounts = () => nonBlockingEffects.map((name) => sum(previews, name));
   return {
     view: () =>
-      desk.refusal === 'CLOSING_HITS_RESERVATIONS' || nonBlockingCounts().some(Boolean) ? effects(previews) : nothing,
+      desk.refusal === 'CLOSING_HITS_RESERVATIONS' || nonBlockingCounts().some(Boolean)
+        ? effectsView(previews)
+        : nothing,
     send: async (/** @type {object} */ body) => {
       const shownCounts = nonBlockingCounts().join();
       previews = [await ask(previewPath, { verb: 'POST', body })];

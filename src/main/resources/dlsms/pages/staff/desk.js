@@ -3,10 +3,10 @@
 import { ask, Problem } from '../api.js';
 import { rememberLanguage } from '../library.js';
 import { LiveSeats } from '../live.js';
-import { sessionBegins, sessionEnds } from '../session.js';
-import { contextOf, isRoom, nameOf } from '../standing.js';
+import { markSignedIn, markSignedOut } from '../session.js';
+import { textContext, isRoom, seatLabel } from '../standing.js';
 import { useZone, currentZone } from '../times.js';
-import { byName, count, say } from '../words.js';
+import { byName, sayCount, say } from '../words.js';
 import { closeDialog } from './dialog.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
@@ -53,9 +53,9 @@ export const desk = {
   isBusy: false,
   /** The error message and the confirmation message to show. */
   problem: '',
-  said: '',
+  statusMessage: '',
   /** Whether a dialog has just been closed. */
-  isReturning: false,
+  isDialogJustClosed: false,
   /** The API reason code of the last refusal. */
   refusal: '',
   /** @type {(() => Drawn) | undefined} */
@@ -127,7 +127,7 @@ export async function refreshInBackground(work) {
   } catch (error) {
     showRefusal(error);
     lastRefreshError = desk.problem;
-    if (error instanceof Problem && error.isPassing) {
+    if (error instanceof Problem && error.isOutage) {
       clearTimeout(retryTimer);
       retryTimer = setTimeout(() => page === desk.page && refreshInBackground(work), retryMillis);
     }
@@ -183,15 +183,15 @@ export async function attempt(work, confirmation = '') {
   };
   desk.problem = '';
   desk.refusal = '';
-  if (desk.said) {
+  if (desk.statusMessage) {
     // Clear the previous action's confirmation, so that it isn't mistaken for the result of this action.
-    desk.said = '';
+    desk.statusMessage = '';
     show();
   }
   const busyTimer = setTimeout(() => document.body.classList.add('slow'), busyDelayMillis);
   try {
     await work();
-    desk.said ||= confirmation;
+    desk.statusMessage ||= confirmation;
   } catch (error) {
     showRefusal(error);
   } finally {
@@ -200,7 +200,7 @@ export async function attempt(work, confirmation = '') {
     desk.isBusy = false;
     finish();
     show();
-    clearConfirmationLater(desk.said);
+    clearConfirmationLater(desk.statusMessage);
   }
 }
 
@@ -211,8 +211,8 @@ export async function attempt(work, confirmation = '') {
 function clearConfirmationLater(confirmation) {
   if (confirmation) {
     setTimeout(() => {
-      if (desk.said === confirmation) {
-        desk.said = '';
+      if (desk.statusMessage === confirmation) {
+        desk.statusMessage = '';
         show();
       }
     }, confirmationMillis);
@@ -225,7 +225,7 @@ export function showRefusal(error) {
     throw error;
   }
   if (error.isSignedOut) {
-    signedOut();
+    clearSession();
   }
   desk.problem = error.message;
   desk.refusal = error.reason;
@@ -234,10 +234,10 @@ export function showRefusal(error) {
 // Dialogs ------------------------------------------------------------------------------------------------------------
 
 /** @param {() => Drawn} view is called on every render */
-export function open(view) {
+export function showDialog(view) {
   desk.problem = '';
   desk.refusal = '';
-  desk.said = '';
+  desk.statusMessage = '';
   desk.dialog = view;
   show();
   // Focus the first field instead of the close button.
@@ -246,14 +246,14 @@ export function open(view) {
   /** @type {HTMLElement | null} */ (firstControl)?.focus();
 }
 
-export function close() {
+export function dismissDialog() {
   // Close the dialog before removing it, so that the browser restores the previous focus.
   closeDialog(document.querySelector('dialog'));
   desk.dialog = undefined;
   desk.problem = '';
-  desk.isReturning = true;
+  desk.isDialogJustClosed = true;
   setTimeout(() => {
-    desk.isReturning = false;
+    desk.isDialogJustClosed = false;
     show();
   }, announceDelayMillis);
   show();
@@ -291,9 +291,9 @@ export const isStaff = () => may('desk') || may('reports');
 export const worksEverywhere = () => may('full') || Boolean(desk.user?.staff_of_all_branches);
 
 /** @param {User | undefined} user */
-export async function enter(user) {
+export async function startSession(user) {
   desk.user = user;
-  sessionBegins();
+  markSignedIn();
   rememberLanguage(user);
   if (isStaff()) {
     await refreshBranches();
@@ -304,10 +304,10 @@ export async function enter(user) {
   }
 }
 
-export function signedOut() {
+export function clearSession() {
   desk.user = undefined;
   desk.dialog = undefined;
-  sessionEnds();
+  markSignedOut();
   desk.live?.close();
   desk.live = undefined;
 }
@@ -326,7 +326,7 @@ export async function refreshAreas() {
 }
 
 /** @returns {Promise<Schemas['OpeningHours'][]>} */
-export const allHours = async () => (await ask('/v1/openingHours')).opening_hours;
+export const fetchAllHours = async () => (await ask('/v1/openingHours')).opening_hours;
 
 /**
  * Returns the time zone that is set for a branch or for all branches, if any.
@@ -346,7 +346,7 @@ export async function selectBranch(branch) {
     localStorage.setItem(lastBranchKey, branch);
     try {
       useZone((await ask(`${branchPath(branch)}/openDays?day_count=1`)).time_zone);
-      desk.lacksZone = currentZone() === 'UTC' && may('manage') && !zoneOf(await allHours(), branch);
+      desk.lacksZone = currentZone() === 'UTC' && may('manage') && !zoneOf(await fetchAllHours(), branch);
       await refreshAreas();
     } catch (error) {
       setTimeout(
@@ -366,7 +366,7 @@ export async function selectBranch(branch) {
 // Names --------------------------------------------------------------------------------------------------------------
 
 /** @param {{id: number, label?: string} | undefined} seat */
-export const seatName = (seat) => (seat ? nameOf(seat) : '');
+export const seatName = (seat) => (seat ? seatLabel(seat) : '');
 
 /** @param {number | undefined} id */
 export const seatNameOf = (id) => seatName(desk.live?.seats.get(id ?? 0) ?? { id: id ?? 0 });
@@ -378,7 +378,7 @@ export const seatNameOf = (id) => seatName(desk.live?.seats.get(id ?? 0) ?? { id
  * @param {import('../words.js').Values} [values]
  */
 export const sayOfSeat = (text, id, values) =>
-  say(text, { seat: seatNameOf(id), context: contextOf(isRoom(desk.live?.seats.get(id ?? 0))), ...values });
+  say(text, { seat: seatNameOf(id), context: textContext(isRoom(desk.live?.seats.get(id ?? 0))), ...values });
 
 /** @param {number | undefined} id */
 export const seatKind = (id) => say(isRoom(desk.live?.seats.get(id ?? 0)) ? 'staff.has-group_room' : 'staff.seat');
@@ -387,12 +387,12 @@ export const seatKind = (id) => say(isRoom(desk.live?.seats.get(id ?? 0)) ? 'sta
  * Returns a count such as "4 seats", "2 rooms" or "4 seats · 2 rooms".
  * @param {Seat[]} seatList
  */
-export function seatCount(seatList) {
+export function seatCountText(seatList) {
   const roomCount = seatList.filter(isRoom).length;
   const deskCount = seatList.length - roomCount;
   return [
-    (deskCount || !roomCount) && count('staff.seat-count', deskCount),
-    roomCount && count('staff.room-count', roomCount),
+    (deskCount || !roomCount) && sayCount('staff.seat-count', deskCount),
+    roomCount && sayCount('staff.room-count', roomCount),
   ]
     .filter(Boolean)
     .join(' · ');
@@ -408,7 +408,7 @@ export const branchName = () => desk.branches.find((each) => each.id === desk.br
  * @param {string} [area]
  * @returns {Seat[]}
  */
-export const seats = (area) =>
+export const branchSeats = (area) =>
   [...(desk.live?.seats.values() ?? [])]
     .filter((seat) => area === undefined || seat.area === area)
     .sort((one, other) => byName(seatName(one), seatName(other)));

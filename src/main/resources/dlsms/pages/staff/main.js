@@ -5,9 +5,9 @@ import { ask, Problem } from '../api.js';
 import '../prompts.js';
 import { loadLibrary } from '../library.js';
 import { handleSignInRedirect, signOutOfUniversity, mayHaveSession, watchActivity } from '../session.js';
-import { signIn } from './account/sign-in.js';
-import { clock } from '../times.js';
-import { languages, language, say, speak } from '../words.js';
+import { signInPage } from './account/sign-in.js';
+import { formatClock } from '../times.js';
+import { languages, language, say, switchLanguage } from '../words.js';
 import { refreshAttention } from './attention.js';
 import { capacityNotice, refreshCapacity } from './cluster/capacity.js';
 import { healthNotice, refreshHealth } from './cluster/health.js';
@@ -15,21 +15,21 @@ import {
   attempt,
   branchName,
   selectBranch,
-  close,
+  dismissDialog,
   desk,
   setRenderer,
-  enter,
+  startSession,
   isStaff,
   awaitPendingReads,
   may,
   show,
-  signedOut,
+  clearSession,
 } from './desk.js';
 import { openDialog } from './dialog.js';
-import { firstSteps, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
-import { errorAlert, tabs, value } from './parts.js';
+import { firstStepsPage, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
+import { errorAlert, tabs, inputValue } from './parts.js';
 import { attentionCount } from './reservations/needs.js';
-import { today } from './reservations/today.js';
+import { todayPage } from './reservations/today.js';
 import { zoneNotice } from './settings/time-zone.js';
 import { hasFailedWith } from './view-state.js';
 
@@ -60,10 +60,10 @@ const groups = /** @type {const} */ (['desk', 'insights', 'setup']);
 
 /** @type {Record<string, Entry>} */
 const pages = {
-  start: { title: 'steps.title', page: () => firstSteps, needs: ['administer'] },
+  start: { title: 'steps.title', page: () => firstStepsPage, needs: ['administer'] },
   today: {
     title: 'staff.today',
-    page: () => today,
+    page: () => todayPage,
     needs: ['desk'],
     isOfLibrary: true,
     group: 'desk',
@@ -72,25 +72,25 @@ const pages = {
   seats: { title: 'staff.seats', page: async () => (await import('./seats/seats.js')).seatsPage, needs: ['manage'] },
   hours: {
     title: 'staff.hours',
-    page: async () => (await import('./settings/hours.js')).hours,
+    page: async () => (await import('./settings/hours.js')).hoursPage,
     needs: ['manage'],
     isOfLibrary: true,
   },
   rules: {
     title: 'staff.rules',
-    page: async () => (await import('./settings/rules.js')).rules,
+    page: async () => (await import('./settings/rules.js')).rulesPage,
     needs: ['manage'],
     isOfLibrary: true,
   },
   screens: {
     title: 'screens.title',
-    page: async () => (await import('./presence/screens.js')).screens,
+    page: async () => (await import('./presence/screens.js')).screensPage,
     needs: ['manage'],
     isOfLibrary: true,
   },
   waiting: {
     title: 'staff.waiting',
-    page: async () => (await import('./reservations/waiting.js')).waiting,
+    page: async () => (await import('./reservations/waiting.js')).waitlistPage,
     needs: ['desk'],
     isOfLibrary: true,
     group: 'desk',
@@ -98,40 +98,40 @@ const pages = {
   },
   loans: {
     title: 'lending.title',
-    page: async () => (await import('./loans/lending.js')).lending,
+    page: async () => (await import('./loans/lending.js')).lendingPage,
     needs: ['desk'],
     isOfLibrary: true,
     group: 'desk',
   },
   people: {
     title: 'staff.people',
-    page: async () => (await import('./account/people.js')).people,
+    page: async () => (await import('./account/people.js')).peoplePage,
     needs: ['manage'],
     group: 'desk',
   },
   accounts: {
     title: 'ends.title',
-    page: async () => (await import('./account/account-ends.js')).accountEnds,
+    page: async () => (await import('./account/account-ends.js')).accountExpiryPage,
     needs: ['administer'],
     isUnlisted: true,
     group: 'desk',
   },
   reports: {
     title: 'staff.reports',
-    page: async () => (await import('./reports/reports.js')).reports,
+    page: async () => (await import('./reports/reports.js')).reportsPage,
     needs: ['reports'],
     isOfLibrary: true,
     group: 'insights',
   },
   library: {
     title: 'staff.library',
-    page: async () => (await import('./settings/library.js')).library,
+    page: async () => (await import('./settings/library.js')).libraryPage,
     needs: ['administer'],
     menuTitle: 'staff.library-and-texts',
   },
   terms: {
     title: 'staff.terms',
-    page: async () => (await import('./settings/terms.js')).terms,
+    page: async () => (await import('./settings/terms.js')).termsPage,
     needs: ['administer'],
     tabOf: 'library',
   },
@@ -143,23 +143,23 @@ const pages = {
   },
   import: {
     title: 'transfer.title',
-    page: async () => (await import('./imports/transfer.js')).transfer,
+    page: async () => (await import('./imports/transfer.js')).importExportPage,
     needs: ['administer'],
   },
   messages: {
     title: 'staff.messages',
-    page: async () => (await import('./messages/messages.js')).messages,
+    page: async () => (await import('./messages/messages.js')).messagesPage,
     needs: ['operate'],
   },
   log: {
     title: 'staff.log',
-    page: async () => (await import('./audit/log.js')).log,
+    page: async () => (await import('./audit/log.js')).auditLogPage,
     needs: ['administer', 'operate'],
     group: 'insights',
   },
   cluster: {
     title: 'staff.cluster',
-    page: async () => (await import('./cluster/cluster.js')).cluster,
+    page: async () => (await import('./cluster/cluster.js')).clusterPage,
     needs: ['operate'],
   },
 };
@@ -190,7 +190,7 @@ async function showRequestedPage() {
     visiblePage = name;
     desk.dialog = undefined;
     desk.problem = '';
-    desk.said = '';
+    desk.statusMessage = '';
     document.title = say(pages[name].title);
     if (hasStaffAccess()) {
       page.enter?.();
@@ -210,7 +210,7 @@ setRenderer(() => {
       : desk.user
         ? accessDeniedPage()
         : desk.isKnown
-          ? signIn(onSignedIn)
+          ? signInPage(onSignedIn)
           : desk.isSlow
             ? loadingPage()
             : nothing,
@@ -228,13 +228,13 @@ const signOut = () =>
   attempt(async () => {
     await awaitPendingReads();
     await ask('/v1/sessions/current', { verb: 'DELETE' });
-    signedOut();
+    clearSession();
     signOutOfUniversity();
   });
 
 /** @param {import('./desk.js').User} user */
 async function onSignedIn(user) {
-  await enter(user);
+  await startSession(user);
   await showRequestedPage(); // this user may have a different start page
 }
 
@@ -254,7 +254,7 @@ const welcome = () => html`
 /** @param {Event} event */
 const chooseBranch = (event) =>
   attempt(async () => {
-    await selectBranch(value(event));
+    await selectBranch(inputValue(event));
     refreshSteps();
     await refreshAttention();
   });
@@ -339,7 +339,7 @@ const workspace = () => html`
       ${isPermitted(pages.start) ? stepsLink(visiblePage === 'start') : nothing}
       <a class="to-students" href="/">${say('staff.student-view')}</a>
       <select aria-label=${say('staff.language')} lang=${language}
-          @change=${(/** @type {Event} */ event) => speak(value(event))}>
+          @change=${(/** @type {Event} */ event) => switchLanguage(inputValue(event))}>
         ${Object.entries(languages).map(
           ([id, name]) => html`
           <option value=${id} lang=${id} ?selected=${id === language}>${name}</option>`,
@@ -351,9 +351,9 @@ const workspace = () => html`
     ${
       desk.dialog
         ? nothing
-        : desk.live?.isOld()
+        : desk.live?.mayBeStale()
           ? html`<p class="alert" role="status">
-      ${say('hall-stale', { time: clock(new Date(desk.live.lostAt ?? 0)) })}</p>`
+      ${say('hall-stale', { time: formatClock(new Date(desk.live.lostAt ?? 0)) })}</p>`
           : hasFailedWith(desk.problem)
             ? nothing
             : errorAlert()
@@ -364,14 +364,14 @@ const workspace = () => html`
     ${entryTabs()}
     ${!desk.branch && pages[visiblePage].isOfLibrary ? welcome() : desk.page?.view()}
   </main>
-  <p class="said" role="status">${desk.dialog || desk.isReturning ? '' : desk.said}</p>
+  <p class="said" role="status">${desk.dialog || desk.isDialogJustClosed ? '' : desk.statusMessage}</p>
   ${
     desk.dialog
       ? html`
     <dialog aria-labelledby="dialog-title" @cancel=${(/** @type {Event} */ event) => {
       event.preventDefault();
-      close();
-    }}>${desk.dialog()}<p class="said" role="status">${desk.said}</p></dialog>`
+      dismissDialog();
+    }}>${desk.dialog()}<p class="said" role="status">${desk.statusMessage}</p></dialog>`
       : nothing
   }`;
 
@@ -384,14 +384,14 @@ async function start() {
   }, slowResponseMillis);
   while (mayHaveSession()) {
     try {
-      await enter((await ask('/v1/sessions/current')).user);
+      await startSession((await ask('/v1/sessions/current')).user);
       break;
     } catch (error) {
       if (!(error instanceof Problem)) {
         throw error;
       }
-      if (!error.isPassing) {
-        signedOut();
+      if (!error.isOutage) {
+        clearSession();
         break;
       }
       desk.user = undefined; // user data is incomplete

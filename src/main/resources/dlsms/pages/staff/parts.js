@@ -4,23 +4,23 @@ import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
 import { saveFile } from '../save-file.js';
 import { isClosed, overlaps } from '../standing.js';
-import { libraryNow, time } from '../times.js';
+import { libraryNow, parseTime } from '../times.js';
 import { locale, say } from '../words.js';
-import { csv } from './imports/csv.js';
-import { areaName, attempt, close, desk, seatName, seats } from './desk.js';
-import { xlsx } from './imports/xlsx.js';
+import { toCsv } from './imports/csv.js';
+import { areaName, attempt, dismissDialog, desk, seatName, branchSeats } from './desk.js';
+import { toXlsx } from './imports/xlsx.js';
 
 /** @typedef {import('./desk.js').Drawn} Drawn */
 
 /** @param {Event} event */
-export const value = (event) => /** @type {HTMLInputElement} */ (event.target).value;
+export const inputValue = (event) => /** @type {HTMLInputElement} */ (event.target).value;
 
 /**
  * Returns a form's values by field name. A checked box has the value `on`.
  * @param {HTMLFormElement} formElement
  * @returns {Record<string, string>}
  */
-export const valuesOf = (formElement) =>
+export const formValues = (formElement) =>
   Object.fromEntries(
     [...new FormData(formElement)].map(([name, text]) => [name, typeof text === 'string' ? text.trim() : '']),
   );
@@ -31,7 +31,7 @@ export const valuesOf = (formElement) =>
  */
 export function submittedValues(event) {
   event.preventDefault();
-  return valuesOf(/** @type {HTMLFormElement} */ (event.target));
+  return formValues(/** @type {HTMLFormElement} */ (event.target));
 }
 
 /**
@@ -63,7 +63,9 @@ export const form = (title, content, submitAction, extraButtons) => html`
     return submitAction && attempt(() => submitAction.send(values), submitAction.said);
   }}>
     <header class="row"><h2 class="grow" id="dialog-title">${title}</h2>
-      <button type="button" class="quiet close" aria-label=${say('staff.close')} @click=${close}>✕</button></header>
+      <button type="button" class="quiet close" aria-label=${say(
+        'staff.close',
+      )} @click=${dismissDialog}>✕</button></header>
     ${errorAlert()}
     ${content}
     <footer class="row">${extraButtons ?? nothing}<span class="grow"></span>
@@ -93,7 +95,7 @@ export const findPeople = async (text) =>
   (await ask(`/v1/users?page_size=${searchResultsMax}&query=${encodeURIComponent(text)}`)).users;
 
 /** Returns a hint if `findPeople` may have left out matches. @param {unknown[]} people */
-export const moreHint = (people) =>
+export const moreMatchesHint = (people) =>
   people.length < searchResultsMax
     ? ''
     : say('today.found-first', { number: searchResultsMax, count: searchResultsMax });
@@ -144,14 +146,14 @@ export function unavailableReason(seat, from, until) {
  * @param {import('./desk.js').Seat} seat @param {Date} until
  */
 export const unknownPeriodWarning = ({ more_taken_from: from }, until) =>
-  from && time(from) < until ? say('staff.maybe-taken') : '';
+  from && parseTime(from) < until ? say('staff.maybe-taken') : '';
 
 /**
  * @param {(seat: import('./desk.js').Seat) => boolean} [predicate]
  * @param {(seat: import('./desk.js').Seat) => string} [note]
  */
 export const seatChoices = (predicate = () => true, note = () => '') =>
-  seats()
+  branchSeats()
     .filter(predicate)
     .map((seat) => ({
       id: seat.id ?? 0,
@@ -159,7 +161,7 @@ export const seatChoices = (predicate = () => true, note = () => '') =>
     }));
 
 /** Renders the "cancel reservations" checkbox once the API has refused a change that conflicts with reservations. */
-export const cancelBox = () =>
+export const cancelConflictsBox = () =>
   desk.refusal === 'CLOSING_HITS_RESERVATIONS' ? checkbox(say('staff.cancel-those'), 'cancel_reservations') : nothing;
 
 /** Renders the reason field. Its hint says whether the reason is shown to the affected user or only audit-logged. */
@@ -173,10 +175,10 @@ const csvSeparator = (0.5).toLocaleString(locale).includes(',') ? ';' : ',';
  * @param {string} name
  * @param {string[][]} rows
  */
-export function save(name, rows) {
+export function saveTable(name, rows) {
   saveFile(
     name,
-    name.endsWith('.xlsx') ? xlsx(rows) : new Blob([`\uFEFF${csv(rows, csvSeparator)}`], { type: 'text/csv' }),
+    name.endsWith('.xlsx') ? toXlsx(rows) : new Blob([`\uFEFF${toCsv(rows, csvSeparator)}`], { type: 'text/csv' }),
   );
 }
 
@@ -185,7 +187,7 @@ export function save(name, rows) {
  * @param {Blob} file
  * @returns {Promise<string>}
  */
-export const inBase64 = (file) =>
+export const toBase64 = (file) =>
   new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.onload = () => resolve(String(reader.result).replace(/^[^,]*,/, ''));

@@ -1,10 +1,10 @@
 /**
- * Loads the data of the staff pages. A page passes its initial request to `load`, and renders everything that depends
- * on the response inside `loaded`.
+ * Loads the data of the staff pages. A page passes its initial request to `loadPageData`, and renders everything that
+ * depends on the response inside `withPageData`.
  */
 
 import { nothing } from '../lib/lit-html.js';
-import { loaded as whenLoaded, loading, Read } from '../view-state.js';
+import { whenLoaded, loading, Read } from '../view-state.js';
 import { desk, loadOptional, refreshInBackground, showRefusal, show } from './desk.js';
 
 export { loading };
@@ -34,7 +34,7 @@ function run(request) {
  * Loads the data that the open page needs to render. Use `refreshInBackground` for data that is already shown.
  * @param {() => Promise<void>} work
  */
-export function load(work) {
+export function loadPageData(work) {
   /** @type {Read<void>} */
   const read = new Read(work, { run, isShown: () => read === currentRead(), escalate: showRefusal });
   latestRead = { read, page: desk.page, branch: desk.branch, user: desk.user?.id };
@@ -42,7 +42,7 @@ export function load(work) {
 }
 
 /** Reloads the open page's data after a change. The old content stays visible meanwhile. */
-export function reload() {
+export function reloadPageData() {
   const read = currentRead();
   if (read) {
     refreshInBackground(read.work);
@@ -53,9 +53,9 @@ export function reload() {
  * Updates a part of the page, as after a search. If the page has failed to load, loads all of it instead.
  * @param {() => Promise<void>} work
  */
-export function update(work) {
+export function updatePageData(work) {
   const read = currentRead();
-  return read?.problem ? load(read.work) : refreshInBackground(work);
+  return read?.problem ? loadPageData(read.work) : refreshInBackground(work);
 }
 
 /** Whether the page already shows this message in place of its content. @param {string} message */
@@ -69,7 +69,7 @@ export const isLoaded = () => Boolean(currentRead()?.isLoaded);
  * @param {string} [emptyText] replaces the view if it is not an empty string
  * @returns {Drawn}
  */
-export function loaded(view, emptyText = '') {
+export function withPageData(view, emptyText = '') {
   const read = currentRead();
   if (read) {
     return whenLoaded(read, view, emptyText);

@@ -13,7 +13,7 @@ export const weekdayName = (at, length = 'long') =>
   new Date(Date.UTC(2026, 11, 21 + at)).toLocaleDateString(locale, { weekday: length, timeZone: 'UTC' });
 
 /** @param {string} time such as `08:30` or `24:00` */
-export const clockName = (time) =>
+export const formatTimeOfDay = (time) =>
   new Date(`2026-12-21T${time.padStart(5, '0')}Z`).toLocaleTimeString(locale, {
     hour: 'numeric',
     minute: '2-digit',

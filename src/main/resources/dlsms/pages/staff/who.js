@@ -3,10 +3,10 @@
  */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { loaded, Read } from '../view-state.js';
+import { whenLoaded, Read } from '../view-state.js';
 import { say } from '../words.js';
 import { desk, loadOptional, may, showRefusal, show } from './desk.js';
-import { findPeople, moreHint, value } from './parts.js';
+import { findPeople, moreMatchesHint, inputValue } from './parts.js';
 
 /** @typedef {import('./desk.js').User} User */
 
@@ -37,7 +37,7 @@ export function choosePerson(user) {
 
 /** @param {Event} event */
 function onInput(event) {
-  const text = value(event).trim();
+  const text = inputValue(event).trim();
   choosePerson(undefined); // a match for the previous text must not be taken for this one
   if (text.length > 1) {
     /** @type {Read<void>} */
@@ -63,7 +63,7 @@ const matches = () => html`
     (each) => html`<li><button type="button" @click=${() => choosePerson(each)}>
     ${each.name} <small>${each.student_id}</small></button></li>`,
   )}</ul>
-  <small>${moreHint(state.people)}</small>`;
+  <small>${moreMatchesHint(state.people)}</small>`;
 
 export const personPicker = () =>
   state.user
@@ -82,5 +82,5 @@ export const personPicker = () =>
             choosePerson(state.people[0]);
           }
         }}></label>
-    ${state.search ? loaded(state.search, matches, state.people.length ? '' : say('today.found-none')) : nothing}
+    ${state.search ? whenLoaded(state.search, matches, state.people.length ? '' : say('today.found-none')) : nothing}
   </div>`;

@@ -1,17 +1,17 @@
 /** The student actions. Each calls the API and then updates the page. */
 
 import { ask, Problem } from '../api.js';
-import { sentence } from '../refusals.js';
-import { formatEnd, libraryNow, period, shortDay, formatMinutes, time } from '../times.js';
+import { refusalText } from '../refusals.js';
+import { formatEnd, libraryNow, formatPeriod, formatShortDay, formatMinutes, parseTime } from '../times.js';
 import { say } from '../words.js';
 import { areaQuotas } from './account/rules.js';
-import { addOwn, refreshAfter, rulesAt, watchSeat } from './data.js';
+import { addOwnRecords, refreshAfterAction, rulesAt, showSeatOnPlan } from './data.js';
 import {
   groupTextValues,
   areaName,
   attempt,
   seatTextValues,
-  go,
+  goToTab,
   isPending,
   page,
   rememberSeat,
@@ -20,7 +20,7 @@ import {
 import { withProof } from './presence/proof.js';
 import { isTaken, alternativeOfferHandler } from './reservations/instead.js';
 import { extensionMinutesFor } from './reservations/slots.js';
-import { fromNow, rulesAtRequestedStart } from './reservations/wish.js';
+import { notBeforeNow, rulesAtRequestedStart } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
 /** @typedef {import('./page.js').Reservation} Reservation */
@@ -47,17 +47,17 @@ export const act = (work, showsResult = false) =>
     let isOutcomeKnown = true;
     let hasFailed = false;
     try {
-      page.said = await work();
+      page.statusMessage = await work();
       page.chosen = undefined;
     } catch (error) {
-      isOutcomeKnown = !(error instanceof Problem && error.isPassing);
+      isOutcomeKnown = !(error instanceof Problem && error.isOutage);
       hasFailed = true;
       throw error;
     } finally {
       page.undo = isOutcomeKnown && page.undo === undo ? undefined : page.undo;
       if (hasFailed || !showsResult) {
-        await refreshAfter(hasFailed).catch((error) => {
-          error.message = `${page.said} ${error.message}`.trim(); // a success must not look like a failure
+        await refreshAfterAction(hasFailed).catch((error) => {
+          error.message = `${page.statusMessage} ${error.message}`.trim(); // a success must not look like a failure
           throw error;
         });
       }
@@ -89,17 +89,17 @@ async function showReserved(batch) {
   const [first] = batch;
   const seat = first.seat_id;
   const isAhead = Boolean(page.start);
-  await addOwn(batch);
-  Object.assign(page, { together: 1, weeks: 1, isAsking: false });
-  const isOnPlan = !first.party && batch.every((each) => +time(each.start_time) === page.start?.getTime());
-  if (first.party?.guests.length || isPending(first) || (time(first.start_time) > libraryNow() && !isOnPlan)) {
+  await addOwnRecords(batch);
+  Object.assign(page, { together: 1, weeks: 1, isPickingTime: false });
+  const isOnPlan = !first.party && batch.every((each) => +parseTime(each.start_time) === page.start?.getTime());
+  if (first.party?.guests.length || isPending(first) || (parseTime(first.start_time) > libraryNow() && !isOnPlan)) {
     page.start = undefined;
-    go('mine');
+    goToTab('mine');
   }
-  const [start, end] = [time(first.start_time), time(first.end_time)];
+  const [start, end] = [parseTime(first.start_time), parseTime(first.end_time)];
   const confirmation = confirmSeat(seat, end);
   const message = isAhead
-    ? say('seats.said-reserved', { ...seatTextValues(seat), when: period(start, end) })
+    ? say('seats.said-reserved', { ...seatTextValues(seat), when: formatPeriod(start, end) })
     : confirmation;
   return isPending(first)
     ? say('party.said-held', seatTextValues(seat))
@@ -120,11 +120,11 @@ async function createBatch(batch, people) {
     if (error instanceof Problem && error.details.item) {
       const { item, ...details } = error.details;
       const { seat_id: seat, start_time: start } = batch[Number(item) - 1];
-      const day = shortDay(start);
-      error.message = `${seatName(seat)}, ${day}: ${sentence({ reason: error.reason, details })}`;
+      const day = formatShortDay(start);
+      error.message = `${seatName(seat)}, ${day}: ${refusalText({ reason: error.reason, details })}`;
       const otherWeeks = batch.filter((each) => each.start_time.getTime() !== start.getTime());
       if (otherWeeks.length) {
-        page.wayOut = { text: say('several.without', { day }), act: () => reserveAll(otherWeeks, people) };
+        page.suggestion = { text: say('several.without', { day }), act: () => reserveAll(otherWeeks, people) };
       }
     }
     throw error;
@@ -141,7 +141,7 @@ const offerEarlierEndOnRefusal = ([first, ...rest], people, retry) =>
     wanted: { ...first, ...people },
     ends: rest.length ? [] : undefined,
     until: (end) => ({
-      text: say('out.instead', { when: period(first.start_time, end) }),
+      text: say('out.instead', { when: formatPeriod(first.start_time, end) }),
       act: () => retry({ ...first, end_time: end }),
     }),
   });
@@ -242,7 +242,7 @@ export function moveTo(oldReservation, seat, times) {
       wanted: { seat_id: seat.id, ...times },
       old: oldReservation,
       until: (end) => ({
-        text: say('change.to', { when: period(times.start_time, end) }),
+        text: say('change.to', { when: formatPeriod(times.start_time, end) }),
         act: () => moveTo(oldReservation, seat, { ...times, end_time: end }),
       }),
     });
@@ -259,20 +259,23 @@ async function move(oldReservation, seat, times, code) {
     code,
     ...times,
   });
-  const [from, until] = [time(movedReservation.start_time), time(movedReservation.end_time)];
-  const oldTimes = times && { start_time: time(oldReservation.start_time), end_time: time(oldReservation.end_time) };
+  const [from, until] = [parseTime(movedReservation.start_time), parseTime(movedReservation.end_time)];
+  const oldTimes = times && {
+    start_time: parseTime(oldReservation.start_time),
+    end_time: parseTime(oldReservation.end_time),
+  };
   const name = seatName(seat.id);
   page.undo =
     times && from <= libraryNow()
       ? undefined
       : {
           // a started reservation can't be moved back
-          text: say('undo.changed', { to: times ? `${name}, ${period(from, until)}` : name }),
+          text: say('undo.changed', { to: times ? `${name}, ${formatPeriod(from, until)}` : name }),
           freed: [oldReservation],
           act: () => moveTo(movedReservation, { id: oldReservation.seat_id }, oldTimes),
         };
   if (page.changing) {
-    go('mine');
+    goToTab('mine');
   }
   return confirmSeat(seat.id, until);
 }
@@ -300,7 +303,7 @@ export const reportProblem = (oldReservation, kind) =>
   });
 
 /** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} method */
-export function change(group, method) {
+export function changePresence(group, method) {
   const remaining = [...group]; // a retry with a code skips completed ones
   return actWithProof(async (code) => {
     let updatedReservation;
@@ -336,7 +339,7 @@ export const cancelOrCheckOut = (batch) =>
           act: () => undoAll(remaining),
         };
       } catch (error) {
-        if (!(error instanceof Problem) || error.isPassing) {
+        if (!(error instanceof Problem) || error.isOutage) {
           throw error;
         }
         refusal ??= error; // continue: later weeks may still be cancellable
@@ -370,7 +373,7 @@ const undoAll = (remaining) =>
     if (refusal) {
       throw refusal;
     }
-    return rest.length ? say('several.said', { count: rest.length + 1 }) : confirmSeat(seat, time(until));
+    return rest.length ? say('several.said', { count: rest.length + 1 }) : confirmSeat(seat, parseTime(until));
   });
 
 /**
@@ -388,7 +391,7 @@ const undoOne = (oldReservation, code) =>
     const guests = oldReservation.party?.guests
       .filter((each) => each.answer !== 'DECLINED')
       .map((each) => each.invited_as);
-    const times = { start_time: fromNow(time(oldReservation.start_time)), end_time: oldReservation.end_time };
+    const times = { start_time: notBeforeNow(parseTime(oldReservation.start_time)), end_time: oldReservation.end_time };
     return post('/v1/reservations', {
       seat_id: oldReservation.seat_id,
       ...times,
@@ -403,15 +406,19 @@ const shortExtensionMinutes = 15;
 /** @param {Reservation[]} group reservations for the same time @param {Date} end @returns {Promise<void>} */
 export function changeEnd(group, end) {
   const [oldReservation] = group;
-  const minutes = extensionMinutesFor(rulesAt(oldReservation), time(oldReservation.end_time), shortExtensionMinutes);
+  const minutes = extensionMinutesFor(
+    rulesAt(oldReservation),
+    parseTime(oldReservation.end_time),
+    shortExtensionMinutes,
+  );
   const findAnother = () => {
-    go('seats');
-    watchSeat({ ...oldReservation, start_time: oldReservation.end_time, end_time: end.toISOString() });
+    goToTab('seats');
+    showSeatOnPlan({ ...oldReservation, start_time: oldReservation.end_time, end_time: end.toISOString() });
   };
   const onRefusal = alternativeOfferHandler({
-    wanted: { seat_id: oldReservation.seat_id, start_time: time(oldReservation.start_time), end_time: end },
+    wanted: { seat_id: oldReservation.seat_id, start_time: parseTime(oldReservation.start_time), end_time: end },
     old: oldReservation,
-    ends: group.length > 1 ? [] : [new Date(+time(oldReservation.end_time) + minutes * 60_000)],
+    ends: group.length > 1 ? [] : [new Date(+parseTime(oldReservation.end_time) + minutes * 60_000)],
     until: (earlierEnd) => ({
       text: say('mine.extend', { span: formatMinutes(minutes) }),
       act: () => changeEnd(group, earlierEnd),
@@ -443,7 +450,7 @@ export const joinWaitlist = (from, until, seat) =>
  * @param {WaitlistEntry} entry @param {string} text
  */
 async function showWaiting(entry, text) {
-  await addOwn([], [entry]);
+  await addOwnRecords([], [entry]);
   page.outcome = { text, isTrue: () => page.waiting.some(({ id, held }) => id === entry.id && !held) };
   return text;
 }

@@ -5,10 +5,10 @@
 
 import { ask } from '../api.js';
 import { overlaps } from '../standing.js';
-import { date, time } from '../times.js';
-import { pathOf } from './overview.js';
+import { isoDate, parseTime } from '../times.js';
+import { branchPath } from './overview.js';
 import { page } from './page.js';
-import { reader } from './reads.js';
+import { createReader } from './reads.js';
 import { daysAfter } from './reservations/slots.js';
 
 /** @typedef {import('./page.js').Notice} Notice */
@@ -25,17 +25,17 @@ const [daysBefore, dayCount] = [2, 5];
  */
 async function isClosed({ seat_id: id, start_time: start, end_time: end }) {
   const seat = page.live?.seats.get(id) ?? (await ask(`/v1/seats/${id}`));
-  const path = `${pathOf(seat.branch)}/openDays?from_date=${daysAfter(date(time(start)), -daysBefore)}`;
+  const path = `${branchPath(seat.branch)}/openDays?from_date=${daysAfter(isoDate(parseTime(start)), -daysBefore)}`;
   const isOpen = async (/** @type {string} */ area) => {
     /** @type {{days: import('dlsms/api').components['schemas']['OpenDay'][]}} */
     const { days } = await ask(`${path}&day_count=${dayCount}&area=${encodeURIComponent(area)}`);
-    return days.some((day) => day.open_periods?.some((each) => overlaps(each, time(start), time(end))));
+    return days.some((day) => day.open_periods?.some((each) => overlaps(each, parseTime(start), parseTime(end))));
   };
   return !(await isOpen('')) && !(await isOpen(seat.area));
 }
 
-const readClosedNoticeIds = reader(async (ids) => {
-  const notices = page.told.filter(({ id }) => ids.split(',').includes(id));
+const readClosedNoticeIds = createReader(async (ids) => {
+  const notices = page.userNotices.filter(({ id }) => ids.split(',').includes(id));
   const closedFlags = await Promise.all(notices.map(isClosed));
   return notices.filter((_, at) => closedFlags[at]).map(({ id }) => id);
 });

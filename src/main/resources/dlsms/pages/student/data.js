@@ -3,14 +3,14 @@
 import { ask, Problem } from '../api.js';
 import { useLibraryExceptLogo } from '../library.js';
 import { LiveSeats } from '../live.js';
-import { sentence } from '../notices.js';
+import { noticeText } from '../notices.js';
 import { mayHaveSession } from '../session.js';
-import { isRoom, nameOf, offersFingerprint, stillWaits } from '../standing.js';
-import { date, formatDeadline, libraryNow, time, useZone } from '../times.js';
+import { isRoom, seatLabel, offersFingerprint, isStillWaiting } from '../standing.js';
+import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../times.js';
 import { say } from '../words.js';
 import { saveForOffline } from './kept.js';
 import { currentNotices } from './news.js';
-import { askOverview, openDays, pathOf } from './overview.js';
+import { askOverview, fetchOpenDays, branchPath } from './overview.js';
 import {
   areasByBranch,
   endOutage,
@@ -20,11 +20,11 @@ import {
   roomIds,
   seatAndArea,
   show,
-  signedInAs,
+  startSession,
 } from './page.js';
 import { daysAfter } from './reservations/slots.js';
-import { daysMax } from './reservations/starts.js';
-import { rulesFrom } from './reservations/wish.js';
+import { daysAheadMax } from './reservations/starts.js';
+import { rulesForStart } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
@@ -50,20 +50,20 @@ useZone(localStorage.getItem(zoneKey) ?? undefined);
  * @param {{branch?: string, area?: string, start_time?: string}} place
  */
 export function rulesAt(place) {
-  const isLater = place.start_time && time(place.start_time) > libraryNow();
+  const isLater = place.start_time && parseTime(place.start_time) > libraryNow();
   return isLater && placeKey(place) === placeKey(page) && Object.keys(page.laterRules).length
-    ? rulesFrom(time(place.start_time))
+    ? rulesForStart(parseTime(place.start_time))
     : (rules.get(placeKey(place)) ?? {});
 }
 
 /** @param {{branch?: string, area?: string}} place */
 const placeKey = ({ branch, area }) => String([branch, area]);
 
-/** The number of `enter` calls in progress. Each also loads the current area's rules and opening hours. */
+/** The number of `loadFirstView` calls in progress. Each also loads the current area's rules and opening hours. */
 let runningEnterCalls = 0;
 
 /** Loads the first view with one request, and opens the seat stream. */
-export async function enter() {
+export async function loadFirstView() {
   const lastBranch = localStorage.getItem(lastBranchKey) ?? '';
   const isShown = Boolean(page.live && page.open);
   const restoredArea = page.start ? page.area : ''; // restored after a reload
@@ -91,7 +91,7 @@ export async function enter() {
       }
       await usePlace(place);
     }
-    signedInAs(user);
+    startSession(user);
     saveForOffline();
   } finally {
     runningEnterCalls -= 1;
@@ -102,11 +102,11 @@ export async function enter() {
 const retryMillis = 1_500;
 
 /** Loads the first view of a signed-in user, and retries until the server answers. */
-export async function enterWithRetries(afterFailure = () => {}) {
+export async function loadFirstViewWithRetries(afterFailure = () => {}) {
   try {
     while (mayHaveSession()) {
       try {
-        return await enter();
+        return await loadFirstView();
       } catch (error) {
         if (!(error instanceof Problem && error.isTemporary)) {
           throw error;
@@ -136,7 +136,7 @@ export async function refreshMine(needsLatest = false) {
  * booking rules, which may have changed.
  * @param {boolean} hasFailed
  */
-export const refreshAfter = (hasFailed) =>
+export const refreshAfterAction = (hasFailed) =>
   hasFailed && page.live ? loadPlace(load, true) : load({ own_only: true }, hasFailed);
 
 /** Counters that keep a late response from replacing newer data. */
@@ -163,7 +163,7 @@ async function load(query, needsLatest) {
 
 /** @param {import('./overview.js').Overview} overview */
 function useOverview(overview) {
-  Object.assign(page, { overview, user: page.user && overview.user, mine: overview.reservations, asOf: undefined });
+  Object.assign(page, { overview, user: page.user && overview.user, mine: overview.reservations, cachedAt: undefined });
   Object.entries(overview.seat_labels).forEach(([id, label]) => otherSeatNames.set(Number(id), label || id));
   overview.group_room_ids?.forEach((id) => roomIds.add(id));
   if (overview.invitations) {
@@ -183,10 +183,10 @@ function useOverview(overview) {
   }
   const knownOfferIds = page.waiting.filter((each) => each.held).map((each) => each.id);
   page.waiting = overview.waitlist_entries.filter((each) =>
-    each.held ? time(each.offer_end_time) > libraryNow() : stillWaits(each),
+    each.held ? parseTime(each.offer_end_time) > libraryNow() : isStillWaiting(each),
   );
   for (const offer of page.waiting.filter((each) => each.held && !knownOfferIds.includes(each.id))) {
-    page.heard = say('waiting.heard', {
+    page.announcement = say('waiting.heard', {
       ...seatAndArea(offer.offered_seat_id),
       time: formatDeadline(offer.offer_end_time),
     });
@@ -217,17 +217,17 @@ function cacheOwnReservations() {
  * @param {Reservation[]} reservations
  * @param {WaitlistEntry[]} entries
  */
-export async function addOwn(reservations, entries = []) {
+export async function addOwnRecords(reservations, entries = []) {
   // A reload may be needed: a reservation can end a waitlist entry, and a new entry can get an offer immediately.
   const isIncomplete =
-    page.waiting.length || !entries.every(stillWaits) || reservations.some((each) => !rules.has(placeKey(each)));
+    page.waiting.length || !entries.every(isStillWaiting) || reservations.some((each) => !rules.has(placeKey(each)));
   requestOrder.added += 1;
   page.mine = [...page.mine.filter((old) => !reservations.some(({ id }) => id === old.id)), ...reservations].sort(
-    (one, other) => +time(one.start_time) - +time(other.start_time) || one.id - other.id,
+    (one, other) => +parseTime(one.start_time) - +parseTime(other.start_time) || one.id - other.id,
   );
   cacheOwnReservations();
   if (isIncomplete) {
-    await refreshAfter(false).catch(() => {}); // the write has succeeded even if this fails
+    await refreshAfterAction(false).catch(() => {}); // the write has succeeded even if this fails
   } else {
     page.waiting = entries;
   }
@@ -248,8 +248,8 @@ async function loadNotices() {
 /** @param {import('./page.js').Notice[]} notices */
 function useNotices(notices) {
   const latestId = notices[0]?.id ?? '';
-  const newNotices = notices.filter((each) => !page.told.some(({ id }) => id === each.id));
-  page.told = notices;
+  const newNotices = notices.filter((each) => !page.userNotices.some(({ id }) => id === each.id));
+  page.userNotices = notices;
   if (newestNoticeId !== undefined && newestNoticeId !== latestId) {
     // A new notice may mean that staff have closed this area, so reload it. Skip draw results, which imply no closure
     // and reach thousands of pages at once.
@@ -267,8 +267,8 @@ function announce(newNotices) {
   const currentIds = currentNotices().map(({ id }) => id);
   const toAnnounce = newNotices.filter((each) => each.kind === 'INVITED' || currentIds.includes(each.id));
   if (toAnnounce.length) {
-    page.heard = toAnnounce.map((each) => sentence(each, seatAndArea(each.seat_id))).join(' ');
-    page.said = ''; // the last confirmation may be outdated
+    page.announcement = toAnnounce.map((each) => noticeText(each, seatAndArea(each.seat_id))).join(' ');
+    page.statusMessage = ''; // the last confirmation may be outdated
   }
 }
 
@@ -282,7 +282,7 @@ async function loadSeatNames(records) {
     [...unknownSeatIds].map(async (id) => {
       const seat = await ask(`/v1/seats/${id}`).catch(() => undefined); // falls back to the seat's id
       if (seat) {
-        otherSeatNames.set(id, nameOf(seat));
+        otherSeatNames.set(id, seatLabel(seat));
         roomIds[isRoom(seat) ? 'add' : 'delete'](id);
       }
     }),
@@ -310,9 +310,9 @@ export function loadAreaNames(records) {
 
 /** @param {string} branch */
 async function loadAreas(branch) {
-  const { areas } = await ask(`${pathOf(branch)}/areas`);
+  const { areas } = await ask(`${branchPath(branch)}/areas`);
   areasByBranch.set(branch, areas);
-  if (page.user && !page.asOf) {
+  if (page.user && !page.cachedAt) {
     saveForOffline();
   }
   show();
@@ -350,10 +350,10 @@ export function watchArea(area) {
  * Shows a reservation's seat on the plan, at the reservation's time.
  * @param {{branch: string, area: string, seat_id?: number, start_time: string, end_time: string}} reservation
  */
-export function watchSeat({ branch, area, seat_id: seat, start_time: start, end_time: end }) {
-  const isLater = time(start) > libraryNow();
-  page.start = isLater ? time(start) : undefined;
-  page.minutes = isLater ? (time(end).getTime() - time(start).getTime()) / 60_000 : page.minutes;
+export function showSeatOnPlan({ branch, area, seat_id: seat, start_time: start, end_time: end }) {
+  const isLater = parseTime(start) > libraryNow();
+  page.start = isLater ? parseTime(start) : undefined;
+  page.minutes = isLater ? (parseTime(end).getTime() - parseTime(start).getTime()) / 60_000 : page.minutes;
   page.open = undefined; // the loaded hours may not cover that day
   requestedPlace = '';
   if (branch !== page.branch) {
@@ -365,9 +365,9 @@ export function watchSeat({ branch, area, seat_id: seat, start_time: start, end_
 }
 
 function refreshUserData() {
-  if (page.asOf && page.isKnown) {
+  if (page.cachedAt && page.isKnown) {
     // The page is showing data saved for offline use, and has no action buttons. Reload everything.
-    enter()
+    loadFirstView()
       .catch(() => {})
       .finally(show); // a failure is retried every minute
   } else if (page.live?.seats.size) {
@@ -405,7 +405,7 @@ let placeRequestedAt = 0;
 
 const placeCacheMillis = 3_600_000;
 
-const placeAndDateKey = () => [page.branch, page.area, date(libraryNow())].join();
+const placeAndDateKey = () => [page.branch, page.area, isoDate(libraryNow())].join();
 
 /** The request counter for rules and opening hours, used to ignore stale responses. */
 let placeRequestCount = 0;
@@ -459,10 +459,14 @@ async function usePlace({ branch, area, areas, open_days: nearDays, ...place }) 
   [requestedPlace, placeRequestedAt] = [placeAndDateKey(), Date.now()];
   // The overview has two weeks of opening hours. If the chosen start or the day of the next daily draw is later, also
   // load the hours around that day.
-  const firstUnloadedDay = daysAfter(date(libraryNow()), daysMax + 1);
-  const nextDrawDay = page.rules.daily_draw ? daysAfter(date(libraryNow()), (page.rules.ahead_days_max ?? 0) + 1) : '';
-  const day = [page.start ? date(page.start) : '', nextDrawDay].find((each) => each >= firstUnloadedDay) ?? '';
-  const laterDays = day ? (await openDays(branch, area, [firstUnloadedDay, daysAfter(day, -6)].sort()[1])).days : [];
+  const firstUnloadedDay = daysAfter(isoDate(libraryNow()), daysAheadMax + 1);
+  const nextDrawDay = page.rules.daily_draw
+    ? daysAfter(isoDate(libraryNow()), (page.rules.ahead_days_max ?? 0) + 1)
+    : '';
+  const day = [page.start ? isoDate(page.start) : '', nextDrawDay].find((each) => each >= firstUnloadedDay) ?? '';
+  const laterDays = day
+    ? (await fetchOpenDays(branch, area, [firstUnloadedDay, daysAfter(day, -6)].sort()[1])).days
+    : [];
   if (page.rules === place.booking_rules) {
     page.open = [...nearDays.days, ...laterDays].flatMap((each) => each.open_periods ?? []);
   }

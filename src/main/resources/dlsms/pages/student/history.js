@@ -18,7 +18,8 @@ let isSheetEntry = Boolean(history.state?.isSheet);
 /** The chosen time that was last written to session storage, as JSON. */
 let storedTime = '';
 
-const isSheetOpen = () => Boolean(page.user && page.tab === 'seats' && !page.desk && (page.isAsking || page.chosen));
+const isSheetOpen = () =>
+  Boolean(page.user && page.tab === 'seats' && !page.desk && (page.isPickingTime || page.chosen));
 
 /** Records the open sheet and the chosen time. Call it after each render. */
 export function recordView() {

@@ -36,7 +36,7 @@ export function showOfflineData() {
   for (const [branch, branchAreas] of areas) {
     areasByBranch.set(branch, areasByBranch.get(branch) ?? branchAreas);
   }
-  Object.assign(page, { user, mine, branches, asOf: new Date(asOf) });
+  Object.assign(page, { user, mine, branches, cachedAt: new Date(asOf) });
   return true;
 }
 

@@ -1,7 +1,7 @@
 /** Determines which notices still apply, and which of those are unread. */
 
 import { overlaps } from '../standing.js';
-import { date, dayMillis, libraryNow, time } from '../times.js';
+import { isoDate, dayMillis, libraryNow, parseTime } from '../times.js';
 import { knownLoans } from './loans/loan-data.js';
 import { page } from './page.js';
 
@@ -12,10 +12,10 @@ import { page } from './page.js';
 const recentMillis = 14 * dayMillis;
 
 /** @param {string | undefined} end */
-const isInFuture = (end) => time(end) > libraryNow();
+const isInFuture = (end) => parseTime(end) > libraryNow();
 
 /** @param {Notice} notice */
-const isRecent = (notice) => +libraryNow() - +time(notice.create_time) < recentMillis;
+const isRecent = (notice) => +libraryNow() - +parseTime(notice.create_time) < recentMillis;
 
 /**
  * Returns the reservation or invitation that a notice is about, provided that its start and end still match those in
@@ -62,11 +62,13 @@ const hasDrawEntry = ({ start_time: start, end_time: end }) =>
  * @param {Notice} notice
  */
 function needsReplacement(notice) {
-  const [noticeTime, end] = [time(notice.create_time), time(notice.end_time)];
+  const [noticeTime, end] = [parseTime(notice.create_time), parseTime(notice.end_time)];
   const until = end > noticeTime ? end : new Date(+noticeTime + dayMillis);
   return (
     until > libraryNow()
-    && !page.mine.some((each) => time(each.create_time) > noticeTime && overlaps(each, time(notice.start_time), until))
+    && !page.mine.some(
+      (each) => parseTime(each.create_time) > noticeTime && overlaps(each, parseTime(notice.start_time), until),
+    )
   );
 }
 
@@ -103,7 +105,8 @@ const relevanceChecks = [
   [['WAITS_ON', 'CLOSED_THEN', 'DRAW_LOST'], isWaiting],
   [
     ['WAIT_ENDED', 'TAKEN_OFF_WAITLIST'],
-    (notice) => isRecent(notice) && !page.waiting.some((each) => time(each.create_time) > time(notice.create_time)),
+    (notice) =>
+      isRecent(notice) && !page.waiting.some((each) => parseTime(each.create_time) > parseTime(notice.create_time)),
   ],
   [
     ['DRAW_STOPPED'],
@@ -137,7 +140,7 @@ const relevanceChecks = [
     (notice) =>
       isInFuture(notice.end_time)
       && loanOf(notice)?.state !== 'OVER'
-      && (loanOf(notice)?.last_day ?? '') <= date(time(notice.end_time)),
+      && (loanOf(notice)?.last_day ?? '') <= isoDate(parseTime(notice.end_time)),
   ],
   [['KEY_LOST'], (notice) => isRecent(notice) && (loanOf(notice)?.key_state ?? 'LOST') === 'LOST'],
 ];
@@ -148,8 +151,8 @@ const subjectOf = (notice) =>
 
 /** Returns the notices that still apply, newest first and without duplicates. */
 export const currentNotices = () =>
-  page.told.filter((notice, at) => {
-    const laterNotices = page.told.slice(0, at);
+  page.userNotices.filter((notice, at) => {
+    const laterNotices = page.userNotices.slice(0, at);
     const isRelevant = relevanceChecks.find(([kinds]) => kinds.includes(notice.kind))?.[1] ?? isRecent;
     return isRelevant(notice, laterNotices) && !laterNotices.some((each) => subjectOf(each) === subjectOf(notice));
   });
@@ -159,11 +162,12 @@ const lastReadStorageKey = () => `dlsms.seen.${page.user?.id}`;
 /** Returns the time of the newest notice that the user has read on this device. */
 export const lastReadTime = () => Number(localStorage.getItem(lastReadStorageKey()));
 
-export const unread = (since = lastReadTime()) => currentNotices().filter((each) => +time(each.create_time) > since);
+export const noticesUnreadSince = (since = lastReadTime()) =>
+  currentNotices().filter((each) => +parseTime(each.create_time) > since);
 
 export function markRead() {
-  if (page.told.length) {
-    localStorage.setItem(lastReadStorageKey(), String(+time(page.told[0].create_time)));
+  if (page.userNotices.length) {
+    localStorage.setItem(lastReadStorageKey(), String(+parseTime(page.userNotices[0].create_time)));
   }
 }
 
@@ -172,6 +176,6 @@ export const isUnanswered = ({ party }) => party?.guests[0]?.answer === 'INVITED
 
 /** Counts the unread notices, the offers and the unanswered invitations. A series counts once. */
 export const newsCount = () =>
-  unread().length
+  noticesUnreadSince().length
   + page.waiting.filter((each) => each.held).length
   + new Set(page.invitations.filter(isUnanswered).map((each) => each.series_id || each.id)).size;

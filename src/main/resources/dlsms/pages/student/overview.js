@@ -1,7 +1,7 @@
 /** Requests the overview, which has all data of the seat page except the seats. */
 
-import { ask, forgetIndex, Problem } from '../api.js';
-import { daysMax } from './reservations/starts.js';
+import { ask, resetLogIndex, Problem } from '../api.js';
+import { daysAheadMax } from './reservations/starts.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Overview']} Overview */
 /** @typedef {{branch?: string, area?: string, prefer_reserved?: boolean, own_only?: boolean}} Query */
@@ -14,7 +14,7 @@ import { daysMax } from './reservations/starts.js';
 let needsLeader = false;
 
 /** @param {string} branch */
-export const pathOf = (branch) => `/v1/branches/${encodeURIComponent(branch)}`;
+export const branchPath = (branch) => `/v1/branches/${encodeURIComponent(branch)}`;
 
 /**
  * @param {Query} query
@@ -34,7 +34,7 @@ export async function askOverview(query, needsLatest) {
     return overview.outdated ? askOverview(query, true) : overview;
   } catch (error) {
     needsLeader = true;
-    forgetIndex(); // a cluster that was restored from a backup may never reach it
+    resetLogIndex(); // a cluster that was restored from a backup may never reach it
     if (error instanceof Problem && error.needsUpgrade) {
       return loadFromOlderNode(query);
     }
@@ -76,7 +76,7 @@ async function loadFromOlderNode(query) {
 
 /** @param {Query} place */
 const loadRules = ({ branch = '', area = '' }) =>
-  ask(`${pathOf(branch)}/bookingRules?area=${encodeURIComponent(area)}`);
+  ask(`${branchPath(branch)}/bookingRules?area=${encodeURIComponent(area)}`);
 
 /** @param {Query} requestedPlace */
 async function loadPlace(requestedPlace) {
@@ -87,12 +87,14 @@ async function loadPlace(requestedPlace) {
   if (!branch) {
     return { library, branches };
   }
-  const { areas } = await ask(`${pathOf(branch)}/areas`);
+  const { areas } = await ask(`${branchPath(branch)}/areas`);
   const area = pick(areas, requestedPlace.area);
-  const [rules, days] = await Promise.all([loadRules({ branch, area }), openDays(branch, area)]);
+  const [rules, days] = await Promise.all([loadRules({ branch, area }), fetchOpenDays(branch, area)]);
   return { library, branches, branch, areas, area, booking_rules: rules, open_days: days, later_rules: {} };
 }
 
 /** @param {string} branch @param {string} area @param {string} from the first date, or empty for today */
-export const openDays = (branch, area, from = '') =>
-  ask(`${pathOf(branch)}/openDays?day_count=${daysMax + 1}&area=${encodeURIComponent(area)}&from_date=${from}`);
+export const fetchOpenDays = (branch, area, from = '') =>
+  ask(
+    `${branchPath(branch)}/openDays?day_count=${daysAheadMax + 1}&area=${encodeURIComponent(area)}&from_date=${from}`,
+  );

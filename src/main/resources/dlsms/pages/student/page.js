@@ -2,9 +2,9 @@
 
 import { Problem } from '../api.js';
 import { floorName, rememberLanguage } from '../library.js';
-import { sessionBegins, sessionEnds } from '../session.js';
-import { contextOf, isRoom, nameOf } from '../standing.js';
-import { date, time } from '../times.js';
+import { markSignedIn, markSignedOut } from '../session.js';
+import { textContext, isRoom, seatLabel } from '../standing.js';
+import { isoDate, parseTime } from '../times.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
@@ -75,7 +75,7 @@ export const page = {
   /** The number of consecutive weeks to reserve. */
   weeks: 1,
   /** Whether the time picker is open. */
-  isAsking: false,
+  isPickingTime: false,
   /** @type {Reservation | undefined} the reservation for which another seat or time is being chosen */
   changing: undefined,
   /** Whether desks and group rooms are shown as a list instead of a plan. */
@@ -93,7 +93,7 @@ export const page = {
   /** @type {WaitlistEntry[]} */
   waiting: [],
   /** @type {Notice[]} */
-  told: [],
+  userNotices: [],
   /** @type {Overview | undefined} the latest response with the user's data */
   overview: undefined,
   /** Counts the reloads not caused by a user action. Data outside the overview is reloaded when this changes. */
@@ -102,7 +102,7 @@ export const page = {
    * The time at which the cached data was fetched. Set only while the page is offline.
    * @type {Date | undefined}
    */
-  asOf: undefined,
+  cachedAt: undefined,
 
   isBusy: false,
   /** Whether the first request has gone unanswered for a while. */
@@ -115,9 +115,9 @@ export const page = {
    */
   actionCard: '',
   /** The confirmation of the user's last action, for screen readers. */
-  said: '',
+  statusMessage: '',
   /** An announcement of a change made by someone else, for screen readers. */
-  heard: '',
+  announcement: '',
   /**
    * A message about the last action's result, such as joining the waitlist. The bar below the plan shows it for as long
    * as its `isTrue` function returns true.
@@ -128,7 +128,7 @@ export const page = {
    * A suggested alternative to the refused action.
    * @type {{text: string, act: () => void} | undefined}
    */
-  wayOut: undefined,
+  suggestion: undefined,
   /**
    * The action that undoes the user's last action.
    * @type {{text: string, freed: Reservation[], act: () => void} | undefined}
@@ -145,7 +145,7 @@ export const otherSeatNames = new Map();
 /** @param {number | undefined} id */
 export function seatName(id = 0) {
   const seat = page.live?.seats.get(id);
-  return seat ? nameOf(seat) : (otherSeatNames.get(id) ?? String(id));
+  return seat ? seatLabel(seat) : (otherSeatNames.get(id) ?? String(id));
 }
 
 /**
@@ -161,7 +161,7 @@ export const roomIds = new Set();
  */
 export function seatTextValues(id = 0, seat = seatName(id)) {
   const liveSeat = page.live?.seats.get(id);
-  return { seat, context: contextOf(liveSeat ? isRoom(liveSeat) : roomIds.has(id)) };
+  return { seat, context: textContext(liveSeat ? isRoom(liveSeat) : roomIds.has(id)) };
 }
 
 /** @param {Reservation[]} group */
@@ -169,7 +169,7 @@ export const groupTextValues = (group) => seatTextValues(group[0].seat_id, seatN
 
 /** Caches a seat's name. @param {Pick<Reservation, 'seat_id' | 'seat_label' | 'group_room'>} seat */
 export function rememberSeatName({ seat_id: id, seat_label: label, group_room: isGroupRoom }) {
-  otherSeatNames.set(id, nameOf({ id, label }));
+  otherSeatNames.set(id, seatLabel({ id, label }));
   roomIds[isGroupRoom ? 'add' : 'delete'](id);
 }
 
@@ -218,16 +218,16 @@ export const isPending = ({ party }) => Boolean(party?.confirm_deadline || party
  * @param {Date} start
  */
 export function openingDay(start) {
-  const openPeriod = page.open?.find((each) => time(each.start_time) <= start && start < time(each.end_time));
-  return date(openPeriod ? time(openPeriod.start_time) : start);
+  const openPeriod = page.open?.find((each) => parseTime(each.start_time) <= start && start < parseTime(each.end_time));
+  return isoDate(openPeriod ? parseTime(openPeriod.start_time) : start);
 }
 
 /** Returns the user's entry in the daily draw for a date. @param {string} day */
 export const drawEntryOn = (day) =>
-  page.overview?.draw_entries?.find((each) => openingDay(time(each.start_time)) === day);
+  page.overview?.draw_entries?.find((each) => openingDay(parseTime(each.start_time)) === day);
 
 /** Returns the value of the drop-down list that has changed. @param {Event} event */
-export const value = (event) => /** @type {HTMLSelectElement} */ (event.target).value;
+export const selectValue = (event) => /** @type {HTMLSelectElement} */ (event.target).value;
 
 const lastSeatKey = 'dlsms.last-seat';
 
@@ -296,10 +296,10 @@ async function run(work, card) {
   page.isBusy = true;
   page.actionCard = card;
   page.notice = '';
-  page.said = '';
-  page.heard = '';
+  page.statusMessage = '';
+  page.announcement = '';
   page.outcome = undefined;
-  page.wayOut = undefined;
+  page.suggestion = undefined;
   show();
   try {
     await work();
@@ -309,7 +309,7 @@ async function run(work, card) {
     }
     showProblem(error);
     if (error.isSignedOut) {
-      signedOut();
+      clearSession();
     }
   } finally {
     page.isBusy = false;
@@ -323,7 +323,7 @@ let outageNotice = '';
 /** @param {Problem} problem */
 export function showProblem(problem) {
   page.notice = problem.message;
-  outageNotice = problem.isPassing ? problem.message : '';
+  outageNotice = problem.isOutage ? problem.message : '';
   problem.afterOutage(endOutage);
 }
 
@@ -335,9 +335,9 @@ export function endOutage() {
 }
 
 /** @param {import('dlsms/api').components['schemas']['User']} user */
-export function signedInAs(user) {
+export function startSession(user) {
   page.user = user;
-  sessionBegins();
+  markSignedIn();
   rememberLanguage(user);
 }
 
@@ -346,20 +346,20 @@ export const offlineDataKey = 'dlsms.kept';
 
 export const clearOfflineData = () => localStorage.removeItem(offlineDataKey);
 
-export function signedOut() {
+export function clearSession() {
   page.live?.close();
   Object.assign(page, {
     user: undefined,
     live: undefined,
     mine: [],
     waiting: [],
-    told: [],
+    userNotices: [],
     chosen: undefined,
-    asOf: undefined,
+    cachedAt: undefined,
     changing: undefined,
     undo: undefined,
-    wayOut: undefined,
-    heard: '',
+    suggestion: undefined,
+    announcement: '',
     overview: undefined,
     invitations: [],
     start: undefined,
@@ -368,17 +368,17 @@ export function signedOut() {
     weeks: 1,
     features: new Set(),
     people: 0,
-    isAsking: false,
+    isPickingTime: false,
   });
-  sessionEnds();
+  markSignedOut();
   clearOfflineData();
   rememberSeat(undefined);
 }
 
 function leaveCurrentPage() {
   page.visit += 1;
-  page.isAsking = false;
-  page.wayOut = undefined;
+  page.isPickingTime = false;
+  page.suggestion = undefined;
   page.actionCard = '';
   document.querySelector('.page')?.scrollTo(0, 0); // with large text, the whole page scrolls
   if (page.changing) {
@@ -387,12 +387,12 @@ function leaveCurrentPage() {
 }
 
 /** @param {Tab} tab */
-export function go(tab) {
+export function goToTab(tab) {
   leaveCurrentPage();
   page.tab = tab;
   page.desk = undefined;
   page.notice = '';
-  page.said = '';
+  page.statusMessage = '';
   const targetUrl = tab === 'seats' ? '/' : `/#${tab}`;
   if (location.pathname + location.hash !== targetUrl) {
     history[history.state?.isSheet ? 'replaceState' : 'pushState'](null, '', targetUrl);

@@ -1,8 +1,8 @@
 /** Loads the data of the student views. Each view calls its reader on every render. */
 
 import { nothing } from '../lib/lit-html.js';
-import { loaded, Read } from '../view-state.js';
-import { page, show, showProblem, signedOut } from './page.js';
+import { whenLoaded, Read } from '../view-state.js';
+import { page, show, showProblem, clearSession } from './page.js';
 
 /** @param {unknown} error */
 function escalate(error) {
@@ -12,7 +12,7 @@ function escalate(error) {
   }
   if (page.user) {
     showProblem(problem);
-    signedOut();
+    clearSession();
   }
 }
 
@@ -24,7 +24,7 @@ function escalate(error) {
  * @param {(subject: string) => Promise<T>} work
  * @returns {(key: {subject?: string, version?: unknown}) => Read<T>}
  */
-export function reader(work) {
+export function createReader(work) {
   /** @type {{read: Read<T>, owner: string, version: unknown, occasion: string} | undefined} */
   let latestEntry;
   const currentViewKey = () => [page.user?.id, page.visit, page.refreshes].join();
@@ -38,7 +38,7 @@ export function reader(work) {
         return request().finally(show);
       },
       isShown: () =>
-        latestEntry?.read === read && latestEntry.occasion === currentViewKey() && !page.asOf && !document.hidden,
+        latestEntry?.read === read && latestEntry.occasion === currentViewKey() && !page.cachedAt && !document.hidden,
       escalate,
     });
     return read;
@@ -70,8 +70,8 @@ export function reader(work) {
  * omitted.
  * @param {Read<any>[]} reads
  */
-export function stateOf(...reads) {
+export function loadingStatus(...reads) {
   const unfinishedReads = reads.filter((each) => !each.isLoaded);
   const read = unfinishedReads.find((each) => each.problem) ?? unfinishedReads[0];
-  return read && !page.asOf ? loaded(read, () => nothing) : nothing;
+  return read && !page.cachedAt ? whenLoaded(read, () => nothing) : nothing;
 }

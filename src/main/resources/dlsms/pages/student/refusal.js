@@ -36,7 +36,11 @@ export const refusalSlot = (name) => html`<div class="refusal" data-name=${name}
 
 const refusal = () => html`
   <div class="alert notice" role="alert"><p>${page.notice}</p>
-    ${page.wayOut ? html`<button class="main wide" @click=${page.wayOut.act}>${page.wayOut.text}</button>` : nothing}
+    ${
+      page.suggestion
+        ? html`<button class="main wide" @click=${page.suggestion.act}>${page.suggestion.text}</button>`
+        : nothing
+    }
   </div>`;
 
 /**
@@ -50,7 +54,7 @@ export function placeRefusal() {
   const isNew = shownRefusal.text !== page.notice;
   const selection = currentSelection();
   if (page.notice && !isNew && shownRefusal.selection !== selection && bestSlot?.dataset.name === 'main') {
-    Object.assign(page, { notice: '', wayOut: undefined });
+    Object.assign(page, { notice: '', suggestion: undefined });
     show();
   }
   shownRefusal = { text: page.notice, selection };

@@ -123,10 +123,10 @@ class StaffHistoryTest {
         String missing = """
                 const [language, needed, records, rows] = arguments;
                 const { texts } = (await import(`/texts/${language}/staff.js`)).default;
-                const { kinds, unlisted } = await import('/staff/audit/happened.js');
+                const { recordKinds, unlistedFields } = await import('/staff/audit/happened.js');
                 const fields = rows.flatMap(row => Object.keys(JSON.parse(row)))
-                  .filter(name => !unlisted.includes(name) && !name.startsWith('name_'));
-                return [...needed.filter(name => !texts[`did.${name}`]), ...records.filter(kind => !kinds[kind]),
+                  .filter(name => !unlistedFields.includes(name) && !name.startsWith('name_'));
+                return [...needed.filter(name => !texts[`did.${name}`]), ...records.filter(kind => !recordKinds[kind]),
                   ...fields.filter(name => !texts[`field.${name}`])].join();""";
         assertThat(browser.run(missing, language, needed, records, changedRows()))
                 .as("what has no words")
@@ -149,8 +149,8 @@ class StaffHistoryTest {
         }
         open("log", "en");
         String told = browser.run("""
-                const { tell } = await import('/staff/audit/happened.js');
-                return JSON.parse(arguments[0]).entries.map(entry => tell(entry, String))
+                const { describeEntry } = await import('/staff/audit/happened.js');
+                return JSON.parse(arguments[0]).entries.map(entry => describeEntry(entry, String))
                   .map(({ parts, details }) => [parts.map(part => part.text).join(''), ...details].join(' | '))
                   .join('\\n');
                 """, entries).toString();

@@ -4,13 +4,13 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { day, time } from '../../times.js';
-import { count, say } from '../../words.js';
+import { formatDay, parseTime } from '../../times.js';
+import { sayCount, say } from '../../words.js';
 import { capacity, formatNumber, usageTextValues } from '../cluster/capacity.js';
-import { attempt, close, desk, refreshInBackground, open, show } from '../desk.js';
-import { submittedValues, form, save, select } from '../parts.js';
+import { attempt, dismissDialog, desk, refreshInBackground, showDialog, show } from '../desk.js';
+import { submittedValues, form, saveTable, select } from '../parts.js';
 import { progressBar, readTable, upload } from '../imports/upload.js';
-import { load, loaded } from '../view-state.js';
+import { loadPageData, withPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Schemas['AccountEnds']} AccountEnds */
@@ -33,12 +33,12 @@ async function read() {
 const refresh = () => refreshInBackground(read);
 
 /** @type {import('../desk.js').Page} */
-export const accountEnds = {
-  enter: () => load(read),
+export const accountExpiryPage = {
+  enter: () => loadPageData(read),
   view: () => html`
     <div class="title"><h1>${say('ends.title')}</h1></div>
     <p class="lead">${say('ends.how')}</p>
-    ${loaded(() =>
+    ${withPageData(() =>
       capacity.known
         ? html`
       <div class="ends">${unusedAccountsCard(
@@ -89,7 +89,7 @@ const capacityCard = (accountSummary) => html`
 /** @param {User[]} users @param {string} name */
 const saveButton = (users, name) =>
   html`<button type="button" @click=${() =>
-    save(name, [
+    saveTable(name, [
       ['student_id', 'name', 'group', 'email'],
       ...users.map((each) => [each.student_id ?? '', each.name ?? '', each.group ?? '', each.email ?? '']),
     ])}>${say('ends.save-list')}</button>`;
@@ -102,7 +102,7 @@ const truncationNote = (total) =>
 const expiringAccountList = ({ ending_count: total = 0 }) =>
   state.ending.length
     ? html`
-  <div class="title ending"><h2 class="grow">${count('ends.ending', total)}</h2>
+  <div class="title ending"><h2 class="grow">${sayCount('ends.ending', total)}</h2>
     ${saveButton(state.ending, 'ending-accounts.xlsx')}
     <button id="keep-all" @click=${() => keepAccounts(state.ending)}>${say('ends.keep-all')}</button></div>
   <div class="sheets" tabindex="0" role="region" aria-label=${say('ends.title')}><table class="table">
@@ -112,7 +112,7 @@ const expiringAccountList = ({ ending_count: total = 0 }) =>
     <tbody>${state.ending.slice(0, visibleRowsMax).map(
       (each) => html`<tr>
       <td>${each.name}</td><td>${each.student_id}</td><td>${each.group}</td>
-      <td>${each.email || say('ends.no-mail')}</td><td>${day(time(each.end_time))}</td>
+      <td>${each.email || say('ends.no-mail')}</td><td>${formatDay(parseTime(each.end_time))}</td>
       <td><button aria-label=${say('ends.keep-of', { name: each.name ?? '' })} @click=${() => keepAccounts([each])}>
         ${say('ends.keep')}</button></td></tr>`,
     )}</tbody></table></div>
@@ -127,7 +127,7 @@ const keepAccounts = (users) =>
       await refresh();
       document.getElementById('content')?.focus(); // The focused button was removed with its row.
     },
-    count('ends.kept', users.length),
+    sayCount('ends.kept', users.length),
   );
 
 /** Opens a dialog that lists the users missing from an uploaded file, and ends the accounts that staff select. */
@@ -148,11 +148,11 @@ function compareWithFile() {
   const send = async (/** @type {Record<string, string>} */ values) => {
     const body = { user_ids: [...selectedUsers].map((each) => each.id), days: Number(values.days) };
     await ask('/v1/users:end', { verb: 'POST', body });
-    desk.said = count('ends.ending', selectedUsers.size);
-    close();
+    desk.statusMessage = sayCount('ends.ending', selectedUsers.size);
+    dismissDialog();
     await refresh();
   };
-  open(() =>
+  showDialog(() =>
     form(
       say('ends.missing'),
       html`
@@ -160,7 +160,7 @@ function compareWithFile() {
     <label class="field">${say('staff.file')}
       <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${onFileChosen}></label>
     ${missingUsers ? missingList(missingUsers, selectedUsers) : progressBar()}`,
-      missingUsers && selectedUsers.size ? { text: count('ends.end', selectedUsers.size), send } : undefined,
+      missingUsers && selectedUsers.size ? { text: sayCount('ends.end', selectedUsers.size), send } : undefined,
       missingUsers?.users.length ? saveButton(missingUsers.users, 'missing-accounts.xlsx') : nothing,
     ),
   );
@@ -188,7 +188,7 @@ function missingList({ users, total_count: total }, selectedUsers) {
   const groups = [...new Set(users.map((each) => each.group))].map((group) => users.filter((u) => u.group === group));
   const withoutEmailCount = [...selectedUsers].filter((each) => !each.email).length;
   return html`
-    <p role="status"><b>${count('ends.missing-count', total)}</b> ${say('ends.untick')}</p>
+    <p role="status"><b>${sayCount('ends.missing-count', total)}</b> ${say('ends.untick')}</p>
     ${2 * total > (capacity.known?.user_count ?? 0) ? html`<p class="alert">${say('ends.most')}</p>` : nothing}
     ${
       groups.length > 1
@@ -209,7 +209,7 @@ function missingList({ users, total_count: total }, selectedUsers) {
         <td>${each.student_id}</td><td>${each.group}</td></tr>`,
       )}</tbody></table></div>
     ${truncationNote(users.length)}
-    ${withoutEmailCount ? html`<p>${count('ends.untold', withoutEmailCount)}</p>` : nothing}
+    ${withoutEmailCount ? html`<p>${sayCount('ends.untold', withoutEmailCount)}</p>` : nothing}
     ${select(
       say('ends.when'),
       'days',

@@ -1,11 +1,11 @@
 /** Shows the sign-in codes of new accounts, for printing as slips or saving as a spreadsheet. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { addressField, printedAddress, slipWarning } from '../../hall/address.js';
+import { baseUrlField, printedBaseUrl, loopbackWarning } from '../../hall/address.js';
 import { signInMethods } from '../../session.js';
-import { count, say } from '../../words.js';
+import { sayCount, say } from '../../words.js';
 import { desk, show } from '../desk.js';
-import { save, select, value } from '../parts.js';
+import { saveTable, select, inputValue } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
 
@@ -46,24 +46,24 @@ const slipRangeSelect = () =>
     })),
     String(state.firstSlip),
     (event) => {
-      state.firstSlip = Number(value(event));
+      state.firstSlip = Number(inputValue(event));
       show();
     },
   );
 
-export const codes = () => html`
-  <div class="title no-print"><h1>${count('staff.code-count', state.codes.length)}</h1>
-    <button class="main" ?disabled=${!printedAddress()} @click=${() => print()}>${say('staff.print')}</button>
-    <button @click=${() => save('codes.xlsx', codesTable())}>${say('staff.save-codes')}</button>
+export const codesView = () => html`
+  <div class="title no-print"><h1>${sayCount('staff.code-count', state.codes.length)}</h1>
+    <button class="main" ?disabled=${!printedBaseUrl()} @click=${() => print()}>${say('staff.print')}</button>
+    <button @click=${() => saveTable('codes.xlsx', codesTable())}>${say('staff.save-codes')}</button>
     <button @click=${() => {
       state.codes = [];
       show();
     }}>${say('staff.done')}</button></div>
   <p class="lead no-print">${say(signInMethods(show)?.strict ? 'staff.codes-how-strict' : 'staff.codes-how')}</p>
-  <div class="printed-address no-print">${addressField(show)}</div>
+  <div class="printed-address no-print">${baseUrlField(show)}</div>
   ${state.codes.length > slipsMax ? html`<div class="no-print slip-range">${slipRangeSelect()}</div>` : nothing}
   <ul class="codes">${state.codes.slice(state.firstSlip, state.firstSlip + slipsMax).map(
     (each) => html`<li>
     <b>${each.name}</b><span>${each.student_id}</span><strong>${each.code}</strong>
-    <small>${say('staff.code-use', { address: printedAddress()?.host ?? '…' })}</small>${slipWarning()}</li>`,
+    <small>${say('staff.code-use', { address: printedBaseUrl()?.host ?? '…' })}</small>${loopbackWarning()}</li>`,
   )}</ul>`;

@@ -4,14 +4,14 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { currentSuspensions } from '../../suspensions.js';
 import { say } from '../../words.js';
-import { importOf } from '../imports/csv.js';
-import { close, desk, loadOptional, may, open } from '../desk.js';
-import { field, form, valuesOf } from '../parts.js';
-import { codes, hasCodes, showCodes } from './codes.js';
+import { toImportRequest } from '../imports/csv.js';
+import { dismissDialog, desk, loadOptional, may, showDialog } from '../desk.js';
+import { field, form, formValues } from '../parts.js';
+import { codesView, hasCodes, showCodes } from './codes.js';
 import { openPerson } from './person.js';
 import { allRoles, staffRoleName, roleFields } from './roles.js';
 import { importTable } from '../imports/tables.js';
-import { load, loaded, loading, update } from '../view-state.js';
+import { loadPageData, withPageData, loading, updatePageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
@@ -50,12 +50,12 @@ async function loadUsers(pageToken = '') {
   }
 }
 
-const refresh = (pageToken = '') => update(() => loadUsers(pageToken));
+const refresh = (pageToken = '') => updatePageData(() => loadUsers(pageToken));
 
 /** @type {import('../desk.js').Page} */
-export const people = {
+export const peoplePage = {
   enter: () =>
-    load(() => {
+    loadPageData(() => {
       loadOptional(async () => {
         state.sharedCardUsers = (await ask(`/v1/users?shared_cards=true&page_size=${sharedCardUsersMax}`)).users;
         state.sharedCardUsers.sort((one, other) => (one.card ?? '').localeCompare(other.card ?? ''));
@@ -64,7 +64,7 @@ export const people = {
     }),
   view: () =>
     hasCodes()
-      ? codes()
+      ? codesView()
       : html`
     <div class="title"><h1>${say('staff.people')}</h1>
       ${
@@ -78,7 +78,7 @@ export const people = {
       }</div>
     ${state.sharedCardUsers.length ? sharedCards() : nothing}
     ${searchForm()}
-    ${loaded(
+    ${withPageData(
       state.loadedSearch ? results : loading,
       state.loadedSearch && !state.users.length ? noResultsText(state.loadedSearch) : '',
     )}`,
@@ -108,7 +108,7 @@ function onSearchInput(event) {
     with_role: role,
     in_group: group,
     suspended,
-  } = valuesOf(/** @type {HTMLFormElement} */ (event.currentTarget));
+  } = formValues(/** @type {HTMLFormElement} */ (event.currentTarget));
   state.search = Object.fromEntries(Object.entries({ query, role, group, suspended }).filter(([, text]) => text));
   clearTimeout(state.debounceTimer);
   state.debounceTimer = setTimeout(refresh, debounceMillis);
@@ -174,14 +174,14 @@ function openAddUserDialog() {
         const user = encodeURIComponent(`student:${account.student_id}`);
         await ask(`/v1/users/${user}`, { verb: 'PATCH', body: roles.changes(values) });
       }
-      close();
+      dismissDialog();
     } finally {
       // Show the new account's sign-in code even if assigning the role failed, because the server sends the code only
       // once.
       onImported({ new_accounts: [account] });
     }
   }
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.add-person'),
       html`${account ? html`<p><b>${account.name}</b> ${account.student_id}</p>` : accountFields()}${roles.view()}`,
@@ -205,7 +205,7 @@ const accountFields = () => html`
  */
 async function createAccount(values) {
   const columns = ['student_id', 'name', 'card', 'email', 'group'].filter((each) => values[each]);
-  const body = importOf([columns, columns.map((each) => values[each])]);
+  const body = toImportRequest([columns, columns.map((each) => values[each])]);
   // An import would overwrite the account of somebody who already has this ID.
   const dryRunReport = await ask('/v1/users:import', { verb: 'POST', body: { ...body, validate_only: true } });
   const report = dryRunReport.added ? await ask('/v1/users:import', { verb: 'POST', body }) : dryRunReport;

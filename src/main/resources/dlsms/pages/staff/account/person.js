@@ -1,26 +1,36 @@
 /** The dialog for one user: their reservations, their loans and the actions available to staff. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyable } from '../../copy.js';
+import { copyableText } from '../../copy.js';
 import { ask } from '../../api.js';
-import { personalData, saveData } from '../../personal-file.js';
-import { day, fullDate, libraryNow, time } from '../../times.js';
-import { count, languageName, languages, say } from '../../words.js';
-import { bookFor } from '../reservations/booking.js';
-import { attempt, close, desk, loadOptional, refreshInBackground, may, open, seatKind, seatNameOf } from '../desk.js';
+import { fetchPersonalData, savePersonalData } from '../../personal-file.js';
+import { formatDay, formatFullDate, libraryNow, parseTime } from '../../times.js';
+import { sayCount, languageName, languages, say } from '../../words.js';
+import { openBookingForm } from '../reservations/booking.js';
+import {
+  attempt,
+  dismissDialog,
+  desk,
+  loadOptional,
+  refreshInBackground,
+  may,
+  showDialog,
+  seatKind,
+  seatNameOf,
+} from '../desk.js';
 import { checkbox, field, form, reasonField, select } from '../parts.js';
-import { staffRoleName, mayChange, roleFields } from './roles.js';
+import { staffRoleName, mayChangeAccount, roleFields } from './roles.js';
 import { userLoanLists, loadUserLoans } from '../loans/person-loans.js';
 import {
   checkIn,
   isFarAhead,
-  isOpen,
+  isActive,
   openReservation,
   roomAnswer,
   periodText,
   statusText,
 } from '../reservations/reservation.js';
-import { loading, reload } from '../view-state.js';
+import { loading, reloadPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {import('../desk.js').Reservation} Reservation */
@@ -40,8 +50,8 @@ export function openPerson(user, matchDescription) {
   let userLoans;
   /** @type {User[]} */
   let apiAccounts = [];
-  const canEditUser = mayChange(user);
-  open(() =>
+  const canEditUser = mayChangeAccount(user);
+  showDialog(() =>
     form(
       user.name ?? '',
       html`
@@ -65,7 +75,7 @@ export function openPerson(user, matchDescription) {
           ${each.user_id === user.id ? '' : `· ${say('staff.guest-of', { name: each.user_name ?? '' })}`}
         ${roomAnswer(each)}</small></span>
         ${
-          isOpen(each)
+          isActive(each)
             ? html`${
                 (each.status === 'CONFIRMED' && !isFarAhead(each)) || each.away
                   ? html`
@@ -73,7 +83,7 @@ export function openPerson(user, matchDescription) {
             @click=${async () => {
               await checkIn(each);
               if (!desk.problem) {
-                close();
+                dismissDialog();
               }
             }}>
             ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>`
@@ -91,7 +101,7 @@ export function openPerson(user, matchDescription) {
     ${apiAccounts.length ? issuedKeys(user, apiAccounts) : nothing}`,
       undefined,
       html`
-    <button type="button" class="main" @click=${() => bookFor({ user })}>${say('staff.book')}</button>
+    <button type="button" class="main" @click=${() => openBookingForm({ user })}>${say('staff.book')}</button>
     ${
       canEditUser
         ? html`
@@ -154,7 +164,7 @@ const issuedKeys = (issuer, apiAccounts) => html`
   <ul class="seats-of issued-keys">${apiAccounts.map(
     (each) => html`<li>
     <span class="grow"><b>${each.name}</b> ${staffRoleName(each)}<br><small>${say('staff.key-until', {
-      day: fullDate(
+      day: formatFullDate(
         new Date(
           Math.max(
             ...(each.keys ?? []).filter((key) => key.issuer_id === issuer.id).map((key) => Date.parse(key.expire_time)),
@@ -163,7 +173,7 @@ const issuedKeys = (issuer, apiAccounts) => html`
       ),
     })}</small></span>
     ${
-      mayChange(each)
+      mayChangeAccount(each)
         ? html`<button type="button" class="quiet" @click=${() => revokeKeys(each)}>
       ${say('staff.revoke-keys')}</button>`
         : nothing
@@ -172,7 +182,7 @@ const issuedKeys = (issuer, apiAccounts) => html`
 
 /** @param {User} apiAccount */
 const revokeKeys = (apiAccount) =>
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.revoke-keys'),
       html`
@@ -182,7 +192,7 @@ const revokeKeys = (apiAccount) =>
         said: say('staff.said-revoked', { name: apiAccount.name ?? '' }),
         send: async () => {
           await post(apiAccount, 'signOut');
-          close();
+          dismissDialog();
         },
       },
     ),
@@ -190,7 +200,7 @@ const revokeKeys = (apiAccount) =>
 
 /** @param {User} user */
 const removeSecondFactor = (user) =>
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.remove-factor'),
       html`
@@ -200,15 +210,16 @@ const removeSecondFactor = (user) =>
         said: say('staff.said-changed', { name: user.name ?? '' }),
         send: async () => {
           await post(user, 'removeSecondFactor');
-          close();
-          reload();
+          dismissDialog();
+          reloadPageData();
         },
       },
     ),
   );
 
 /** @param {User} user */
-const localSuspensions = (user) => user.local_suspensions?.filter((each) => time(each.end_time) > libraryNow()) ?? [];
+const localSuspensions = (user) =>
+  user.local_suspensions?.filter((each) => parseTime(each.end_time) > libraryNow()) ?? [];
 
 /** @param {User} user */
 function accountStatus(user) {
@@ -217,22 +228,25 @@ function accountStatus(user) {
     ${user.blocked ? html`<p class="alert">${say('staff.is-blocked')}</p>` : nothing}
     ${
       user.paused_until_time
-        ? html`<p class="alert">${say('staff.is-paused', { day: day(time(user.paused_until_time)) })}</p>`
+        ? html`<p class="alert">${say('staff.is-paused', { day: formatDay(parseTime(user.paused_until_time)) })}</p>`
         : nothing
     }
     ${localSuspensions(user).map(
       (each) =>
         html`<p class="alert">${say('staff.is-paused-here', {
           place: each.area || (each.branch ?? ''),
-          day: day(time(each.end_time)),
+          day: formatDay(parseTime(each.end_time)),
         })}</p>`,
     )}
-    ${noShowCount ? html`<p class="small">${count('staff.missed', noShowCount)}</p>` : nothing}`;
+    ${noShowCount ? html`<p class="small">${sayCount('staff.missed', noShowCount)}</p>` : nothing}`;
 }
 
 /** @param {User} user @param {boolean} mayResume */
 const bounceNotice = (user, mayResume) => html`
-  <p class="alert">${say('staff.bounced', { email: user.email ?? '', day: day(time(user.email_bounce_time)) })}</p>
+  <p class="alert">${say('staff.bounced', {
+    email: user.email ?? '',
+    day: formatDay(parseTime(user.email_bounce_time)),
+  })}</p>
   ${
     mayResume
       ? html`
@@ -245,8 +259,8 @@ const resumeMail = (user) =>
   attempt(
     async () => {
       await post(user, 'resumeMail');
-      close();
-      reload();
+      dismissDialog();
+      reloadPageData();
     },
     say('staff.said-resumed', { email: user.email ?? '' }),
   );
@@ -270,7 +284,7 @@ const valueIfChanged = (oldValue, newValue) => (newValue === (oldValue ?? '') ? 
 function openEditDialog(user) {
   const roles = roleFields(user);
   const isOwn = user.id === desk.user?.id; // users can't change their own role
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.edit-person'),
       html`
@@ -308,8 +322,8 @@ function openEditDialog(user) {
             reason: values.reason,
           };
           await ask(`/v1/users/${user.id}`, { verb: 'PATCH', body });
-          close();
-          reload();
+          dismissDialog();
+          reloadPageData();
         },
       },
       html`
@@ -337,8 +351,8 @@ function openEditDialog(user) {
  */
 const downloadPersonalData = (user) =>
   attempt(async () => {
-    const data = await personalData(user.id ?? 0);
-    saveData(data);
+    const data = await fetchPersonalData(user.id ?? 0);
+    savePersonalData(data);
     if (data.incomplete?.length) {
       desk.problem = say('staff.data-incomplete');
     }
@@ -348,19 +362,19 @@ const downloadPersonalData = (user) =>
 const createSignInCode = (user) =>
   attempt(async () => {
     const signInCode = await post(user, 'createCode');
-    open(() =>
+    showDialog(() =>
       form(
         say('staff.code'),
         html`
-    <p>${say('staff.code-for', { name: user.name ?? '', day: day(time(signInCode.expire_time)) })}</p>
-    ${copyable(signInCode.code, 'code')}`,
+    <p>${say('staff.code-for', { name: user.name ?? '', day: formatDay(parseTime(signInCode.expire_time)) })}</p>
+    ${copyableText(signInCode.code, 'code')}`,
       ),
     );
   });
 
 /** @param {User} user */
 const openEraseDialog = (user) =>
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.erase'),
       html`
@@ -371,8 +385,8 @@ const openEraseDialog = (user) =>
         said: say('staff.said-erased'),
         send: async (values) => {
           await post(user, 'erase', { reason: values.reason });
-          close();
-          reload();
+          dismissDialog();
+          reloadPageData();
         },
       },
     ),

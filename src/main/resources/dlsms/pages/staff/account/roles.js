@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { desk, may, show } from '../desk.js';
-import { checkbox, select, value } from '../parts.js';
+import { checkbox, select, inputValue } from '../parts.js';
 
 /** @typedef {import('../desk.js').User} User */
 /** @typedef {NonNullable<User['staff_role']> | 'STUDENT' | 'OPERATOR' | 'STAFF'} Role */
@@ -35,7 +35,7 @@ export const staffRoleName = (user) => (roleOf(user) === 'STUDENT' ? '' : roleNa
  * Returns whether the signed-in user may change an account. Only full staff may change operators and full staff.
  * @param {User} user
  */
-export const mayChange = (user) => may(user.role === 'STUDENT' ? 'administer' : 'full');
+export const mayChangeAccount = (user) => may(user.role === 'STUDENT' ? 'administer' : 'full');
 
 /**
  * Creates the role fields for one dialog. Returns a function that renders them and a function that converts their
@@ -71,7 +71,7 @@ export function roleFields(user = {}) {
         choices.map((id) => ({ id, text: roleName(id) })),
         role,
         (event) => {
-          role = value(event);
+          role = inputValue(event);
           show();
         },
       )}

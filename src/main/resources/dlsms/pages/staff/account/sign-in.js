@@ -1,11 +1,11 @@
 /** The staff's sign-in page. On a new installation it also explains how to create the first account. */
 
 import { ask } from '../../api.js';
-import { copyable } from '../../copy.js';
+import { copyableText } from '../../copy.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { brand, legalLinks } from '../../library.js';
-import { passwordReset } from '../../password-reset.js';
-import { linkForm, needsLink, signInMethods, signInWith, universityLinks } from '../../session.js';
+import { nameAndLogo, legalLinks } from '../../library.js';
+import { createPasswordReset } from '../../password-reset.js';
+import { accountLinkForm, needsAccountLink, signInMethods, signInWith, universityLinks } from '../../session.js';
 import { say } from '../../words.js';
 import { attempt, show } from '../desk.js';
 import { submittedValues, errorAlert } from '../parts.js';
@@ -28,20 +28,20 @@ let renderPasswordReset;
 let isPolling = false;
 
 /** @param {Enter} enter */
-export function signIn(enter) {
+export function signInPage(enter) {
   const methods = signInMethods(show);
   const submit = (/** @type {SubmitEvent} */ event) =>
     signInWith('/v1/sessions', submittedValues(event), attempt, enter);
   return html`
     <main class="sign-in">
-      ${brand()}
+      ${nameAndLogo()}
       <h1>${say('staff.desk')}</h1>
       ${methods?.needs_first_account && methods.passwords ? firstAccountCard(methods) : nothing}
       ${errorAlert()}
       ${methods?.university ? universityLinks(methods) : nothing}
       ${
-        needsLink()
-          ? linkForm(submit)
+        needsAccountLink()
+          ? accountLinkForm(submit)
           : methods?.passwords
             ? (renderPasswordReset?.() ?? passwordForm(methods, submit, enter))
             : nothing
@@ -63,7 +63,7 @@ const passwordForm = (methods, submit, enter) => html`
 /** @param {SignInWays} methods @param {Enter} enter */
 const startPasswordReset = (methods, enter) =>
   attempt(async () => {
-    renderPasswordReset = await passwordReset({
+    renderPasswordReset = await createPasswordReset({
       ways: methods,
       idLabel: say('staff.id'),
       isForStaff: true,
@@ -86,7 +86,7 @@ function firstAccountCard(methods) {
       <h2>${say('first.title')}</h2>
       <p>${say('first.how', { id: 'librarian' })}</p>
       ${toolCommands.map(
-        ([kind, tool]) => html`<p><small>${say(kind)}</small>${copyable(`${tool} staff add librarian`)}</p>`,
+        ([kind, tool]) => html`<p><small>${say(kind)}</small>${copyableText(`${tool} staff add librarian`)}</p>`,
       )}
     </section>`;
 }

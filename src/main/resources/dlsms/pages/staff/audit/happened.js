@@ -1,6 +1,14 @@
 /** Turns audit log entries into sentences. */
 
-import { calendarDay, clock, date, deadline, shortDay, time, weekdayList } from '../../times.js';
+import {
+  formatDate,
+  formatClock,
+  isoDate,
+  shownDeadline,
+  formatShortDay,
+  parseTime,
+  weekdayList,
+} from '../../times.js';
 import { languageName, say } from '../../words.js';
 import { seatName } from '../desk.js';
 import { catalogue, ruleLabel, ruleNames, valueText } from '../settings/rule-catalogue.js';
@@ -23,7 +31,7 @@ import { weekdayName, weekdays } from '../weekdays.js';
  * Maps each record type to a field that identifies records of that type. The entries are tried in order, and the first
  * one whose field is present in a record determines the record's type.
  */
-export const kinds = {
+export const recordKinds = {
   DrawEntry: 'preferences',
   DrawResult: 'without_seat',
   OwnTexts: 'text_count',
@@ -41,7 +49,7 @@ export const kinds = {
 };
 
 /** The fields omitted from change lists, because they never change or another field covers them. */
-export const unlisted = [
+export const unlistedFields = [
   'id',
   'created_at',
   'branch',
@@ -121,7 +129,7 @@ function actorName({ actor = '', actor_id: id = 0 }) {
 }
 
 /** @param {string} moment */
-const dayAndTime = (moment) => `${shortDay(time(moment))}, ${clock(time(moment))}`;
+const dayAndTime = (moment) => `${formatShortDay(parseTime(moment))}, ${formatClock(parseTime(moment))}`;
 
 /**
  * Formats a time, adding the date if it is not on the same day as `referenceTime`.
@@ -129,7 +137,9 @@ const dayAndTime = (moment) => `${shortDay(time(moment))}, ${clock(time(moment))
  * @param {string} [referenceTime]
  */
 const formatTimeNear = (moment, referenceTime) =>
-  date(time(moment)) === date(time(referenceTime)) ? clock(time(moment)) : dayAndTime(moment);
+  isoDate(parseTime(moment)) === isoDate(parseTime(referenceTime))
+    ? formatClock(parseTime(moment))
+    : dayAndTime(moment);
 
 /** @param {string} start @param {string} end @param {string} [referenceTime] */
 const formatPeriod = (start, end, referenceTime) =>
@@ -222,9 +232,9 @@ function loanValues(entry, row) {
   return {
     lent: label ? `${area} / ${label}` : say('did.removed-place'),
     title: entry.allocation_title ?? '',
-    days: row.last_day ? `${calendarDay(row.first_day)} – ${calendarDay(row.last_day)}` : '',
-    last: row.last_day ? calendarDay(row.last_day) : '',
-    deadline: row.answer_by_at ? dayAndTime(deadline(time(row.answer_by_at)).toISOString()) : '',
+    days: row.last_day ? `${formatDate(row.first_day)} – ${formatDate(row.last_day)}` : '',
+    last: row.last_day ? formatDate(row.last_day) : '',
+    deadline: row.answer_by_at ? dayAndTime(shownDeadline(parseTime(row.answer_by_at)).toISOString()) : '',
   };
 }
 
@@ -272,7 +282,7 @@ function describeChangedDays(before, after) {
     .map((day) => {
       const weekday = weekdays.indexOf(/** @type {'MONDAY'} */ (day));
       const hours = newHours.get(day)?.replace('closed', say('did.closed')).replace(/-/g, '–') ?? say('did.as-usual');
-      return say('did.value', { name: weekday < 0 ? calendarDay(day) : weekdayName(weekday), value: hours });
+      return say('did.value', { name: weekday < 0 ? formatDate(day) : weekdayName(weekday), value: hours });
     });
 }
 
@@ -284,7 +294,8 @@ function describeChangedFields(before, after, coveredFields, placeName) {
     formatValue(name, row[name], (area) => placeName(branch, area));
   return Object.keys({ ...before, ...after })
     .filter(
-      (name) => !unlisted.includes(name) && !coveredFields.includes(name) && (name !== 'area' || 'has_power' in after),
+      (name) =>
+        !unlistedFields.includes(name) && !coveredFields.includes(name) && (name !== 'area' || 'has_power' in after),
     )
     .filter((name) => hasChanged(name) || (name === 'plan_x' && hasChanged('plan_y')))
     .flatMap((name) => {
@@ -318,7 +329,7 @@ function describeChangedRules(before, after) {
     });
   return [
     row.user_group && say('staff.group-named', { group: row.user_group }),
-    row.first_day && `${calendarDay(row.first_day)} – ${calendarDay(row.last_day)}`,
+    row.first_day && `${formatDate(row.first_day)} – ${formatDate(row.last_day)}`,
     row.weekdays && weekdayList(row.weekdays.split(', ')),
     ...ruleNames
       .filter((name) => (before[name] ?? null) !== (after[name] ?? null))
@@ -347,7 +358,7 @@ function parseRow(json) {
 }
 
 /** @param {Entry} entry @param {PlaceName} placeName @returns {Told} */
-export function tell(entry, placeName) {
+export function describeEntry(entry, placeName) {
   const [before, after] = [entry.before, entry.after].map(parseRow);
   const row = { ...before, ...after };
   const event = entry.event ?? '';
@@ -362,7 +373,7 @@ export function tell(entry, placeName) {
   const isByOther = entry.actor_id
     ? entry.actor_id !== entry.person?.id
     : !['system', 'anonymous', ''].includes(entry.actor ?? '');
-  const kind = Object.entries(kinds).find(([, field]) => field in row)?.[0];
+  const kind = Object.entries(recordKinds).find(([, field]) => field in row)?.[0];
   // Fall back to generic sentences, because a newer server may send events that this page doesn't know.
   const sentence =
     (isByOther && optionalText(`did.${name}-by`))

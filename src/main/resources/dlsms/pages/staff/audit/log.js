@@ -3,13 +3,13 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { labelCharsMax } from '../../standing.js';
-import { clock, date, day, dayMillis, libraryNow, moment, time, timeOfDay } from '../../times.js';
-import { count, toSearchText, say } from '../../words.js';
-import { areaName, attempt, desk, may, branchPath, seatName, seats } from '../desk.js';
-import { tell } from './happened.js';
-import { field, submittedValues, findPeople, save } from '../parts.js';
-import { serverLog } from './server-log.js';
-import { isLoaded, load, loaded } from '../view-state.js';
+import { formatClock, isoDate, formatDay, dayMillis, libraryNow, toInstant, parseTime, isoTime } from '../../times.js';
+import { sayCount, toSearchText, say } from '../../words.js';
+import { areaName, attempt, desk, may, branchPath, seatName, branchSeats } from '../desk.js';
+import { describeEntry } from './happened.js';
+import { field, submittedValues, findPeople, saveTable } from '../parts.js';
+import { serverLogPage } from './server-log.js';
+import { isLoaded, loadPageData, withPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas['AuditEntry']} Entry */
 /** @typedef {import('./happened.js').Told & {entry: Entry}} Line */
@@ -104,7 +104,7 @@ async function read(visibleLines) {
     const newEntries = entries.filter(
       (each, at) => !isSameMove(each, entries[at - 1] ?? visibleLines[visibleLines.length - 1]?.entry),
     );
-    state.lines = [...visibleLines, ...newEntries.map((entry) => ({ entry, ...tell(entry, placeName) }))];
+    state.lines = [...visibleLines, ...newEntries.map((entry) => ({ entry, ...describeEntry(entry, placeName) }))];
     Object.assign(state, { next: page.next_page_token, keptSince: page.kept_since ?? '' });
   }
 }
@@ -123,7 +123,7 @@ async function findUserChoices(searchText) {
 
 /** @param {string} searchText @returns {Choice[]} */
 const findSeatChoices = (searchText) =>
-  seats()
+  branchSeats()
     .filter((seat) => toSearchText(seatName(seat)) === toSearchText(searchText))
     .map((seat) => ({ id: seat.id ?? 0, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
 
@@ -152,9 +152,9 @@ async function search() {
       chosenFilters[filterName] = matches[0];
     }
   }
-  const end = formValues.last || formValues.first ? moment(formValues.last || formValues.first, '24:00') : undefined;
+  const end = formValues.last || formValues.first ? toInstant(formValues.last || formValues.first, '24:00') : undefined;
   const start = formValues.first
-    ? moment(formValues.first, '00:00')
+    ? toInstant(formValues.first, '00:00')
     : new Date((end ?? libraryNow()).getTime() - defaultSearchDays * dayMillis);
   if (end && end <= start) {
     Object.assign(state, { lines: undefined, hint: say('log.days-reversed') });
@@ -178,10 +178,10 @@ function searchFor(formValues) {
 }
 
 const searchForm = () => html`
-  <form class="card log-search" role="search" @reset=${() => load(() => searchFor({}))}
+  <form class="card log-search" role="search" @reset=${() => loadPageData(() => searchFor({}))}
       @submit=${(/** @type {SubmitEvent} */ event) => {
         const formValues = submittedValues(event);
-        return load(() => searchFor(formValues));
+        return loadPageData(() => searchFor(formValues));
       }}>
     ${field(say('log.person'), 'who', '', { max: 100, hint: say('staff.who-hint') })}
     ${field(say('staff.seat'), 'seat', '', { max: labelCharsMax, hint: 'A5' })}
@@ -200,11 +200,11 @@ function summary() {
   const countText = state.next
     ? say('log.newest', { count: lines.length })
     : lines.length
-      ? count('log.found', lines.length)
+      ? sayCount('log.found', lines.length)
       : say('log.none');
   const days = [formValues.first, formValues.last]
     .filter(Boolean)
-    .map((each) => day(moment(each, '12:00')))
+    .map((each) => formatDay(toInstant(each, '12:00')))
     .join(' – ');
   const defaultPeriodText = formValues.last
     ? say('log.days-until', { count: defaultSearchDays, day: days })
@@ -236,7 +236,7 @@ const eventsByColour = {
 /** @param {Line} line */
 const row = ({ entry, parts, where, details }) => html`
   <li class=${Object.entries(eventsByColour).find(([, events]) => events.test(entry.event ?? ''))?.[0] ?? ''}>
-    <time datetime=${entry.create_time}>${clock(time(entry.create_time))}</time>
+    <time datetime=${entry.create_time}>${formatClock(parseTime(entry.create_time))}</time>
     <div><p>${parts.map(({ text, isName }) => (isName ? html`<b><bdi>${text}</bdi></b>` : text))}
       ${where ? html`<small>${where}</small>` : nothing}</p>
       ${details.map((each) => html`<small>${each}</small>`)}</div></li>`;
@@ -246,7 +246,7 @@ function daySections(lines) {
   /** @type {Map<string, Line[]>} */
   const days = new Map();
   for (const line of lines) {
-    const key = date(time(line.entry.create_time));
+    const key = isoDate(parseTime(line.entry.create_time));
     days
       .set(key, days.get(key) ?? [])
       .get(key)
@@ -254,7 +254,7 @@ function daySections(lines) {
   }
   return [...days.values()].map(
     (dayLines) => html`
-    <section class="card happened"><h2>${day(time(dayLines[0].entry.create_time))}</h2>
+    <section class="card happened"><h2>${formatDay(parseTime(dayLines[0].entry.create_time))}</h2>
       <ol>${dayLines.map(row)}</ol></section>`,
   );
 }
@@ -266,9 +266,13 @@ let renderCache = { lines: /** @type {Line[]} */ ([]), days: daySections([]) };
 function list(lines) {
   renderCache = renderCache.lines === lines ? renderCache : { lines, days: daySections(lines) };
   const isTruncated =
-    state.keptSince && !state.next && time(state.keptSince) > time(state.search.get('start_time') ?? '');
+    state.keptSince && !state.next && parseTime(state.keptSince) > parseTime(state.search.get('start_time') ?? '');
   return html`${renderCache.days}
-    ${isTruncated ? html`<p class="lead">${say('log.kept-since', { day: day(time(state.keptSince)) })}</p>` : nothing}
+    ${
+      isTruncated
+        ? html`<p class="lead">${say('log.kept-since', { day: formatDay(parseTime(state.keptSince)) })}</p>`
+        : nothing
+    }
     ${
       !state.next
         ? nothing
@@ -281,8 +285,8 @@ function list(lines) {
 const exportRows = () => [
   [say('staff.day'), say('staff.time'), say('staff.what'), say('log.details'), say('staff.entry')],
   ...(state.lines ?? []).map(({ entry, parts, where, details }) => [
-    date(time(entry.create_time)),
-    timeOfDay(time(entry.create_time)),
+    isoDate(parseTime(entry.create_time)),
+    isoTime(parseTime(entry.create_time)),
     parts.map((each) => each.text).join(''),
     [where, ...details].filter(Boolean).join(' · '),
     entry.index ?? '',
@@ -290,26 +294,26 @@ const exportRows = () => [
 ];
 
 /** @type {import('../desk.js').Page} */
-export const log = {
+export const auditLogPage = {
   enter() {
     if (!may('administer')) {
-      serverLog.enter?.();
+      serverLogPage.enter?.();
       return;
     }
     // Keep the input if the form is still shown, as after switching branches. A newly rendered form is empty.
     const formValues = document.querySelector('.log-search') ? state.typed : {};
     Object.assign(state, { typed: formValues, lines: undefined, hint: '', areas: new Map() });
-    load(() => searchFor(state.typed));
+    loadPageData(() => searchFor(state.typed));
   },
   view: () =>
     !may('administer')
-      ? serverLog.view()
+      ? serverLogPage.view()
       : html`
     <div class="title"><h1>${say('staff.log')}</h1>
-      <button @click=${() => save('log.csv', exportRows())}>${say('staff.save-codes')}</button>
-      <button @click=${() => load(search)}>${say('staff.look-again')}</button></div>
+      <button @click=${() => saveTable('log.csv', exportRows())}>${say('staff.save-codes')}</button>
+      <button @click=${() => loadPageData(search)}>${say('staff.look-again')}</button></div>
     ${searchForm()}
     <p id="log-summary" role="status" tabindex="-1">${isLoaded() ? summary() : nothing}</p>
     ${state.choices?.all.length ? choiceButtons(state.choices) : nothing}
-    ${loaded(() => (state.lines ? list(state.lines) : nothing))}`,
+    ${withPageData(() => (state.lines ? list(state.lines) : nothing))}`,
 };

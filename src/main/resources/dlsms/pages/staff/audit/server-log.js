@@ -2,11 +2,11 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, shortDay, time } from '../../times.js';
+import { formatClock, formatShortDay, parseTime } from '../../times.js';
 import { toSearchText, say } from '../../words.js';
 import { refreshInBackground, show } from '../desk.js';
-import { save, value } from '../parts.js';
-import { load, loaded } from '../view-state.js';
+import { saveTable, inputValue } from '../parts.js';
+import { loadPageData, withPageData } from '../view-state.js';
 
 const [smallPageSize, largePageSize] = [200, 1000];
 
@@ -37,8 +37,8 @@ const exportRows = (entries) => [
 ];
 
 /** @type {import('../desk.js').Page} */
-export const serverLog = {
-  enter: () => load(() => read(smallPageSize)),
+export const serverLogPage = {
+  enter: () => loadPageData(() => read(smallPageSize)),
   view() {
     const words = toSearchText(state.words).split(' ');
     const matchingEntries = state.entries.filter((each) =>
@@ -46,22 +46,22 @@ export const serverLog = {
     );
     return html`
       <div class="title"><h1>${say('staff.log')}</h1>
-        <button @click=${() => save('log.csv', exportRows(matchingEntries))}>${say('staff.save-codes')}</button>
+        <button @click=${() => saveTable('log.csv', exportRows(matchingEntries))}>${say('staff.save-codes')}</button>
         <button @click=${() => refresh()}>${say('staff.look-again')}</button></div>
       <p class="lead">${say('staff.log-how')}</p>
       <p><input type="search" class="search" aria-label=${say('staff.log-find')} placeholder=${say('staff.log-find')}
         .value=${state.words} @input=${(/** @type {Event} */ event) => {
-          state.words = value(event);
+          state.words = inputValue(event);
           show();
         }}></p>
-      ${loaded(
+      ${withPageData(
         () => html`
         <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.log')}><table class="table log">
           <thead><tr><th scope="col">${say('staff.time')}</th><th scope="col">${say('staff.what')}</th>
             <th scope="col" class="number">${say('staff.entry')}</th></tr></thead>
           <tbody>${matchingEntries.map(
             (each) => html`<tr>
-            <td>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</td>
+            <td>${formatShortDay(parseTime(each.create_time))}, ${formatClock(parseTime(each.create_time))}</td>
             <td lang="en">${each.text}</td><td class="number">${each.index}</td></tr>`,
           )}</tbody></table></div>`,
       )}

@@ -3,11 +3,21 @@
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { loanPeriodAt } from '../../standing.js';
-import { clock, date, day, formatEnd, libraryNow, moment, shortDay, time, timeOfDay } from '../../times.js';
+import {
+  formatClock,
+  isoDate,
+  formatDay,
+  formatEnd,
+  libraryNow,
+  toInstant,
+  formatShortDay,
+  parseTime,
+  isoTime,
+} from '../../times.js';
 import { say } from '../../words.js';
-import { areaName, desk, refreshInBackground, open, seatName, show } from '../desk.js';
+import { areaName, desk, refreshInBackground, showDialog, seatName, show } from '../desk.js';
 import { personName } from './happened.js';
-import { form, value } from '../parts.js';
+import { form, inputValue } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['SeatStay']} Stay */
 /** @typedef {{start_time: string, end_time: string}} Period */
@@ -23,7 +33,7 @@ const daysAfter = (from, days) => new Date(Date.parse(from) + days * 86_400_000)
  * @param {Date} at
  */
 const overlapsMinute = (period, at) =>
-  time(period.start_time).getTime() < at.getTime() + minuteMillis && time(period.end_time) > at;
+  parseTime(period.start_time).getTime() < at.getTime() + minuteMillis && parseTime(period.end_time) > at;
 
 /**
  * Returns the period of a stay. An ongoing stay is cut off at the current time.
@@ -31,13 +41,13 @@ const overlapsMinute = (period, at) =>
  * @returns {Period}
  */
 const stayPeriod = (stay) =>
-  stay.ending === 'STILL_THERE' && time(stay.end_time) > libraryNow()
+  stay.ending === 'STILL_THERE' && parseTime(stay.end_time) > libraryNow()
     ? { start_time: stay.start_time, end_time: new Date(libraryNow().getTime() + minuteMillis).toISOString() }
     : stay;
 
 /** @param {import('../desk.js').Seat} seat */
-export function whoSatHere(seat) {
-  const selection = { day: date(libraryNow()), time: timeOfDay(libraryNow()) };
+export function openSeatHistory(seat) {
+  const selection = { day: isoDate(libraryNow()), time: isoTime(libraryNow()) };
   // Render the fields from this unchanging copy, because setting a date field from a script would discard a half-typed
   // date.
   const initialSelection = { ...selection };
@@ -52,38 +62,38 @@ export function whoSatHere(seat) {
       && refreshInBackground(async () => {
         // Load the adjacent days too, because the previous or next stay may fall on one of them.
         const period = new URLSearchParams({
-          start_time: moment(daysAfter(requestedDay, -1), '00:00').toISOString(),
-          end_time: moment(daysAfter(requestedDay, 2), '00:00').toISOString(),
+          start_time: toInstant(daysAfter(requestedDay, -1), '00:00').toISOString(),
+          end_time: toInstant(daysAfter(requestedDay, 2), '00:00').toISOString(),
         });
         const answer = await ask(`/v1/seats/${seat.id}/stays?${period}`, { millisMax: 60_000 });
         loadedDay = selection.day === requestedDay ? { day: requestedDay, ...answer } : loadedDay;
       })
     );
   };
-  open(() =>
+  showDialog(() =>
     form(
       say('sat.title', { seat: seatName(seat) }),
       html`
     <p class="small">${areaName(seat.area)}</p>
     <div class="sat-when">
       <label class="field">${say('staff.day')}
-        <input type="date" name="day" required max=${date(libraryNow())} .value=${initialSelection.day}
-          @change=${(/** @type {Event} */ event) => chooseDay(value(event))}></label>
+        <input type="date" name="day" required max=${isoDate(libraryNow())} .value=${initialSelection.day}
+          @change=${(/** @type {Event} */ event) => chooseDay(inputValue(event))}></label>
       <label class="field">${say('staff.time')}
         <input type="time" name="time" required .value=${initialSelection.time}
           @change=${(/** @type {Event} */ event) => {
-            selection.time = value(event);
+            selection.time = inputValue(event);
             show();
           }}></label>
       <button type="button" @click=${() => {
         const input = /** @type {HTMLInputElement} */ (document.querySelector('.sat-when [name=day]'));
-        input.value = daysAfter(date(libraryNow()), -1);
+        input.value = daysAfter(isoDate(libraryNow()), -1);
         return chooseDay(input.value);
       }}>${say('sat.yesterday')}</button>
     </div>
     <div class="sat" role="status">${
       loadedDay?.day === selection.day && selection.time
-        ? staysAroundTime(seat, loadedDay, moment(selection.day, selection.time))
+        ? staysAroundTime(seat, loadedDay, toInstant(selection.day, selection.time))
         : html`<p class="small">${
             desk.problem
               ? nothing
@@ -92,7 +102,7 @@ export function whoSatHere(seat) {
     }</div>
     ${
       loadedDay?.day === selection.day && selection.time
-        ? dayTimeline(loadedDay.stays, moment(selection.day, selection.time))
+        ? dayTimeline(loadedDay.stays, toInstant(selection.day, selection.time))
         : nothing
     }`,
     ),
@@ -104,14 +114,14 @@ export function whoSatHere(seat) {
 function staysAroundTime(seat, { stays, incomplete: isIncomplete }, at) {
   const staysAtTime = stays.filter((stay) => overlapsMinute(stayPeriod(stay), at));
   const others = stays.filter((stay) => !staysAtTime.includes(stay));
-  const previousStay = others.filter((stay) => time(stay.start_time) < at).pop();
-  const nextStay = others.find((stay) => time(stay.start_time) >= at);
+  const previousStay = others.filter((stay) => parseTime(stay.start_time) < at).pop();
+  const nextStay = others.find((stay) => parseTime(stay.start_time) >= at);
   const adjacentStay = (/** @type {string} */ title, /** @type {Stay | undefined} */ stay) => html`
     <section><h3>${title}</h3>
       ${stay ? stayDescription(stay, at) : html`<p class="small">${say('sat.nobody')}</p>`}</section>`;
   return html`
     ${isIncomplete ? html`<p class="alert">${say('sat.incomplete')}</p>` : nothing}
-    <section class="then ${staysAtTime.length ? '' : 'nobody'}"><h3>${day(at)}, ${clock(at)}</h3>
+    <section class="then ${staysAtTime.length ? '' : 'nobody'}"><h3>${formatDay(at)}, ${formatClock(at)}</h3>
       ${
         staysAtTime.length
           ? staysAtTime.map((stay) => stayDescription(stay, at))
@@ -129,9 +139,14 @@ function staysAroundTime(seat, { stays, incomplete: isIncomplete }, at) {
  */
 function stayDescription(stay, at) {
   const formatTime = (/** @type {string} */ text) =>
-    date(time(text)) === date(at) ? clock(time(text)) : `${shortDay(time(text))}, ${clock(time(text))}`;
+    isoDate(parseTime(text)) === isoDate(at)
+      ? formatClock(parseTime(text))
+      : `${formatShortDay(parseTime(text))}, ${formatClock(parseTime(text))}`;
   const isOngoing = stay.ending === 'STILL_THERE';
-  const times = { from: formatTime(stay.start_time), until: formatEnd(time(stay.end_time), time(stay.start_time)) };
+  const times = {
+    from: formatTime(stay.start_time),
+    until: formatEnd(parseTime(stay.end_time), parseTime(stay.start_time)),
+  };
   /** @type {Record<string, string>} */
   const endings = {
     LEFT_EARLY: say('sat.left-early'),
@@ -143,8 +158,8 @@ function stayDescription(stay, at) {
     stay.previous_seat && say('sat.came-from', { seat: seatName(stay.previous_seat) }),
     ...(stay.breaks ?? []).map((each) =>
       say(isOngoing && each.end_time === stay.end_time ? 'sat.away-since' : 'sat.away', {
-        from: clock(time(each.start_time)),
-        until: clock(time(each.end_time)),
+        from: formatClock(parseTime(each.start_time)),
+        until: formatClock(parseTime(each.end_time)),
       }),
     ),
     endings[stay.ending ?? ''],
@@ -162,11 +177,11 @@ function stayDescription(stay, at) {
  * @param {Date} at
  */
 function dayTimeline(stays, at) {
-  const [start, end] = [moment(date(at), '00:00').getTime(), moment(date(at), '24:00').getTime()];
+  const [start, end] = [toInstant(isoDate(at), '00:00').getTime(), toInstant(isoDate(at), '24:00').getTime()];
   const percentOfDay = (/** @type {Date} */ when) =>
     Math.min(100, Math.max(0, ((when.getTime() - start) / (end - start)) * 100));
   const dayStays = stays.filter(
-    (stay) => percentOfDay(time(stay.start_time)) < 100 && percentOfDay(time(stayPeriod(stay).end_time)) > 0,
+    (stay) => percentOfDay(parseTime(stay.start_time)) < 100 && percentOfDay(parseTime(stayPeriod(stay).end_time)) > 0,
   );
   return dayStays.length
     ? html`
@@ -174,15 +189,18 @@ function dayTimeline(stays, at) {
       <rect class="ground" width="100%" y="4" height="20" rx="6"></rect>
       ${dayStays.map(stayPeriod).map(
         (each) => svg`<rect class=${overlapsMinute(each, at) ? 'then' : ''} y="4" height="20" rx="4"
-        x="${percentOfDay(time(each.start_time))}%"
-        width="${Math.max(0.5, percentOfDay(time(each.end_time)) - percentOfDay(time(each.start_time)))}%"></rect>`,
+        x="${percentOfDay(parseTime(each.start_time))}%"
+        width="${Math.max(
+          0.5,
+          percentOfDay(parseTime(each.end_time)) - percentOfDay(parseTime(each.start_time)),
+        )}%"></rect>`,
       )}
       <line x1="${percentOfDay(at)}%" x2="${percentOfDay(at)}%" y2="28"></line>
       ${['06:00', '12:00', '18:00']
-        .map((hour) => moment(date(at), hour))
+        .map((hour) => toInstant(isoDate(at), hour))
         .map(
           (hour) => svg`
-        <text x="${percentOfDay(hour)}%" y="41">${clock(hour)}</text>`,
+        <text x="${percentOfDay(hour)}%" y="41">${formatClock(hour)}</text>`,
         )}</svg>
     <details class="sat-day"><summary>${say('sat.whole-day', { count: dayStays.length })}</summary>
       <ol>${dayStays.map((stay) => html`<li>${stayDescription(stay, at)}</li>`)}</ol></details>`

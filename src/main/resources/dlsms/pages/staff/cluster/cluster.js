@@ -3,12 +3,12 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { idleMinutes } from '../../session.js';
-import { count, say } from '../../words.js';
+import { sayCount, say } from '../../words.js';
 import { attempt, desk, refreshInBackground } from '../desk.js';
 import { nameRetentionForm } from '../privacy/keep-names.js';
 import { field, submittedValues } from '../parts.js';
-import { diagnose, diagnosis } from './doctor.js';
-import { isLoaded, load, loaded } from '../view-state.js';
+import { diagnose, diagnosisView } from './doctor.js';
+import { isLoaded, loadPageData, withPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
@@ -52,12 +52,12 @@ async function read() {
 
 const refresh = () => refreshInBackground(read);
 
-setInterval(() => desk.page === cluster && !document.hidden && !desk.isBusy && refresh(), pollMillis);
+setInterval(() => desk.page === clusterPage && !document.hidden && !desk.isBusy && refresh(), pollMillis);
 
 /** @type {import('../desk.js').Page} */
-export const cluster = {
+export const clusterPage = {
   enter: () => {
-    load(read);
+    loadPageData(read);
     diagnose();
   },
   view: () => html`
@@ -66,7 +66,7 @@ export const cluster = {
         'staff.backup',
       )}</a>
     </div>
-    ${loaded(() => (state.node ? summary(state.node) : nothing))}${diagnosis()}
+    ${withPageData(() => (state.node ? summary(state.node) : nothing))}${diagnosisView()}
     ${
       isLoaded() && state.node
         ? html`${table(state.node)}${nameRetentionForm(state.keepNamesDays, refresh)}${retentionForm()}`
@@ -85,7 +85,7 @@ function summary(node) {
     }"><b aria-hidden="true">${areAllReachable ? '✓' : '!'}</b>
       ${
         areAllReachable
-          ? count('staff.nodes-answer', total)
+          ? sayCount('staff.nodes-answer', total)
           : say(answering >= needed ? 'staff.nodes-away' : 'staff.nodes-few', values)
       }</li></ul>`;
 }

@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, libraryNow } from '../../times.js';
+import { formatClock, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
 import { refreshInBackground, show } from '../desk.js';
-import { health, translated } from './health.js';
+import { health, doctorText } from './health.js';
 
 /** @typedef {import('../desk.js').Schemas['Finding']} Finding */
 
@@ -25,7 +25,7 @@ export const diagnose = () =>
     try {
       state.findings = (await ask('/v1/cluster/diagnosis', { millisMax: requestMillisMax })).findings;
       health.findings = state.findings;
-      state.time = clock(libraryNow());
+      state.time = formatClock(libraryNow());
     } finally {
       state.isRunning = false;
     }
@@ -34,7 +34,7 @@ export const diagnose = () =>
 /** @param {Finding} finding */
 const severityRank = (finding) => Object.keys(severitySymbols).indexOf(finding.severity);
 
-export function diagnosis() {
+export function diagnosisView() {
   const sortedFindings = [...state.findings].sort((one, other) => severityRank(one) - severityRank(other));
   const topics = [...new Set(sortedFindings.map((each) => each.topic))];
   return html`
@@ -55,10 +55,10 @@ function topicSection(findings) {
   const needsAttention = ['problem', 'warning'].includes(worstFinding.severity);
   return html`
     <details class=${worstFinding.severity} ?open=${needsAttention}>
-      <summary>${translated(worstFinding.topic)}
+      <summary>${doctorText(worstFinding.topic)}
         <span><span aria-hidden="true">${
           severitySymbols[worstFinding.severity]
-        }</span> ${translated(worstFinding.severity)}</span></summary>
+        }</span> ${doctorText(worstFinding.severity)}</span></summary>
       <ul lang="en">${findings.map(
         (each) => html`
         <li>${each.nodes.length ? html`<b>${each.nodes.join(', ')}:</b>` : nothing} ${each.text}</li>`,

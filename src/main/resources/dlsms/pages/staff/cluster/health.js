@@ -12,7 +12,7 @@ const pollMillis = 300_000;
 export const health = { findings: /** @type {Finding[]} */ ([]), askedAt: 0 };
 
 /** @param {string} word a topic or a severity */
-export const translated = (word) => say(/** @type {import('../../words.js').Text} */ (`doctor.${word}`));
+export const doctorText = (word) => say(/** @type {import('../../words.js').Text} */ (`doctor.${word}`));
 
 export function refreshHealth() {
   if (may('operate') && Date.now() - health.askedAt >= pollMillis) {
@@ -25,7 +25,7 @@ export function refreshHealth() {
 
 export function healthNotice() {
   const problems = may('operate') ? health.findings.filter((each) => each.severity === 'problem') : [];
-  const topics = [...new Set(problems.map((each) => translated(each.topic)))];
+  const topics = [...new Set(problems.map((each) => doctorText(each.topic)))];
   return topics.length
     ? html`<p class="health no-print">
     ${say('doctor.notice', { topics: topics.join(', ') })} <a href="#cluster">${say('doctor.details')}</a></p>`

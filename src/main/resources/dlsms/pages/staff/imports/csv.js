@@ -10,10 +10,10 @@ const quoteCell = (text) => `"${(/^'*[=+\-@]/.test(text) ? `'${text}` : text).re
  * @param {string[][]} rows the first row is the header
  * @param {string} separator German Excel expects semicolons
  */
-export const csv = (rows, separator = ',') => rows.map((row) => `${row.map(quoteCell).join(separator)}\n`).join('');
+export const toCsv = (rows, separator = ',') => rows.map((row) => `${row.map(quoteCell).join(separator)}\n`).join('');
 
 /** @param {string[][]} rows */
-export const importOf = (rows) => ({
-  file: btoa(Array.from(new TextEncoder().encode(csv(rows)), (byte) => String.fromCharCode(byte)).join('')),
+export const toImportRequest = (rows) => ({
+  file: btoa(Array.from(new TextEncoder().encode(toCsv(rows)), (byte) => String.fromCharCode(byte)).join('')),
   encoding: 'UTF-8',
 });

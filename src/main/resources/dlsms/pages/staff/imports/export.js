@@ -4,11 +4,11 @@ import { html } from '../../lib/lit-html.js';
 import { Problem } from '../../api.js';
 import { saveFile } from '../../save-file.js';
 import { say } from '../../words.js';
-import { close, open } from '../desk.js';
+import { dismissDialog, showDialog } from '../desk.js';
 import { field, form } from '../parts.js';
 
 export const exportReservations = () =>
-  open(() =>
+  showDialog(() =>
     form(
       say('transfer.export-reservations'),
       html`
@@ -33,5 +33,5 @@ async function download(period) {
     );
   }
   saveFile(`${['reservations', first, last].filter(Boolean).join('-')}.xlsx`, await response.blob().catch(noResponse));
-  close();
+  dismissDialog();
 }

@@ -5,7 +5,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { value } from '../parts.js';
+import { inputValue } from '../parts.js';
 import { weekdayName, weekdays } from '../weekdays.js';
 
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
@@ -107,7 +107,7 @@ export const booleanColumns = [
 ];
 
 /** @param {string} column */
-export function nameOf(column) {
+export function columnTitle(column) {
   const days = column.split('_to_').map((day) => weekdays.findIndex((each) => each === day.toUpperCase()));
   return columnNames[column]
     ? say(columnNames[column])
@@ -138,8 +138,8 @@ export function allowedValues(kind, column) {
   }
   if (kind === 'users' && column === 'status') {
     return [
-      { id: 'active', text: nameOf('active') },
-      { id: 'blocked', text: nameOf('blocked') },
+      { id: 'active', text: columnTitle('active') },
+      { id: 'blocked', text: columnTitle('blocked') },
     ];
   }
   if (kind === 'reservations' && column === 'status') {
@@ -181,7 +181,7 @@ export const mappingFields = ({ columns, fixed, words }) => ({
  */
 const selectField = (label, name, choices, chosen, choose) => html`
   <label class="field">${label}
-    <select name=${name} @change=${(/** @type {Event} */ event) => choose(value(event))}>${choices.map(
+    <select name=${name} @change=${(/** @type {Event} */ event) => choose(inputValue(event))}>${choices.map(
       (each) => html`
       <option value=${each.id} .selected=${each.id === chosen}>${each.text}</option>`,
     )}</select></label>`;
@@ -190,7 +190,7 @@ const selectField = (label, name, choices, chosen, choose) => html`
 function textField(label, name, text, choose) {
   const commitInput = (/** @type {Event} */ event) => {
     event.preventDefault(); // Enter updates the preview, and must not start the import
-    choose(value(event).trim());
+    choose(inputValue(event).trim());
   };
   return html`
     <label class="field">${label}
@@ -220,7 +220,10 @@ const needsMapping = (kind, { columns = [], problems = [] }) =>
 
 /** @param {ImportReport} report @param {Mapping} mapping @param {Change} change */
 function columnChoices({ columns: fileColumns = [], known_columns: knownColumns = [] }, mapping, change) {
-  const choices = [{ id: '', text: say('staff.column-none') }, ...knownColumns.map((id) => ({ id, text: nameOf(id) }))];
+  const choices = [
+    { id: '', text: say('staff.column-none') },
+    ...knownColumns.map((id) => ({ id, text: columnTitle(id) })),
+  ];
   return fileColumns.map(({ title = '', name = '' }) =>
     selectField(title, `column-${title}`, choices, mapping.columns[title] ?? name, (chosen) =>
       change(({ columns, fixed }) => ({
@@ -239,7 +242,7 @@ function fixedValues(kind, { columns: fileColumns = [], known_columns: knownColu
   const visibleColumns = [...new Set([...defaultColumns, ...Object.keys(mapping.fixed)])];
   const emptyChoice = { id: '', text: '–' };
   const field = (/** @type {string} */ column) => {
-    const label = say('mapping.fixed', { column: nameOf(column) });
+    const label = say('mapping.fixed', { column: columnTitle(column) });
     const choices = allowedValues(kind, column);
     const setValue = (/** @type {string} */ text) =>
       change(({ columns, fixed }) => ({
@@ -263,7 +266,7 @@ function fixedValues(kind, { columns: fileColumns = [], known_columns: knownColu
     ${selectField(
       say('mapping.add-fixed'),
       'add-fixed',
-      [emptyChoice, ...knownColumns.map((id) => ({ id, text: nameOf(id) }))],
+      [emptyChoice, ...knownColumns.map((id) => ({ id, text: columnTitle(id) }))],
       '',
       add,
     )}`;
@@ -283,7 +286,7 @@ function valueMappingControls(kind, { words: fileWords = [], problems = [] }, ma
     ) {
       return nothing;
     }
-    const label = say(word ? 'mapping.word' : 'mapping.empty', { column: nameOf(column), word });
+    const label = say(word ? 'mapping.word' : 'mapping.empty', { column: columnTitle(column), word });
     const setValue = (/** @type {string} */ text) =>
       change(({ words }) => ({
         words: [

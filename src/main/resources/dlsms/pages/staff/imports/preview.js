@@ -1,12 +1,12 @@
 /** Shows what an import would do: its problems, the rows that staff should review, and the changes. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { count, say } from '../../words.js';
-import { effects } from '../change-preview.js';
-import { save } from '../parts.js';
+import { sayCount, say } from '../../words.js';
+import { effectsView } from '../change-preview.js';
+import { saveTable } from '../parts.js';
 import { ruleLabel } from '../settings/rule-catalogue.js';
-import { allowedValues, nameOf, booleanColumns } from './mapping.js';
-import { summary } from './recent.js';
+import { allowedValues, columnTitle, booleanColumns } from './mapping.js';
+import { importSummary } from './recent.js';
 
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {{row?: number, title?: string, effect: string, details?: string}} Line */
@@ -17,11 +17,11 @@ const rowsShownMax = 200;
 export const reasonTitle = 'import_problem';
 
 /** @param {ImportReport} report */
-export const overview = (report) => html`
-  <p><b>${summary(report)}</b> <span class="small">${report.format}</span></p>
+export const importOverview = (report) => html`
+  <p><b>${importSummary(report)}</b> <span class="small">${report.format}</span></p>
   ${ignoredColumnsNote(report.ignored_columns?.filter((title) => title !== reasonTitle))}
-  ${report.draw_entry_count || report.waitlist_entry_count || report.offer_count ? effects([report]) : nothing}
-  ${report.nameless ? html`<p>${count('transfer.nameless', report.nameless)}</p>` : nothing}
+  ${report.draw_entry_count || report.waitlist_entry_count || report.offer_count ? effectsView([report]) : nothing}
+  ${report.nameless ? html`<p>${sayCount('transfer.nameless', report.nameless)}</p>` : nothing}
   ${report.problem_count ? problemList(report) : nothing}`;
 
 /** @param {string[]} [titles] */
@@ -58,14 +58,14 @@ function describeRow(kind, { change, fields = [], remark = '', details: text = '
       const formatValue = (/** @type {string} */ value) =>
         choices.find((each) => each.id === value)?.text ?? (value || '–');
       const oldValuePrefix = change === 'CHANGED' ? `${formatValue(oldValue)} → ` : '';
-      return `${isRule ? ruleLabel(name) : nameOf(name)}: ${oldValuePrefix}${formatValue(newValue)}`;
+      return `${isRule ? ruleLabel(name) : columnTitle(name)}: ${oldValuePrefix}${formatValue(newValue)}`;
     });
   return fields.length ? remark + descriptions.join(', ') : text;
 }
 
 /** @param {ImportReport} report @param {() => void} download */
 export function skippedList({ skipped_rows: rows = [], skipped_count: total = 0 }, download) {
-  const title = count('transfer.skipped', total);
+  const title = sayCount('transfer.skipped', total);
   return html`
     <div class="row review"><h3 class="grow">${title}</h3>
       <button type="button" name="save-skipped" @click=${download}>${say('transfer.save-skipped')}</button></div>
@@ -73,7 +73,7 @@ export function skippedList({ skipped_rows: rows = [], skipped_count: total = 0 
     ${table(
       'skipped',
       title,
-      rows.map(({ row, column = '', text }) => ({ row, title: nameOf(column), effect: '', details: text })),
+      rows.map(({ row, column = '', text }) => ({ row, title: columnTitle(column), effect: '', details: text })),
     )}`;
 }
 
@@ -81,7 +81,7 @@ export function skippedList({ skipped_rows: rows = [], skipped_count: total = 0 
 export const conflictList = (kind, { conflicts = [], conflict_count: total = 0 }) =>
   reviewList(
     'conflicts',
-    count(kind === 'users' ? 'transfer.warnings' : 'transfer.conflicts', total),
+    sayCount(kind === 'users' ? 'transfer.warnings' : 'transfer.conflicts', total),
     conflicts.map((each) => ({
       ...each,
       effect: say(each.left_out ? 'transfer.left-out' : 'transfer.included'),
@@ -93,7 +93,7 @@ export const conflictList = (kind, { conflicts = [], conflict_count: total = 0 }
 export const missingList = (kind, { rows = [], missing = 0 }) =>
   reviewList(
     'missing',
-    count('transfer.missing', missing),
+    sayCount('transfer.missing', missing),
     rows
       .filter((each) => each.change === 'MISSING')
       .map((each) => ({ ...each, effect: '', details: describeRow(kind, each) })),
@@ -102,7 +102,7 @@ export const missingList = (kind, { rows = [], missing = 0 }) =>
 /** @param {string} name @param {string} title @param {Line[]} lines */
 function reviewList(name, title, lines) {
   const saveList = () =>
-    save(`${name}.xlsx`, [
+    saveTable(`${name}.xlsx`, [
       ['row', 'entry', 'effect', 'details'],
       ...lines.map((each) => [String(each.row || ''), each.title ?? '', each.effect, each.details ?? '']),
     ]);
@@ -115,12 +115,12 @@ function reviewList(name, title, lines) {
 /** @param {ImportReport} report */
 const problemList = (report) => html`
   <div class="alert" role="alert"><b>${
-    lacksColumns(report) ? say('staff.wrong-columns') : count('staff.wrong', report.problem_count ?? 0)
+    lacksColumns(report) ? say('staff.wrong-columns') : sayCount('staff.wrong', report.problem_count ?? 0)
   }</b>
     <ul class="hit">${report.problems?.slice(0, rowsShownMax).map(
       (each) => html`<li>
       ${each.row ? say('staff.row', { row: each.row }) : ''}
-      ${each.column ? `${nameOf(each.column)}:` : ''} ${each.text}</li>`,
+      ${each.column ? `${columnTitle(each.column)}:` : ''} ${each.text}</li>`,
     )}</ul></div>`;
 
 /**

@@ -5,9 +5,9 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { count, locale, say } from '../../words.js';
+import { sayCount, locale, say } from '../../words.js';
 import { attempt, desk, show } from '../desk.js';
-import { isRunning, pause, progressBar, progressOf } from './upload.js';
+import { isRunning, awaitNextPoll, progressBar, fetchProgress } from './upload.js';
 
 /** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
 /** @typedef {{added?: number, changed?: number, unchanged?: number, skipped_count?: number}} Counts */
@@ -38,12 +38,12 @@ const store = (kind, imports) =>
   localStorage.setItem(storageKey(kind), JSON.stringify(imports.slice(0, storedImportsMax)));
 
 /** @param {string} kind @param {string} id @param {string} name @param {Recent['mapping']} mapping */
-export function recordStart(kind, id, name, mapping) {
+export function recordImportStart(kind, id, name, mapping) {
   store(kind, [{ id, name, mapping, time: Date.now() }, ...load(kind).filter((each) => each.id !== id)]);
 }
 
 /** @param {string} kind @param {string} id @param {Counts} counts */
-export function recordEnd(kind, id, { added, changed, unchanged, skipped_count: skippedCount }) {
+export function recordImportEnd(kind, id, { added, changed, unchanged, skipped_count: skippedCount }) {
   const counts = { added, changed, unchanged, skipped_count: skippedCount };
   store(
     kind,
@@ -55,12 +55,12 @@ export function recordEnd(kind, id, { added, changed, unchanged, skipped_count: 
 export const mappingOfSkippedRows = (kind) => load(kind).find((each) => each.mapping)?.mapping;
 
 /** @param {string} kind */
-export const lastFinished = (kind) => load(kind).find((each) => each.counts);
+export const lastFinishedImport = (kind) => load(kind).find((each) => each.counts);
 
 /** @param {Counts} counts */
-export const summary = ({ added = 0, changed = 0, unchanged = 0, skipped_count: skippedCount = 0 }) =>
+export const importSummary = ({ added = 0, changed = 0, unchanged = 0, skipped_count: skippedCount = 0 }) =>
   say('staff.import-sum', { added, changed, unchanged })
-  + (skippedCount ? ` · ${count('transfer.skipped', skippedCount)}` : '');
+  + (skippedCount ? ` · ${sayCount('transfer.skipped', skippedCount)}` : '');
 
 /**
  * Returns the view of the latest imports for the open dialog, and polls those that are still running.
@@ -81,7 +81,9 @@ export function recentImports(kind, showCodes) {
       }
     });
   const result = (/** @type {Recent} */ each) => html`
-    <div class="row"><span class="grow">${each.counts ? summary(each.counts) : say('staff.import-unfinished')}</span>
+    <div class="row"><span class="grow">${
+      each.counts ? importSummary(each.counts) : say('staff.import-unfinished')
+    }</span>
       ${
         kind === 'users' && each.counts?.added !== 0
           ? html`
@@ -106,13 +108,13 @@ export function recentImports(kind, showCodes) {
 /** @param {string} kind @param {Recent} recentImport @param {() => void} onResponse */
 async function pollProgress(kind, recentImport, onResponse) {
   do {
-    recentImport.progress = await progressOf(recentImport.id);
+    recentImport.progress = await fetchProgress(recentImport.id);
     if (recentImport.progress?.step === 'DONE' && !recentImport.progress.problem_count) {
       recentImport.counts = recentImport.progress;
-      recordEnd(kind, recentImport.id, recentImport.progress);
+      recordImportEnd(kind, recentImport.id, recentImport.progress);
     }
     onResponse();
     show();
-    await pause();
+    await awaitNextPoll();
   } while (isRunning(recentImport.progress) && document.querySelector('.recent-imports'));
 }

@@ -3,12 +3,12 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { newIdempotencyKey } from '../../api.js';
 import { saveFile } from '../../save-file.js';
-import { count, say } from '../../words.js';
-import { attempt, close, desk, open, refreshBranches, show, worksEverywhere } from '../desk.js';
+import { sayCount, say } from '../../words.js';
+import { attempt, dismissDialog, desk, showDialog, refreshBranches, show, worksEverywhere } from '../desk.js';
 import { checkbox, form } from '../parts.js';
 import { mappingChoices, mappingFields, noMapping } from './mapping.js';
-import { changeList, conflictList, missingList, overview, reasonTitle, skippedList } from './preview.js';
-import { mappingOfSkippedRows, recentImports, recordEnd, recordStart, summary } from './recent.js';
+import { changeList, conflictList, missingList, importOverview, reasonTitle, skippedList } from './preview.js';
+import { mappingOfSkippedRows, recentImports, recordImportEnd, recordImportStart, importSummary } from './recent.js';
 import { progressBar, readTable, upload } from './upload.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
 
@@ -53,7 +53,7 @@ export function importTable(kind, onImported) {
     );
   };
   const renderRecentImports = recentImports(kind, (accounts) => {
-    close();
+    dismissDialog();
     onImported({ new_accounts: accounts });
   });
   /** @param {boolean} isDryRun @param {string} [id] */
@@ -117,7 +117,7 @@ export function importTable(kind, onImported) {
     missing > outsidePeriodCount
       ? option('remove_missing', say(outsidePeriodCount ? 'transfer.remove-in-period' : 'transfer.remove-missing'))
       : nothing,
-    outsidePeriodCount ? option('remove_all_missing', count('transfer.remove-all', outsidePeriodCount)) : nothing,
+    outsidePeriodCount ? option('remove_all_missing', sayCount('transfer.remove-all', outsidePeriodCount)) : nothing,
   ];
   const view = (/** @type {typeof mapping} */ shownMapping) =>
     form(
@@ -128,7 +128,7 @@ export function importTable(kind, onImported) {
       <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${onFileChosen}></label>
     ${file ? progressBar() : renderRecentImports()}
     ${report ? mappingChoices(kind, report, mapping, changeMapping) : nothing}
-    ${report ? [overview(report), skipControls(report), changeList(kind, report)] : nothing}
+    ${report ? [importOverview(report), skipControls(report), changeList(kind, report)] : nothing}
     ${report?.conflict_count ? conflictList(kind, report) : nothing}
     ${
       report?.conflict_count && kind === 'reservations'
@@ -155,7 +155,7 @@ export function importTable(kind, onImported) {
                 await refreshBranches(); // a branch that a colleague has added must not count as new
               }
               const previewReport = report;
-              recordStart(kind, importId, fileName, previewReport?.skipped_count ? mapping : undefined);
+              recordImportStart(kind, importId, fileName, previewReport?.skipped_count ? mapping : undefined);
               const result = await send(false, importId);
               if (!result?.done) {
                 report = result;
@@ -170,19 +170,19 @@ export function importTable(kind, onImported) {
               if (reportWithFile?.skipped_rows_file && JSON.stringify(reportWithFile.skipped_rows) !== savedRows) {
                 saveSkipped(reportWithFile);
               }
-              recordEnd(kind, importId, fullReport);
-              desk.said = summary(fullReport);
+              recordImportEnd(kind, importId, fullReport);
+              desk.statusMessage = importSummary(fullReport);
               if (kind === 'seats') {
                 await setUpNewBranches(values.time_zone);
               } else {
-                close();
+                dismissDialog();
               }
               onImported(result);
             },
           }
         : undefined,
     );
-  open(() => view(reportMapping));
+  showDialog(() => view(reportMapping));
 }
 
 /**

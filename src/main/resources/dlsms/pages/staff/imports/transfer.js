@@ -2,10 +2,10 @@
 
 import { html } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { codes, hasCodes, showCodes } from '../account/codes.js';
+import { codesView, hasCodes, showCodes } from '../account/codes.js';
 import { desk, show } from '../desk.js';
 import { exportReservations } from './export.js';
-import { lastFinished, summary } from './recent.js';
+import { lastFinishedImport, importSummary } from './recent.js';
 import { importTable } from './tables.js';
 
 /** @typedef {{kind: import('./tables.js').Kind, needsSeats?: boolean, isOptional?: boolean}} Step */
@@ -25,15 +25,15 @@ const steps = [
  * not optional. Steps that were skipped earlier are not suggested, because staff may have entered that data by hand.
  */
 function nextStep() {
-  const lastDoneIndex = desk.branch ? steps.map(({ kind }) => Boolean(lastFinished(kind))).lastIndexOf(true) : -1;
+  const lastDoneIndex = desk.branch ? steps.map(({ kind }) => Boolean(lastFinishedImport(kind))).lastIndexOf(true) : -1;
   return steps.slice(lastDoneIndex + 1).find((step) => !step.isOptional);
 }
 
 /** @type {import('../desk.js').Page} */
-export const transfer = {
+export const importExportPage = {
   view: () =>
     hasCodes()
-      ? codes()
+      ? codesView()
       : html`
     <div class="title"><h1>${say('transfer.title')}</h1></div>
     <p class="lead">${say('transfer.how')}</p>
@@ -43,7 +43,7 @@ export const transfer = {
 /** @param {Step} step @param {number} at */
 function item(step, at) {
   const { kind } = step;
-  const lastImport = lastFinished(kind);
+  const lastImport = lastFinishedImport(kind);
   const isNext = step === nextStep();
   return html`
     <li data-kind=${kind} class=${lastImport ? 'done' : isNext ? 'next' : ''}>
@@ -51,7 +51,7 @@ function item(step, at) {
       <div><h2 id="transfer-${kind}">${say(`transfer.${kind}`)}</h2>
         <p>${
           lastImport?.counts
-            ? html`<bdi>${lastImport.name}</bdi> · ${summary(lastImport.counts)}`
+            ? html`<bdi>${lastImport.name}</bdi> · ${importSummary(lastImport.counts)}`
             : say(`transfer.${kind}-how`)
         }</p>
       </div>

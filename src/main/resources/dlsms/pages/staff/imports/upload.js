@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, newIdempotencyKey, Problem } from '../../api.js';
-import { write } from '../../taps.js';
+import { trackWrite } from '../../taps.js';
 import { locale, say } from '../../words.js';
 import { desk, show } from '../desk.js';
-import { inBase64 } from '../parts.js';
+import { toBase64 } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['Import']} Progress */
 
@@ -15,14 +15,14 @@ const pollMillis = 1_000;
 /** The number of upload attempts before a lost connection is reported. */
 const attemptsMax = 3;
 
-export const pause = () => new Promise((resolve) => setTimeout(resolve, pollMillis));
+export const awaitNextPoll = () => new Promise((resolve) => setTimeout(resolve, pollMillis));
 
 /** @param {File} file */
 export function readTable(file) {
   if (file.size > fileBytesMax) {
     throw new Problem(413, { reason: 'REQUEST_ENTITY_TOO_LARGE' });
   }
-  return inBase64(file);
+  return toBase64(file);
 }
 
 /** The progress shown while the server is unreachable. The import may still be running. */
@@ -33,7 +33,7 @@ const offlineProgress = { step: 'OFFLINE' };
  * @param {string} id
  * @returns {Promise<Progress | undefined>}
  */
-export const progressOf = (id) =>
+export const fetchProgress = (id) =>
   ask(`/v1/imports/${id}`).catch(({ status }) => (status === 0 ? offlineProgress : undefined));
 
 /** @param {Progress | undefined} progress */
@@ -54,7 +54,7 @@ export async function upload(path, body, id = newIdempotencyKey()) {
   const controller = new AbortController();
   pollProgress(id, controller);
   try {
-    return await write(() => sendWithRetries(path, JSON.stringify(body), id, controller.signal));
+    return await trackWrite(() => sendWithRetries(path, JSON.stringify(body), id, controller.signal));
   } finally {
     controller.abort();
     currentProgress = undefined;
@@ -64,8 +64,8 @@ export async function upload(path, body, id = newIdempotencyKey()) {
 /** @param {string} id @param {AbortController} controller */
 async function pollProgress(id, controller) {
   const { dialog } = desk;
-  for (await pause(); !controller.signal.aborted && desk.dialog === dialog; await pause()) {
-    const progress = await progressOf(id);
+  for (await awaitNextPoll(); !controller.signal.aborted && desk.dialog === dialog; await awaitNextPoll()) {
+    const progress = await fetchProgress(id);
     if (!controller.signal.aborted) {
       currentProgress = progress ?? currentProgress ?? /** @type {Progress} */ ({});
       show();
@@ -85,7 +85,7 @@ async function sendWithRetries(path, body, id, signal) {
       return answer;
     }
     const problem = new Problem(status, answer);
-    if (!signal.aborted && (!problem.isPassing || attempt === attemptsMax)) {
+    if (!signal.aborted && (!problem.isOutage || attempt === attemptsMax)) {
       throw problem;
     }
     // Wait for the first attempt to end. A retry on any node then returns the sign-in codes that the first attempt
@@ -103,8 +103,8 @@ async function sendWithRetries(path, body, id, signal) {
 /** @param {string} id @param {AbortSignal} signal */
 async function awaitImportEnd(id, signal) {
   while (!signal.aborted) {
-    await pause();
-    const progress = await progressOf(id);
+    await awaitNextPoll();
+    const progress = await fetchProgress(id);
     if (!isRunning(progress)) {
       return progress;
     }

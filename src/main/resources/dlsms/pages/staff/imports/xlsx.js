@@ -70,7 +70,7 @@ const littleEndian = (fields) =>
  * Returns the rows as a workbook, which is an uncompressed zip file.
  * @param {string[][]} rows
  */
-export function xlsx(rows) {
+export function toXlsx(rows) {
   const encoder = new TextEncoder();
   const files = [];
   const directory = [];

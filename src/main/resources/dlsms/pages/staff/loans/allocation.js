@@ -1,21 +1,21 @@
 /** Shows one allocation: its stage, its applicants after the draw, and the changes that staff can still make. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyable } from '../../copy.js';
+import { copyableText } from '../../copy.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
 import { termFacts } from './allocations.js';
 import { acceptAction, applicationState, removeAction } from './application.js';
-import { areaName, selectBranch, desk, loadOptional, open } from '../desk.js';
+import { areaName, selectBranch, desk, loadOptional, showDialog } from '../desk.js';
 import { actionButton } from './loan.js';
 import {
-  change,
-  deadlineName,
-  facts,
-  filters,
+  submitChange,
+  formatLoanDeadline,
+  factList,
+  filterButtons,
   holderName,
   groupPlaces,
-  Listing,
+  PagedList,
   formatDateTime,
   placeInArea,
   placeName,
@@ -23,9 +23,9 @@ import {
   table,
   enumLabel,
 } from './loan-parts.js';
-import { numberEntry } from './number-entry.js';
+import { publicNumberForm } from './number-entry.js';
 import { form, select } from '../parts.js';
-import { loaded } from '../view-state.js';
+import { withPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('./application.js').Application} Application */
@@ -43,8 +43,8 @@ const state = {
   asked: 0,
 };
 
-/** @type {Listing<Application>} */
-const applicants = new Listing(
+/** @type {PagedList<Application>} */
+const applicants = new PagedList(
   'applications',
   'ALL',
   (filter) => `/v1/allocations/${state.id}/applications?${filter === 'ALL' ? '' : `status=${filter}&`}`,
@@ -104,22 +104,22 @@ export const allocationPage = {
   read,
   title: () => state.allocation?.terms.title ?? say('lending.allocation-number', { number: state.id }),
   buttons: () => html`<a class="button" href="/draw/${state.id}">${say('lending.public-page')}</a>`,
-  view: () => loaded(() => (state.allocation ? view(state.allocation) : nothing)),
+  view: () => withPageData(() => (state.allocation ? view(state.allocation) : nothing)),
 };
 
 /** @param {Allocation} allocation */
 const view = (allocation) => html`<div class="allocation" data-stage=${allocation.stage}>
   ${statusCard(allocation)}
-  ${allocation.stage === 'AWAITS_NUMBER' ? numberEntry(allocation, state.entries) : nothing}
+  ${allocation.stage === 'AWAITS_NUMBER' ? publicNumberForm(allocation, state.entries) : nothing}
   ${hasApplicants(allocation) ? applicantList(allocation) : nothing}
-  <section class="card"><h2>${say('lending.terms')}</h2>${facts(termFacts(allocation.terms))}</section>
+  <section class="card"><h2>${say('lending.terms')}</h2>${factList(termFacts(allocation.terms))}</section>
   ${isRunning(allocation) ? changesCard(allocation) : nothing}</div>`;
 
 /** @param {Allocation} allocation */
 function statusCard(allocation) {
   const { terms } = allocation;
   const times = {
-    deadline: deadlineName(terms.apply_until_time),
+    deadline: formatLoanDeadline(terms.apply_until_time),
     number: formatDateTime(terms.number.time),
     cancelled: formatDateTime(allocation.cancel_time),
     reason: allocation.cancel_reason,
@@ -127,7 +127,7 @@ function statusCard(allocation) {
   const countIfDrawn = (/** @type {number} */ count) => (allocation.stage === 'DRAWN' ? String(count) : '');
   return html`<section class="card"><h2>${enumLabel('stage', allocation.stage)}</h2>
     <p>${say(/** @type {import('../../words.js').Text} */ (`lending.now-${allocation.stage}`), times)}</p>
-    <div class="counts">${facts([
+    <div class="counts">${factList([
       ['lending.places', String(allocation.place_count - allocation.out_place_ids.length)],
       ['lending.tickets', String(allocation.ticket_count)],
       ['lending.ticket-OFFERED', countIfDrawn(allocation.offered_count)],
@@ -136,11 +136,11 @@ function statusCard(allocation) {
     ])}</div>
     ${
       allocation.list_sha256
-        ? facts([
-            ['lending.sha', copyable(allocation.list_sha256)],
+        ? factList([
+            ['lending.sha', copyableText(allocation.list_sha256)],
             [
               allocation.substituted ? 'lending.substitute' : 'lending.number',
-              allocation.number && copyable(allocation.number),
+              allocation.number && copyableText(allocation.number),
             ],
             ['lending.drawn-at', allocation.draw_time ? formatDateTime(allocation.draw_time) : ''],
           ])
@@ -150,9 +150,9 @@ function statusCard(allocation) {
 
 /** @param {Allocation} allocation */
 const applicantList = (allocation) => html`<section class="applicants"><h2>${say('lending.applicants')}</h2>
-  ${applicants.search(say('lending.find-applicant'))}
-  ${filters('ticket', ['ALL', 'OFFERED', 'ACCEPTED', 'WAITING', 'LEFT'], applicants.filter, (each) =>
-    applicants.choose(each),
+  ${applicants.searchField(say('lending.find-applicant'))}
+  ${filterButtons('ticket', ['ALL', 'OFFERED', 'ACCEPTED', 'WAITING', 'LEFT'], applicants.filter, (each) =>
+    applicants.setFilter(each),
   )}
   ${
     applicants.isKnown && applicants.items.length
@@ -163,7 +163,7 @@ const applicantList = (allocation) => html`<section class="applicants"><h2>${say
         )
       : nothing
   }
-  ${applicants.end(say('lending.no-applicant-found'))}</section>`;
+  ${applicants.footer(say('lending.no-applicant-found'))}</section>`;
 
 /** @param {Application} each @param {boolean} mayChange */
 const row = (each, mayChange) => html`<tr data-holder=${each.student_id} data-status=${each.status}>
@@ -219,7 +219,7 @@ function openPlaceChange(places, isReinstating) {
   const choices = groupPlaces(places)
     .flatMap((group) => group.places)
     .map((each) => ({ id: each.id, text: placeInArea(each) }));
-  open(() =>
+  showDialog(() =>
     form(
       text,
       html`
@@ -230,7 +230,7 @@ function openPlaceChange(places, isReinstating) {
         text,
         said: say(isReinstating ? 'lending.said-put-back' : 'lending.said-taken-out'),
         send: (values) =>
-          change(`/v1/allocations/${state.id}:takeOut`, {
+          submitChange(`/v1/allocations/${state.id}:takeOut`, {
             place_id: Number(values.place),
             put_back: isReinstating,
             reason: values.reason,
@@ -241,7 +241,7 @@ function openPlaceChange(places, isReinstating) {
 }
 
 const openCancelDialog = () =>
-  open(() =>
+  showDialog(() =>
     form(
       say('lending.cancel'),
       html`
@@ -250,7 +250,7 @@ const openCancelDialog = () =>
       {
         text: say('lending.cancel'),
         said: say('lending.said-cancelled'),
-        send: (values) => change(`/v1/allocations/${state.id}:cancel`, { reason: values.reason }),
+        send: (values) => submitChange(`/v1/allocations/${state.id}:cancel`, { reason: values.reason }),
       },
     ),
   );

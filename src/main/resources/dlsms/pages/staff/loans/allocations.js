@@ -2,11 +2,11 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { count, say } from '../../words.js';
+import { sayCount, say } from '../../words.js';
 import { desk } from '../desk.js';
-import { deadlineName, table, termName, enumLabel } from './loan-parts.js';
+import { formatLoanDeadline, table, formatTerm, enumLabel } from './loan-parts.js';
 import { sourceFact } from './number-source.js';
-import { loaded } from '../view-state.js';
+import { withPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
 
@@ -17,7 +17,7 @@ import { loaded } from '../view-state.js';
 let allAllocations = [];
 
 /** @type {import('./part.js').Part} */
-export const allocations = {
+export const allocationsPage = {
   read: async () => {
     allAllocations = (await ask('/v1/allocations')).allocations;
   },
@@ -26,7 +26,7 @@ export const allocations = {
     const branchAllocations = allAllocations.filter((each) => each.terms.branch === desk.branch);
     return html`
       <p class="lead">${say('lending.allocations-how')}</p>
-      ${loaded(
+      ${withPageData(
         () =>
           table(
             say('lending.allocations'),
@@ -40,7 +40,7 @@ export const allocations = {
 
 /** @param {Allocation} each */
 const row = (each) => html`<tr>
-  <td><a href="#loans/allocations/${each.id}">${each.terms.title}</a><br><small>${termName(each.terms)}</small></td>
+  <td><a href="#loans/allocations/${each.id}">${each.terms.title}</a><br><small>${formatTerm(each.terms)}</small></td>
   <td class=${each.stage === 'AWAITS_NUMBER' ? 'overdue' : nothing}>${enumLabel('stage', each.stage)}</td>
   <td>${each.place_count}</td><td>${each.ticket_count}</td>
   <td class="number"><a href="/draw/${each.id}">${say('lending.public-page')}<span class="unseen">: ${
@@ -53,8 +53,8 @@ const row = (each) => html`<tr>
  * @returns {[import('../../words.js').Text, import('../desk.js').Drawn | string][]}
  */
 export const termFacts = (terms) => [
-  ['lending.term', termName(terms)],
-  ['lending.deadline', deadlineName(terms.apply_until_time)],
+  ['lending.term', formatTerm(terms)],
+  ['lending.deadline', formatLoanDeadline(terms.apply_until_time)],
   ['lending.accounts', say(terms.unconfirmed_accounts ? 'lending.all-accounts' : 'lending.confirmed-only')],
   ['lending.groups', terms.groups.join(', ') || say('lending.everybody')],
   ['lending.weights', terms.weights.map((each) => `${each.group} × ${each.weight}`).join(', ') || say('lending.equal')],
@@ -63,7 +63,7 @@ export const termFacts = (terms) => [
   ['lending.answer-hours', String(terms.answer_hours)],
   [
     'lending.extension',
-    terms.extension_days ? count('lending.extension-count', terms.extension_days) : say('lending.no-extension'),
+    terms.extension_days ? sayCount('lending.extension-count', terms.extension_days) : say('lending.no-extension'),
   ],
   ['lending.note', terms.note],
 ];

@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
 import { loadAllPages, desk, branchPath, show } from '../desk.js';
-import { branchPlaces } from './lend.js';
+import { fetchPlaces } from './lend.js';
 import { groupPlaces } from './loan-parts.js';
 import { checkbox } from '../parts.js';
 
@@ -34,7 +34,7 @@ const state = {
   unfolded: new Set(),
 };
 
-export function forgetPlaces() {
+export function resetPlaces() {
   Object.assign(state, { branch: '', ticked: new Set(), unfolded: new Set() });
 }
 
@@ -42,7 +42,7 @@ export async function loadPlaces() {
   const { branch } = desk;
   /** @type {[Place[], import('./loan.js').Loan[], {allocations: Allocation[]}]} */
   const [places, loans, { allocations }] = await Promise.all([
-    branchPlaces(),
+    fetchPlaces(),
     loadAllPages(`${branchPath(branch)}/loans?page_size=2000`, 'loans'),
     ask('/v1/allocations'),
   ]);
@@ -82,7 +82,7 @@ export const chosenGroups = (term) =>
     .filter((group) => group.places.length);
 
 /** @param {Term} term */
-export const placeChoice = (term) =>
+export const placePicker = (term) =>
   state.groups.length
     ? state.groups.map((group) => groupChoice(group, term))
     : html`<p>${say('lending.no-places')} <a href="#loans/places">${say('lending.add-places')}</a></p>`;

@@ -4,24 +4,24 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { signInMethods } from '../../session.js';
-import { date, dayMillis, libraryNow, moment, time, currentZone } from '../../times.js';
+import { isoDate, dayMillis, libraryNow, toInstant, parseTime, currentZone } from '../../times.js';
 import { comparisonKey, say } from '../../words.js';
 import { termFacts } from './allocations.js';
-import { chosenGroups, forgetPlaces, loadPlaces, placeChoice } from './announce-places.js';
-import { close, desk, open, show } from '../desk.js';
+import { chosenGroups, resetPlaces, loadPlaces, placePicker } from './announce-places.js';
+import { dismissDialog, desk, showDialog, show } from '../desk.js';
 import {
   daysAfter,
   extensionField,
-  facts,
+  factList,
   numberField,
   post,
-  reservationsBox,
+  cancelConflictsBox,
   termFields,
   termError,
 } from './loan-parts.js';
-import { dateTimeField, parseDateTime, sourceFields, sourceOf } from './number-source.js';
-import { field, submittedValues, form, select, valuesOf } from '../parts.js';
-import { loaded } from '../view-state.js';
+import { dateTimeField, parseDateTime, sourceFields, parseSource } from './number-source.js';
+import { field, submittedValues, form, select, formValues } from '../parts.js';
+import { withPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas['AllocationTerms']} Terms */
 /** @typedef {import('./loan-parts.js').Group} Group */
@@ -63,12 +63,12 @@ const state = {
 };
 
 /** @type {import('./part.js').Part} */
-export const announcement = {
+export const announcementPage = {
   arrive() {
-    const today = date(libraryNow());
-    const deadline = moment(daysAfter(today, defaults.applyDays), '12:00');
+    const today = isoDate(libraryNow());
+    const deadline = toInstant(daysAfter(today, defaults.applyDays), '12:00');
     Object.assign(state, { today, values: {}, weightRows: 0, proposed: { deadline }, touched: new Set() });
-    forgetPlaces();
+    resetPlaces();
   },
   read: loadPlaces,
   title: () => say('lending.announce'),
@@ -93,7 +93,7 @@ function onInput(event) {
  */
 function syncForm() {
   const formElement = /** @type {HTMLFormElement | null} */ (document.querySelector('form.announcement'));
-  const values = formElement ? valuesOf(formElement) : state.values;
+  const values = formElement ? formValues(formElement) : state.values;
   if (JSON.stringify(values) !== JSON.stringify(state.values)) {
     state.values = values;
     suggestTime('number', values.deadline, 1);
@@ -126,7 +126,7 @@ const placesSection = () => html`
     ${field(say('lending.title-field'), 'title', '', { isNeeded: true, max: 120, hint: say('lending.title-hint') })}
     ${termFields(daysAfter(state.today, defaults.beginDays))}
     <fieldset><legend>${say('lending.places')}</legend>
-      ${loaded(() => html`${placeChoice(loanPeriodOf(state.values))}`)}</fieldset>
+      ${withPageData(() => html`${placePicker(loanPeriodOf(state.values))}`)}</fieldset>
     <div class="pair">
       ${numberField(say('lending.answer-hours'), 'answer_hours', defaults.answerHours, [1, answerHoursMax])}
       ${extensionField()}</div>
@@ -196,7 +196,7 @@ function openSummary(event) {
   if (desk.problem) {
     show();
   } else {
-    open(() => summary(terms, groups));
+    showDialog(() => summary(terms, groups));
     // Focus the top of the summary, so that reading starts there and a second Enter can't announce the allocation.
     /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();
   }
@@ -220,8 +220,8 @@ function termsOf(values) {
       group: values[`group-${row}`],
       weight: Number(values[`weight-${row}`]),
     })).filter((each) => each.group),
-    number: sourceOf('number', values, at('number-time')),
-    substitute: sourceOf('substitute', values, at('substitute-time')),
+    number: parseSource('number', values, at('number-time')),
+    substitute: parseSource('substitute', values, at('substitute-time')),
     answer_hours: Number(values.answer_hours),
     extension_days: Number(values.extension_days),
   };
@@ -233,7 +233,7 @@ function termsOf(values) {
  */
 function termsError(terms) {
   const [deadline, number, substitute] = [terms.apply_until_time, terms.number.time, terms.substitute.time].map(
-    (each) => time(each).getTime(),
+    (each) => parseTime(each).getTime(),
   );
   const lastAnswerDay = new Date(substitute + dayMillis + terms.answer_hours * hourMillis).toISOString().slice(0, 10);
   /** @type {[boolean, import('../../words.js').Text][]} */
@@ -265,13 +265,13 @@ const summary = (terms, groups) =>
   <p class="warning">${say('lending.is-final')}</p>
   ${terms.unconfirmed_accounts ? nothing : noApplicantsWarning()}
   ${
-    date(time(terms.number.time)) >= terms.first_day
+    isoDate(parseTime(terms.number.time)) >= terms.first_day
       ? html`
     <p class="warning">${say('lending.begins-early')}</p>`
       : nothing
   }
-  ${facts([['lending.places', html`${groups.map(groupFact)}`], ...termFacts(terms)])}
-  ${reservationsBox()}`,
+  ${factList([['lending.places', html`${groups.map(groupFact)}`], ...termFacts(terms)])}
+  ${cancelConflictsBox()}`,
     {
       text: say('lending.announce-now'),
       said: say('lending.said-announced'),
@@ -282,9 +282,9 @@ const summary = (terms, groups) =>
           cancel_reservations: Boolean(values.cancel_reservations),
         };
         const { id } = await post('/v1/allocations', body);
-        close();
+        dismissDialog();
         location.hash = `loans/allocations/${id}`;
       },
     },
-    html`<button type="button" @click=${close}>${say('staff.back')}</button>`,
+    html`<button type="button" @click=${dismissDialog}>${say('staff.back')}</button>`,
   );

@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { open } from '../desk.js';
+import { showDialog } from '../desk.js';
 import {
-  change,
-  deadlineName,
+  submitChange,
+  formatLoanDeadline,
   holderName,
   placeInArea,
   placeName,
@@ -23,7 +23,7 @@ export function applicationState({ status, leaving, answer_by_time: answerBy }) 
     return [enumLabel('left', leaving.why), leaving.reason].filter(Boolean).join(': ');
   }
   return status === 'OFFERED'
-    ? say('lending.offered-until', { time: deadlineName(answerBy) })
+    ? say('lending.offered-until', { time: formatLoanDeadline(answerBy) })
     : enumLabel('ticket', status);
 }
 
@@ -48,7 +48,7 @@ const applicantSummary = (application) => html`
 
 /** @param {Application} application @param {import('./loan-parts.js').Place} place */
 const openAcceptDialog = (application, place) =>
-  open(() =>
+  showDialog(() =>
     form(
       say('lending.accept-for'),
       html`
@@ -58,7 +58,7 @@ const openAcceptDialog = (application, place) =>
         text: say('lending.accept'),
         said: say('lending.said-lent', { name: holderName(application), place: placeName(place) }),
         send: () =>
-          change(`/v1/allocations/${application.allocation_id}:accept`, {
+          submitChange(`/v1/allocations/${application.allocation_id}:accept`, {
             user: String(application.user_id),
             place_id: place.id,
           }),
@@ -68,7 +68,7 @@ const openAcceptDialog = (application, place) =>
 
 /** @param {Application} application */
 const openRemoveDialog = (application) =>
-  open(() =>
+  showDialog(() =>
     form(
       say('lending.remove-ticket'),
       html`
@@ -79,7 +79,7 @@ const openRemoveDialog = (application) =>
         text: say('lending.remove-ticket'),
         said: say('lending.said-ticket-removed'),
         send: (values) =>
-          change(`/v1/allocations/${application.allocation_id}:removeTicket`, {
+          submitChange(`/v1/allocations/${application.allocation_id}:removeTicket`, {
             ticket: application.ticket,
             reason: values.reason,
           }),

@@ -2,16 +2,16 @@
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { date, libraryNow } from '../../times.js';
+import { isoDate, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
-import { attempt, desk, open, branchPath } from '../desk.js';
+import { attempt, desk, showDialog, branchPath } from '../desk.js';
 import {
-  change,
+  submitChange,
   extensionField,
   groupPlaces,
   placeInArea,
   placeName,
-  reservationsBox,
+  cancelConflictsBox,
   termFields,
   termError,
 } from './loan-parts.js';
@@ -21,7 +21,7 @@ import { choosePerson, chosenPerson, personPicker } from '../who.js';
 /** @typedef {import('./loan-parts.js').Place} Place */
 
 /** @returns {Promise<Place[]>} */
-export const branchPlaces = async () => (await ask(`${branchPath(desk.branch)}/loanPlaces`)).places;
+export const fetchPlaces = async () => (await ask(`${branchPath(desk.branch)}/loanPlaces`)).places;
 
 /** @param {Place} place */
 export const placeState = (place) =>
@@ -33,9 +33,9 @@ export const placeState = (place) =>
  */
 export const lendFreePlace = () =>
   attempt(async () => {
-    const freePlaces = (await branchPlaces()).filter((place) => placeState(place) === 'free');
+    const freePlaces = (await fetchPlaces()).filter((place) => placeState(place) === 'free');
     if (freePlaces.length) {
-      lend(freePlaces);
+      openLendingForm(freePlaces);
     } else {
       desk.problem = say('lending.none-free');
     }
@@ -45,13 +45,13 @@ export const lendFreePlace = () =>
  * Renders either the "cancel reservations" checkbox or the reason field, never both. A reason entered for the loan
  * would otherwise also be shown to the users whose reservations are cancelled.
  */
-const reservationsOrReason = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS' ? reservationsBox() : reasonField());
+const reservationsOrReason = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS' ? cancelConflictsBox() : reasonField());
 
 /** @param {Place[]} places the places to choose from */
-export function lend(places) {
+export function openLendingForm(places) {
   const groups = groupPlaces(places);
   choosePerson(undefined);
-  open(() =>
+  showDialog(() =>
     form(
       say('lending.lend'),
       html`
@@ -64,7 +64,7 @@ export function lend(places) {
         <option value=${each.id}>${placeInArea(each)}</option>`,
           )}</optgroup>`,
       )}</select></label>
-    ${termFields(date(libraryNow()))}
+    ${termFields(isoDate(libraryNow()))}
     ${extensionField()}
     ${reservationsOrReason()}`,
       { text: say('lending.lend-now'), send },
@@ -77,7 +77,7 @@ async function send(values) {
   const user = chosenPerson();
   desk.problem = user ? termError(values) : say('lending.whom-missing');
   if (user && !desk.problem) {
-    const loan = await change('/v1/loans', {
+    const loan = await submitChange('/v1/loans', {
       place_id: Number(values.place),
       user: String(user.id),
       first_day: values.first_day,
@@ -86,6 +86,6 @@ async function send(values) {
       reason: values.reason,
       cancel_reservations: Boolean(values.cancel_reservations),
     });
-    desk.said = say('lending.said-lent', { name: loan.user_name, place: placeName(loan.place) });
+    desk.statusMessage = say('lending.said-lent', { name: loan.user_name, place: placeName(loan.place) });
   }
 }

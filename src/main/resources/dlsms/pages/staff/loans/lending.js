@@ -3,13 +3,13 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { allocationPage } from './allocation.js';
-import { allocations } from './allocations.js';
-import { announcement } from './announce.js';
-import { close, desk, may } from '../desk.js';
-import { loanPlaces } from './loan-places.js';
-import { loans } from './loans.js';
+import { allocationsPage } from './allocations.js';
+import { announcementPage } from './announce.js';
+import { dismissDialog, desk, may } from '../desk.js';
+import { loanPlacesPage } from './loan-places.js';
+import { loansPage } from './loans.js';
 import { tabs } from '../parts.js';
-import { load } from '../view-state.js';
+import { loadPageData } from '../view-state.js';
 
 /** @typedef {import('./part.js').Part} Part */
 
@@ -24,12 +24,12 @@ function route() {
   const [, requestedTab = '', id = ''] = location.hash.split('/');
   const name = requestedTab === 'overdue' || may('manage') || !desk.user ? requestedTab : '';
   if (name === 'announce' || name === 'allocations') {
-    const part = name === 'announce' ? announcement : /^\d+$/.test(id) ? allocationPage : allocations;
+    const part = name === 'announce' ? announcementPage : /^\d+$/.test(id) ? allocationPage : allocationsPage;
     return { part, tab: '#loans/allocations', detail: id };
   }
   return name === 'places'
-    ? { part: loanPlaces, tab: '#loans/places', detail: '' }
-    : { part: loans, tab: '#loans', detail: name };
+    ? { part: loanPlacesPage, tab: '#loans/places', detail: '' }
+    : { part: loansPage, tab: '#loans', detail: name };
 }
 
 let currentRoute = { ...route(), hash: '' };
@@ -43,7 +43,7 @@ function enter() {
     currentRoute.part.arrive?.(currentRoute.detail);
   }
   if (desk.branch) {
-    load(currentRoute.part.read);
+    loadPageData(currentRoute.part.read);
   }
 }
 
@@ -51,15 +51,15 @@ function enter() {
 addEventListener('hashchange', () => {
   if (!isCurrentPage()) {
     currentRoute.hash = '';
-  } else if (desk.page === lending && desk.user && currentRoute.hash !== location.hash) {
+  } else if (desk.page === lendingPage && desk.user && currentRoute.hash !== location.hash) {
     enter();
-    close(); // also renders the tab, and restores the focus if the link is gone
+    dismissDialog(); // also renders the tab, and restores the focus if the link is gone
     scrollTo(0, 0);
   }
 });
 
 /** @type {import('../desk.js').Page} */
-export const lending = {
+export const lendingPage = {
   enter,
   view: () => html`
     <div class="title"><h1>${currentRoute.part.title?.() ?? say('lending.title')}</h1>

@@ -2,12 +2,12 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
-import { calendarDay, clock, date, dayMillis, deadline, time } from '../../times.js';
+import { formatDate, formatClock, isoDate, dayMillis, shownDeadline, parseTime } from '../../times.js';
 import { byName, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
-import { areaName, close, desk, show } from '../desk.js';
-import { checkbox, field, value } from '../parts.js';
-import { reload, update } from '../view-state.js';
+import { areaName, dismissDialog, desk, show } from '../desk.js';
+import { checkbox, field, inputValue } from '../parts.js';
+import { reloadPageData, updatePageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {import('../desk.js').Drawn} Drawn */
@@ -27,13 +27,13 @@ const debounceMillis = 120;
 export const daysAfter = (day, days) => new Date(Date.parse(day) + days * dayMillis).toISOString().slice(0, 10);
 
 /** @param {{first_day: string, last_day: string}} term */
-export const termName = (term) => `${calendarDay(term.first_day)} – ${calendarDay(term.last_day)}`;
+export const formatTerm = (term) => `${formatDate(term.first_day)} – ${formatDate(term.last_day)}`;
 
 /** @param {string | undefined} text a timestamp from the API */
-export const formatDateTime = (text) => `${calendarDay(date(time(text)))}, ${clock(time(text))}`;
+export const formatDateTime = (text) => `${formatDate(isoDate(parseTime(text)))}, ${formatClock(parseTime(text))}`;
 
 /** @param {string | undefined} text a deadline from the API */
-export const deadlineName = (text) => formatDateTime(deadline(time(text)).toISOString());
+export const formatLoanDeadline = (text) => formatDateTime(shownDeadline(parseTime(text)).toISOString());
 
 /**
  * Returns the translated label of an API enum constant.
@@ -73,7 +73,7 @@ export function groupPlaces(places) {
  * @param {string} address
  * @param {object} body
  */
-export async function change(address, body = {}) {
+export async function submitChange(address, body = {}) {
   const answer = await post(address, body);
   afterChange();
   return answer;
@@ -90,9 +90,9 @@ export const post = (address, body) =>
 
 export function afterChange() {
   if (desk.dialog) {
-    close();
+    dismissDialog();
   }
-  reload();
+  reloadPageData();
   refreshAttention();
 }
 
@@ -127,7 +127,7 @@ export const termError = ({ first_day: first, last_day: last }) =>
     : '';
 
 /** Renders the "cancel reservations" checkbox once the API has refused a change that conflicts with reservations. */
-export const reservationsBox = () =>
+export const cancelConflictsBox = () =>
   desk.refusal === 'SEAT_HAS_RESERVATIONS'
     ? checkbox(say('lending.cancel-reservations'), 'cancel_reservations')
     : nothing;
@@ -136,7 +136,7 @@ export const reservationsBox = () =>
  * Renders a list of labels and values, omitting rows without a value.
  * @param {[Text, Drawn | string][]} rows
  */
-export const facts = (rows) => html`
+export const factList = (rows) => html`
   <dl class="facts">${rows
     .filter(([, fact]) => fact)
     .map(
@@ -151,7 +151,7 @@ export const facts = (rows) => html`
  * @param {string} chosen
  * @param {(choice: string) => void} choose
  */
-export const filters = (keyPrefix, choices, chosen, choose) => html`
+export const filterButtons = (keyPrefix, choices, chosen, choose) => html`
   <div class="scopes" role="group" aria-label=${say('lending.filter')}>${choices.map(
     (each) => html`
     <button data-filter=${each} aria-pressed=${each === chosen} @click=${() => choose(each)}>${enumLabel(
@@ -176,17 +176,17 @@ export const table = (label, titles, rows) => html`
  * A list with server-side search, filtering and pagination.
  * @template Item
  */
-export class Listing {
+export class PagedList {
   query = '';
   /** @type {Item[]} */
   items = [];
-  more = '';
+  nextPageToken = '';
   /** The URL from which the current items were loaded. */
-  loaded = '';
+  loadedUrl = '';
   /** Requests are numbered, so that a late response doesn't overwrite a newer one. */
-  asked = 0;
+  requestCount = 0;
   /** @type {ReturnType<typeof setTimeout> | undefined} */
-  next = undefined;
+  searchTimer = undefined;
 
   /**
    * @param {string} name the name of the list in the response
@@ -205,30 +205,30 @@ export class Listing {
 
   /** Whether the items belong to the current branch or allocation, even if the search or filter has changed since. */
   get isKnown() {
-    return this.loaded.split('?')[0] === this.address.split('?')[0];
+    return this.loadedUrl.split('?')[0] === this.address.split('?')[0];
   }
 
   /** Reloads the visible items or, given a page token, loads the next page. */
   async read(token = '') {
-    clearTimeout(this.next);
+    clearTimeout(this.searchTimer);
     const { address } = this;
-    const requestNumber = ++this.asked;
-    const isSameQuery = address === this.loaded;
+    const requestNumber = ++this.requestCount;
+    const isSameQuery = address === this.loadedUrl;
     const size = isSameQuery && !token ? Math.min(Math.max(this.items.length, pageSize), pageSizeMax) : pageSize;
     const answer = await ask(`${address}&page_size=${size}&page_token=${encodeURIComponent(isSameQuery ? token : '')}`);
-    if (requestNumber === this.asked) {
+    if (requestNumber === this.requestCount) {
       this.items = isSameQuery && token ? [...this.items, ...answer[this.name]] : answer[this.name];
-      this.more = answer.next_page_token;
-      this.loaded = address;
+      this.nextPageToken = answer.next_page_token;
+      this.loadedUrl = address;
     }
   }
 
   refresh(token = '') {
-    return update(() => this.read(token));
+    return updatePageData(() => this.read(token));
   }
 
   /** @param {string} filter */
-  choose(filter) {
+  setFilter(filter) {
     this.filter = filter;
     this.refresh();
   }
@@ -237,11 +237,11 @@ export class Listing {
    * @param {string} label
    * @param {(item: Item) => void} [openSingleResult] called on Enter if there is exactly one result
    */
-  search(label, openSingleResult) {
+  searchField(label, openSingleResult) {
     const onInput = (/** @type {Event} */ event) => {
-      this.query = value(event);
-      clearTimeout(this.next);
-      this.next = setTimeout(() => this.refresh(), debounceMillis);
+      this.query = inputValue(event);
+      clearTimeout(this.searchTimer);
+      this.searchTimer = setTimeout(() => this.refresh(), debounceMillis);
       show();
     };
     // A scanner types the card number and presses Enter. Select the text, so that the next scan replaces it.
@@ -249,7 +249,7 @@ export class Listing {
       if (event.key === 'Enter' && !event.isComposing) {
         /** @type {HTMLInputElement} */ (event.target).select();
         await this.refresh();
-        if (this.loaded === this.address && this.items.length === 1) {
+        if (this.loadedUrl === this.address && this.items.length === 1) {
           openSingleResult?.(this.items[0]);
         }
       }
@@ -262,14 +262,16 @@ export class Listing {
    * Renders the number of items shown, and a button for the next page.
    * @param {string} emptyText the text for an empty list
    */
-  end(emptyText) {
-    const countText = say(this.more ? 'lending.shown-first' : 'lending.shown-all', { count: this.items.length });
-    return html`<div class="row list-end" aria-busy=${this.loaded !== this.address}>
+  footer(emptyText) {
+    const countText = say(this.nextPageToken ? 'lending.shown-first' : 'lending.shown-all', {
+      count: this.items.length,
+    });
+    return html`<div class="row list-end" aria-busy=${this.loadedUrl !== this.address}>
       <p class="small" role="status">${!this.isKnown ? '' : this.items.length ? countText : emptyText}</p>
       ${
-        this.isKnown && this.more
+        this.isKnown && this.nextPageToken
           ? html`
-        <button id="more" @click=${() => this.refresh(this.more)}>${say('staff.more')}</button>`
+        <button id="more" @click=${() => this.refresh(this.nextPageToken)}>${say('staff.more')}</button>`
           : nothing
       }</div>`;
   }

@@ -2,24 +2,24 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
-import { count, toSearchText, say } from '../../words.js';
-import { loadAllPages, areaName, attempt, desk, open, branchPath, seatName, seats, show } from '../desk.js';
-import { branchPlaces, lend, placeState } from './lend.js';
+import { sayCount, toSearchText, say } from '../../words.js';
+import { loadAllPages, areaName, attempt, desk, showDialog, branchPath, seatName, branchSeats, show } from '../desk.js';
+import { fetchPlaces, openLendingForm, placeState } from './lend.js';
 import { allocationLink, openLoan } from './loan.js';
 import {
-  change,
+  submitChange,
   afterChange,
-  filters,
+  filterButtons,
   holderName,
   groupPlaces,
   placeInArea,
   placeName,
   publicReasonField,
-  termName,
+  formatTerm,
   enumLabel,
 } from './loan-parts.js';
-import { areaChoices, checkbox, form, select, value } from '../parts.js';
-import { loaded } from '../view-state.js';
+import { areaChoices, checkbox, form, select, inputValue } from '../parts.js';
+import { withPageData } from '../view-state.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
 /** @typedef {import('./loan-parts.js').Group} Group */
@@ -45,17 +45,17 @@ const state = {
 };
 
 /** @type {import('./part.js').Part} */
-export const loanPlaces = {
+export const loanPlacesPage = {
   async read() {
     const { branch } = desk;
-    const groups = groupPlaces(await branchPlaces());
+    const groups = groupPlaces(await fetchPlaces());
     if (branch === desk.branch) {
       Object.assign(state, { branch, groups });
     }
   },
   buttons: () => html`<button id="add-places" class="main" ?disabled=${state.branch !== desk.branch}
     @click=${openAddDialog}>${say('lending.add-places')}</button>`,
-  view: () => loaded(list, state.groups.length ? '' : say('lending.no-places')),
+  view: () => withPageData(list, state.groups.length ? '' : say('lending.no-places')),
 };
 
 function list() {
@@ -70,10 +70,10 @@ function list() {
     <label class="field search">${say('lending.find-place')}
       <input type="search" .value=${state.query}
         @input=${(/** @type {Event} */ event) => {
-          state.query = value(event);
+          state.query = inputValue(event);
           show();
         }}></label>
-    ${filters('place', ['all', ...states], state.filter, (each) => {
+    ${filterButtons('place', ['all', ...states], state.filter, (each) => {
       state.filter = each;
       show();
     })}
@@ -125,7 +125,7 @@ const openPlace = (place) =>
       'loans',
     );
     const loans = matchingLoans.filter((each) => each.place.id === place.id);
-    open(() =>
+    showDialog(() =>
       form(
         placeInArea(place),
         html`
@@ -135,7 +135,7 @@ const openPlace = (place) =>
         ? html`<ul class="loans-of">${loans.map(
             (each) => html`<li>
       <button type="button" class="quiet" @click=${() => openLoan(each)}>${holderName(each)}</button>
-      <span class="grow">${termName(each)}</span></li>`,
+      <span class="grow">${formatTerm(each)}</span></li>`,
           )}</ul>`
         : nothing
     }`,
@@ -146,7 +146,7 @@ const openPlace = (place) =>
         ? html`
       <button type="button" data-does="repair" @click=${() => repair(place)}>${say('lending.repaired')}</button>`
         : html`
-      <button type="button" data-does="lend" @click=${() => lend([place])}>${say('lending.lend')}</button>
+      <button type="button" data-does="lend" @click=${() => openLendingForm([place])}>${say('lending.lend')}</button>
       <button type="button" data-does="break" @click=${() => markBroken(place, loans)}>${enumLabel(
         'place',
         'broken',
@@ -163,7 +163,7 @@ const openPlace = (place) =>
   });
 
 /** @param {Place} place @param {object} body */
-const setOutOfOrder = (place, body) => change(`/v1/loanPlaces/${place.id}:setOutOfOrder`, body);
+const setOutOfOrder = (place, body) => submitChange(`/v1/loanPlaces/${place.id}:setOutOfOrder`, body);
 
 /** @param {Place} place */
 const repair = (place) =>
@@ -174,7 +174,7 @@ const repair = (place) =>
 
 /** @param {Place} place @param {Loan[]} loans */
 const markBroken = (place, loans) =>
-  open(() =>
+  showDialog(() =>
     form(
       `${enumLabel('place', 'broken')}: ${placeName(place)}`,
       html`
@@ -197,11 +197,11 @@ const markBroken = (place, loans) =>
 
 /** @param {Place[]} places */
 const openRemoveDialog = (places) =>
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.remove'),
       html`
-  <p>${count('lending.remove', places.length, {
+  <p>${sayCount('lending.remove', places.length, {
     first: placeName(places[0]),
     last: placeName(places[places.length - 1]),
   })}</p>`,
@@ -224,7 +224,7 @@ const openRemoveDialog = (places) =>
             }
           }
           afterChange();
-          desk.said = say(keptCount ? 'lending.said-some-removed' : 'lending.said-removed', {
+          desk.statusMessage = say(keptCount ? 'lending.said-some-removed' : 'lending.said-removed', {
             count: places.length - keptCount,
             kept: keptCount,
           });
@@ -241,11 +241,11 @@ function openAddDialog() {
   const usedSeatIds = new Set(existingPlaces.map((place) => place.seat_id));
   const selection = { kind: 'LOCKER', area: desk.areas[0]?.id ?? '' };
   const fieldSetter = (/** @type {'kind' | 'area'} */ name) => (/** @type {Event} */ event) => {
-    selection[name] = value(event);
+    selection[name] = inputValue(event);
     show();
   };
   const kinds = ['LOCKER', 'CARREL', 'SEAT'].map((id) => ({ id, text: enumLabel('kinds', id) }));
-  open(() =>
+  showDialog(() =>
     form(
       say('lending.add-places'),
       html`
@@ -254,7 +254,7 @@ function openAddDialog() {
       selection.kind === 'SEAT'
         ? html`
       ${select(say('staff.area'), 'seats-area', areaChoices(), selection.area, fieldSetter('area'))}
-      ${seatBoxes(seats(selection.area).filter((seat) => !usedSeatIds.has(seat.id)))}`
+      ${seatBoxes(branchSeats(selection.area).filter((seat) => !usedSeatIds.has(seat.id)))}`
         : labelFields([...areas])
     }`,
       { text: say('staff.add'), send: sendPlaces },
@@ -287,11 +287,11 @@ async function sendPlaces(values) {
     desk.problem = say('lending.place-missing');
     return;
   }
-  const { added, skipped } = await change(`${branchPath(desk.branch)}/loanPlaces`, {
+  const { added, skipped } = await submitChange(`${branchPath(desk.branch)}/loanPlaces`, {
     kind: values.kind,
     area: values.area,
     labels: values.labels,
     seat_ids: ids,
   });
-  desk.said = say(skipped ? 'lending.said-some-added' : 'lending.said-added', { added, skipped });
+  desk.statusMessage = say(skipped ? 'lending.said-some-added' : 'lending.said-added', { added, skipped });
 }

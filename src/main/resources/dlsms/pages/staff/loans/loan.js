@@ -1,19 +1,19 @@
 /** The dialog for one loan, with the staff actions for the loan and its key. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { calendarDay, date, time } from '../../times.js';
+import { formatDate, isoDate, parseTime } from '../../times.js';
 import { say } from '../../words.js';
-import { attempt, desk, may, open, show } from '../desk.js';
+import { attempt, desk, may, showDialog, show } from '../desk.js';
 import {
-  change,
+  submitChange,
   daysAfter,
-  facts,
+  factList,
   holderName,
   formatDateTime,
   placeInArea,
   placeName,
   publicReasonField,
-  termName,
+  formatTerm,
   enumLabel,
 } from './loan-parts.js';
 import { checkbox, field, form } from '../parts.js';
@@ -30,7 +30,7 @@ import { checkbox, field, form } from '../parts.js';
 const keyCharsMax = 20;
 
 /** @param {Loan} loan @param {string} method @param {object} [body] */
-const post = (loan, method, body) => change(`/v1/loans/${loan.id}:${method}`, body);
+const post = (loan, method, body) => submitChange(`/v1/loans/${loan.id}:${method}`, body);
 
 /** @param {Loan} loan */
 const textValues = (loan) => ({ name: holderName(loan), place: placeName(loan.place) });
@@ -48,7 +48,7 @@ export function keyState(loan) {
 /** @param {Loan} loan */
 export const loanState = (loan) =>
   loan.ended_time
-    ? say('lending.ended-on', { day: calendarDay(date(time(loan.ended_time))) })
+    ? say('lending.ended-on', { day: formatDate(isoDate(parseTime(loan.ended_time))) })
     : enumLabel('loan', loan.state);
 
 /**
@@ -104,12 +104,12 @@ export const actionButton = (action, labelSuffix) =>
 
 /** @param {Loan} loan */
 export function openLoan(loan) {
-  open(() =>
+  showDialog(() =>
     form(
       placeInArea(loan.place),
-      facts([
+      factList([
         ['lending.holder', [holderName(loan), loan.student_id].filter(Boolean).join(' · ')],
-        ['lending.term', termName(loan)],
+        ['lending.term', formatTerm(loan)],
         ['staff.standing', loan.extended ? `${loanState(loan)} · ${say('lending.is-extended')}` : loanState(loan)],
         ['lending.key', loan.key_time ? `${keyState(loan)} · ${formatDateTime(loan.key_time)}` : keyState(loan)],
         ['lending.reminded', loan.remind_times.map(formatDateTime).join('; ')],
@@ -132,12 +132,12 @@ export const allocationLink = (id) =>
 
 /** @param {Loan} loan */
 const loanSummary = (loan) => html`<p><b>${holderName(loan)}</b> <small>${loan.student_id}</small><br>
-  ${placeInArea(loan.place)}<br>${termName(loan)}</p>`;
+  ${placeInArea(loan.place)}<br>${formatTerm(loan)}</p>`;
 
 /** @param {Loan} loan */
 function openHandOverDialog(loan) {
   let isCode = loan.is_code;
-  open(() =>
+  showDialog(() =>
     form(
       say('lending.hand-over'),
       html`
@@ -158,7 +158,7 @@ function openHandOverDialog(loan) {
           const updatedLoan = await post(loan, 'handOver', { key: values.key, is_code: isCode });
           // An allocation may have given the borrower a better place since the list was loaded.
           if (updatedLoan.place.id === loan.place.id) {
-            desk.said = say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', textValues(loan));
+            desk.statusMessage = say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', textValues(loan));
           } else {
             desk.problem = say('lending.has-moved', textValues(updatedLoan));
           }
@@ -170,7 +170,7 @@ function openHandOverDialog(loan) {
 
 /** @param {Loan} loan */
 const reportLostKey = (loan) =>
-  open(() =>
+  showDialog(() =>
     form(
       say('lending.key-lost'),
       html`
@@ -185,12 +185,12 @@ const reportLostKey = (loan) =>
 
 /** @param {Loan} loan */
 const openExtendDialog = (loan) =>
-  open(() =>
+  showDialog(() =>
     form(
       say('lending.extend'),
       html`
   ${loanSummary(loan)}
-  <p>${say('lending.extend-what', { day: calendarDay(loan.extend_until_day) })}</p>
+  <p>${say('lending.extend-what', { day: formatDate(loan.extend_until_day) })}</p>
   <label class="field">${say('lending.last-day')}
     <input name="last_day" type="date" required value=${loan.extend_until_day} min=${daysAfter(loan.last_day, 1)}
       max=${loan.extend_until_day}></label>`,
@@ -207,7 +207,7 @@ const endingNote = (loan) => html`<p>${say(loan.allocation_id ? 'lending.ends-fo
 
 /** @param {Loan} loan */
 const openGiveBackDialog = (loan) =>
-  open(() =>
+  showDialog(() =>
     form(
       say('lending.give-back'),
       html`
@@ -228,7 +228,7 @@ const openGiveBackDialog = (loan) =>
 
 /** @param {Loan} loan */
 const openEndDialog = (loan) =>
-  open(() =>
+  showDialog(() =>
     form(
       say('lending.end'),
       html`

@@ -5,21 +5,21 @@ import { say } from '../../words.js';
 import { loadAllPages, areaName, attempt, desk, may, branchPath } from '../desk.js';
 import { lendFreePlace } from './lend.js';
 import { actionButton, keyState, loanState, nextAction, openLoan } from './loan.js';
-import { filters, holderName, Listing, placeName, table, termName, enumLabel } from './loan-parts.js';
-import { save } from '../parts.js';
-import { loaded } from '../view-state.js';
+import { filterButtons, holderName, PagedList, placeName, table, formatTerm, enumLabel } from './loan-parts.js';
+import { saveTable } from '../parts.js';
+import { withPageData } from '../view-state.js';
 
 /** @typedef {import('./loan.js').Loan} Loan */
 
-/** @type {Listing<Loan>} */
-const list = new Listing(
+/** @type {PagedList<Loan>} */
+const list = new PagedList(
   'loans',
   'CURRENT',
   (filter) => `${branchPath(desk.branch)}/loans?${filter === 'CURRENT' ? '' : `filter=${filter}&`}`,
 );
 
 /** @type {import('./part.js').Part} */
-export const loans = {
+export const loansPage = {
   arrive(detail) {
     list.query = '';
     list.filter = detail === 'overdue' ? 'OVERDUE' : 'CURRENT';
@@ -29,9 +29,9 @@ export const loans = {
     ${may('manage') ? html`<button id="save" @click=${saveList}>${say('staff.export')}</button>` : nothing}
     <button id="lend" class="main" @click=${lendFreePlace}>${say('lending.lend')}</button>`,
   view: () => html`
-    ${list.search(say('lending.find-loan'), openLoan)}
-    ${filters('loans', ['CURRENT', 'WITHOUT_KEY', 'OVERDUE', 'ALL'], list.filter, (each) => list.choose(each))}
-    ${loaded(
+    ${list.searchField(say('lending.find-loan'), openLoan)}
+    ${filterButtons('loans', ['CURRENT', 'WITHOUT_KEY', 'OVERDUE', 'ALL'], list.filter, (each) => list.setFilter(each))}
+    ${withPageData(
       () => html`
       ${
         list.isKnown && list.items.length
@@ -42,7 +42,7 @@ export const loans = {
             )
           : nothing
       }
-      ${list.end(say(list.query || list.filter !== 'CURRENT' ? 'lending.no-loan-found' : 'lending.no-loans'))}`,
+      ${list.footer(say(list.query || list.filter !== 'CURRENT' ? 'lending.no-loan-found' : 'lending.no-loans'))}`,
     )}`,
 };
 
@@ -51,7 +51,7 @@ const row = (loan) => html`<tr data-holder=${loan.student_id}>
   <td><button class="name" @click=${() => openLoan(loan)}>${holderName(loan)}</button><br>
     <small>${loan.student_id}</small></td>
   <td>${placeName(loan.place)}<br><small>${areaName(loan.place.area)}</small></td>
-  <td>${termName(loan)}<br><small>${loanState(loan)}</small></td>
+  <td>${formatTerm(loan)}<br><small>${loanState(loan)}</small></td>
   <td class=${loan.overdue ? 'overdue' : nothing} data-key=${loan.key_state}>${keyState(loan)}</td>
   <td class="number">${actionButton(nextAction(loan), placeName(loan.place))}</td></tr>`;
 
@@ -72,7 +72,7 @@ const saveList = () =>
       'staff.standing',
       'lending.key',
     ];
-    save('loans.xlsx', [
+    saveTable('loans.xlsx', [
       titles.map((each) => say(each)),
       ...matchingLoans.map((loan) => [
         holderName(loan),

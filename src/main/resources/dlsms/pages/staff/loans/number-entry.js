@@ -1,10 +1,10 @@
 /** Lets staff enter the public number of an allocation. Two staff members must enter the same number. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { time } from '../../times.js';
+import { parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { attempt, desk } from '../desk.js';
-import { change, formatDateTime } from './loan-parts.js';
+import { submitChange, formatDateTime } from './loan-parts.js';
 import { isOtherRound, sourceLink } from './number-source.js';
 import { submittedValues } from '../parts.js';
 
@@ -15,8 +15,8 @@ import { submittedValues } from '../parts.js';
 const decidingSource = ({ terms, substituted }) => (substituted ? terms.substitute : terms.number);
 
 /** @param {Allocation} allocation @param {Entries} entries */
-export function numberEntry(allocation, entries) {
-  if (time(allocation.freeze_time) >= time(allocation.terms.substitute.time)) {
+export function publicNumberForm(allocation, entries) {
+  if (parseTime(allocation.freeze_time) >= parseTime(allocation.terms.substitute.time)) {
     return html`<p class="alert">${say('lending.frozen-too-late')}</p>`;
   }
   const source = decidingSource(allocation);
@@ -73,11 +73,11 @@ function submitNumber(allocation, event) {
       desk.problem = say('lending.other-round');
       return;
     }
-    const { drawn: isDrawn } = await change(`/v1/allocations/${allocation.id}:enterNumber`, {
+    const { drawn: isDrawn } = await submitChange(`/v1/allocations/${allocation.id}:enterNumber`, {
       number,
       substitute: allocation.substituted,
     });
     formElement.reset();
-    desk.said = say(isDrawn ? 'lending.said-drawn' : 'lending.said-entered');
+    desk.statusMessage = say(isDrawn ? 'lending.said-drawn' : 'lending.said-entered');
   });
 }

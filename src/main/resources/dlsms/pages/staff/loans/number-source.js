@@ -1,7 +1,7 @@
 /** Lets staff choose the source of a public number: a drand round, which the page computes, or a lottery draw. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { date, moment, timeOfDay } from '../../times.js';
+import { isoDate, toInstant, isoTime } from '../../times.js';
 import { say } from '../../words.js';
 import { formatDateTime, numberField } from './loan-parts.js';
 import { field, select } from '../parts.js';
@@ -49,11 +49,11 @@ export function isOtherRound(source, /** @type {string} */ pastedText) {
  * @param {string | undefined} text
  */
 export const parseDateTime = (text = '') =>
-  /^\d{4}-\d\d-\d\dT\d\d:\d\d/.test(text) ? moment(text.slice(0, 10), text.slice(11, 16)) : undefined;
+  /^\d{4}-\d\d-\d\dT\d\d:\d\d/.test(text) ? toInstant(text.slice(0, 10), text.slice(11, 16)) : undefined;
 
 /** @param {string} label @param {string} name @param {Date | undefined} suggestedTime */
 export const dateTimeField = (label, name, suggestedTime) =>
-  field(label, name, suggestedTime ? `${date(suggestedTime)}T${timeOfDay(suggestedTime)}` : '', {
+  field(label, name, suggestedTime ? `${isoDate(suggestedTime)}T${isoTime(suggestedTime)}` : '', {
     type: 'datetime-local',
     isNeeded: true,
   });
@@ -65,7 +65,7 @@ export const dateTimeField = (label, name, suggestedTime) =>
  * @param {Date} time
  * @returns {Source}
  */
-export const sourceOf = (name, values, time) =>
+export const parseSource = (name, values, time) =>
   values[`${name}-from`] === 'lottery'
     ? {
         name: values[`${name}-name`],

@@ -5,7 +5,7 @@ import { ask } from '../../api.js';
 import { say } from '../../words.js';
 import { acceptAction, applicationState } from './application.js';
 import { actionButton, keyState, loanState, nextAction, openLoan } from './loan.js';
-import { placeInArea, placeName, termName } from './loan-parts.js';
+import { placeInArea, placeName, formatTerm } from './loan-parts.js';
 
 /** @typedef {import('./loan.js').Loan} Loan */
 /** @typedef {import('./application.js').Application & {title: string}} Application */
@@ -51,7 +51,7 @@ export const userLoanLists = (userLoans) => html`
 
 /** @param {Loan} loan */
 const loanItem = (loan) => html`<li>
-  <span class="grow"><b>${placeInArea(loan.place)}</b><br>${termName(loan)}<br>
+  <span class="grow"><b>${placeInArea(loan.place)}</b><br>${formatTerm(loan)}<br>
     <small class=${loan.overdue ? 'overdue' : nothing}>${loanState(loan)} · ${keyState(loan)}</small></span>
   ${actionButton(nextAction(loan), placeName(loan.place))}
   ${actionButton({ name: 'open', text: say('staff.change'), act: () => openLoan(loan) }, placeName(loan.place))}</li>`;

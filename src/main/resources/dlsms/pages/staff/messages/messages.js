@@ -1,13 +1,13 @@
 /** Shows the queue of unsent messages, and the webhooks that notify the university's systems. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyable } from '../../copy.js';
+import { copyableText } from '../../copy.js';
 import { ask, Problem } from '../../api.js';
-import { clock, moment, shortDay, time } from '../../times.js';
-import { count, say } from '../../words.js';
-import { attempt, close, refreshInBackground, open, show } from '../desk.js';
+import { formatClock, toInstant, formatShortDay, parseTime } from '../../times.js';
+import { sayCount, say } from '../../words.js';
+import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../desk.js';
 import { checkbox, field, form, mailOffNotice } from '../parts.js';
-import { load, loaded } from '../view-state.js';
+import { loadPageData, withPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {Schemas['Webhook']} Webhook */
@@ -43,9 +43,9 @@ async function checkMail() {
 }
 
 /** @type {import('../desk.js').Page} */
-export const messages = {
+export const messagesPage = {
   enter: () => {
-    load(read);
+    loadPageData(read);
     checkMail();
   },
   view: () => html`
@@ -62,10 +62,10 @@ export const messages = {
       <span lang="en">${state.mailProblem}</span></span></p>`
         : nothing
     }
-    ${loaded(
+    ${withPageData(
       () => html`
       ${state.isMailOff ? mailOffNotice() : nothing}
-      <p class="lead">${state.total ? count('staff.messages-wait', state.total) : say('staff.messages-none')}</p>
+      <p class="lead">${state.total ? sayCount('staff.messages-wait', state.total) : say('staff.messages-none')}</p>
       <p class="totals">${say('staff.messages-totals', { sent: state.sent, dropped: state.dropped })}</p>
       ${failedMessages().length ? queue() : nothing}
       ${webhooks()}`,
@@ -85,7 +85,7 @@ const retry = () =>
   }, say('staff.said-retry'));
 
 /** @param {string | undefined} text */
-const formatTime = (text) => `${shortDay(time(text))} ${clock(time(text))}`;
+const formatTime = (text) => `${formatShortDay(parseTime(text))} ${formatClock(parseTime(text))}`;
 
 const queue = () => html`
   <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.messages')}><table class="table">
@@ -98,7 +98,7 @@ const queue = () => html`
 
 const webhooks = () => html`
   <section class="webhooks"><div class="title"><h2 class="grow">${say('staff.webhooks')}</h2>
-    <button @click=${() => open(() => webhookForm())}>${say('staff.webhook-add')}</button></div>
+    <button @click=${() => showDialog(() => webhookForm())}>${say('staff.webhook-add')}</button></div>
     <p class="small">${say('staff.webhooks-how')}</p>
     <ul class="states">${state.webhooks.map(
       (each) => html`
@@ -107,13 +107,13 @@ const webhooks = () => html`
         ${each.own_actions ? html`<p class="small">${say('staff.webhook-gets-own')}</p>` : nothing}
         ${each.problem ? html`<p>${say('staff.webhook-off', { problem: each.problem })}</p>` : nothing}</div>
         <div class="row"><button @click=${() => test(each)}>${say('staff.webhook-test')}</button>
-          <button @click=${() => open(() => webhookForm(each))}>${say('staff.webhook-again')}</button>
+          <button @click=${() => showDialog(() => webhookForm(each))}>${say('staff.webhook-again')}</button>
           ${
             each.problem
               ? nothing
-              : html`<button @click=${() => open(() => replayForm(each))}>${say('staff.webhook-replay')}</button>`
+              : html`<button @click=${() => showDialog(() => replayForm(each))}>${say('staff.webhook-replay')}</button>`
           }
-          <button @click=${() => open(() => removalForm(each))}>${say('staff.remove')}</button></div></li>`,
+          <button @click=${() => showDialog(() => removalForm(each))}>${say('staff.remove')}</button></div></li>`,
     )}</ul>
   </section>`;
 
@@ -152,11 +152,11 @@ const webhookForm = (oldWebhook) =>
         };
         const addedWebhook = await ask('/v1/webhooks', { verb: 'POST', body });
         await refresh();
-        open(() =>
+        showDialog(() =>
           form(
             say('staff.webhook-key'),
             html`
-      <p>${say('staff.webhook-key-how')}</p><p>${copyable(addedWebhook.secret)}</p>`,
+      <p>${say('staff.webhook-key-how')}</p><p>${copyableText(addedWebhook.secret)}</p>`,
           ),
         );
       },
@@ -172,11 +172,11 @@ const replayForm = (webhook) =>
       text: say('staff.webhook-replay'),
       send: async ({ day }) => {
         /** @type {string | undefined} */
-        let from = moment(day, '00:00').toISOString();
+        let from = toInstant(day, '00:00').toISOString();
         while (from) {
           from = (await ask(`${path(webhook)}:replay`, { verb: 'POST', body: { from_time: from } })).next_time;
         }
-        close();
+        dismissDialog();
       },
       said: say('staff.said-retry'),
     },
@@ -188,7 +188,7 @@ const removalForm = (webhook) =>
     text: say('staff.remove'),
     send: async () => {
       await ask(path(webhook), { verb: 'DELETE' });
-      close();
+      dismissDialog();
       await refresh();
     },
   });

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, shortDay, time } from '../../times.js';
+import { formatClock, formatShortDay, parseTime } from '../../times.js';
 import { locale, say } from '../../words.js';
 import { desk, refreshInBackground, show } from '../desk.js';
 
@@ -69,7 +69,9 @@ function announcementRow({
 }) {
   const unnotifiedCount = userCount - notifiedCount - waitingCount;
   return html`
-    <p><small>${shortDay(time(at))} ${clock(time(at))}${reason ? html` · <bdi>${reason}</bdi>` : nothing}</small><br>
+    <p><small>${formatShortDay(parseTime(at))} ${formatClock(parseTime(at))}${
+      reason ? html` · <bdi>${reason}</bdi>` : nothing
+    }</small><br>
       <b>${say('staff.notified', { told: formatNumber(notifiedCount), count: userCount })}</b>
       ${waitingCount ? say('staff.told-soon', { people: formatNumber(waitingCount) }) : nothing}
       ${unnotifiedCount ? say('staff.told-not', { people: formatNumber(unnotifiedCount) }) : nothing}</p>`;

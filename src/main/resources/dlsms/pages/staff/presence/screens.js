@@ -2,14 +2,14 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { copyable } from '../../copy.js';
+import { copyableText } from '../../copy.js';
 import { isRoom } from '../../standing.js';
-import { lastDay, time } from '../../times.js';
+import { formatLastDay, parseTime } from '../../times.js';
 import { language, say } from '../../words.js';
-import { areaName, attempt, desk, may, open, branchPath, show } from '../desk.js';
-import { areaChoices, checkbox, field, form, seatChoices, select, value } from '../parts.js';
+import { areaName, attempt, desk, may, showDialog, branchPath, show } from '../desk.js';
+import { areaChoices, checkbox, field, form, seatChoices, select, inputValue } from '../parts.js';
 import { dayAndTime } from '../reservations/reservation.js';
-import { load, loaded } from '../view-state.js';
+import { loadPageData, withPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
@@ -28,10 +28,10 @@ async function refresh() {
 }
 
 /** @type {import('../desk.js').Page} */
-export const screens = {
+export const screensPage = {
   enter() {
     displayedArea = '';
-    load(refresh);
+    loadPageData(refresh);
   },
   view() {
     const branch = `branch=${encodeURIComponent(desk.branch)}`;
@@ -41,16 +41,16 @@ export const screens = {
       <div class="devices">
         <section class="card"><h2>${say('screens.display')}</h2><p>${say('screens.display-how')}</p>
           ${select(say('staff.area'), 'displayed', placeChoices(), displayedArea, (event) => {
-            displayedArea = value(event);
+            displayedArea = inputValue(event);
             show();
           })}
-          ${copyable(
+          ${copyableText(
             `${location.origin}/hall?${branch}${displayedArea && `&area=${encodeURIComponent(displayedArea)}`}`,
           )}
         </section>
         <section class="card"><h2>${say('screens.kiosk')}</h2><p>${say('screens.kiosk-how')}</p>
-          ${copyable(`${location.origin}/hall?kiosk&${branch}`)}</section>
-        ${loaded(() => (status ? presenceCard(status) : nothing))}
+          ${copyableText(`${location.origin}/hall?kiosk&${branch}`)}</section>
+        ${withPageData(() => (status ? presenceCard(status) : nothing))}
         ${seatChoices(isRoom).length ? roomDevicesCard() : nothing}</div>`;
   },
 };
@@ -100,13 +100,13 @@ function openKeyDialog() {
     { id: 'SCREEN', text: say('staff.device-screen') },
     { id: 'GATE', text: say('staff.device-gate') },
   ];
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.make-key'),
       html`
     ${field(say('staff.device-name'), 'name', '', { isNeeded: true, max: 60, focus: true })}
     ${select(say('staff.device'), 'kind', kinds, kind, (event) => {
-      kind = value(event);
+      kind = inputValue(event);
       show();
     })}
     ${kind === 'SCREEN' ? select(say('staff.device-area'), 'area', placeChoices()) : nothing}
@@ -132,7 +132,7 @@ const roomDevicesCard = () => html`
 /** @param {'DOOR' | 'CALENDAR'} kind */
 function openRoomKeyDialog(kind) {
   const isDoor = kind === 'DOOR';
-  open(() =>
+  showDialog(() =>
     form(
       say(isDoor ? 'screens.door-key' : 'screens.calendar'),
       html`
@@ -157,13 +157,13 @@ function openRoomKeyDialog(kind) {
 async function createKey(device) {
   const deviceKey = await ask('/v1/deviceKeys', { verb: 'POST', body: { ...device, branch: desk.branch } });
   const { how: instructionText, text } = instructions(device.kind, deviceKey);
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.key-of', { name: device.name }),
       html`
     <p>${instructionText}</p>
-    ${copyable(text, 'device-key')}
-    <p>${say('staff.key-once', { day: lastDay(time(deviceKey.expire_time)) })}</p>
+    ${copyableText(text, 'device-key')}
+    <p>${say('staff.key-once', { day: formatLastDay(parseTime(deviceKey.expire_time)) })}</p>
     <p>${say('staff.key-withdraw', { account: `api:${device.name}` })}</p>`,
     ),
   );

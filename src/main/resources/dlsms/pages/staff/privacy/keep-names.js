@@ -2,8 +2,8 @@
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { count, say } from '../../words.js';
-import { attempt, close, open } from '../desk.js';
+import { sayCount, say } from '../../words.js';
+import { attempt, dismissDialog, showDialog } from '../desk.js';
 import { submittedValues, form } from '../parts.js';
 
 const daysMax = 36_500;
@@ -15,7 +15,7 @@ const daysMax = 36_500;
 export const nameRetentionForm = (days, refresh) => html`
   <form class="card history keep-names" @submit=${(/** @type {SubmitEvent} */ event) =>
     saveRetention(days, Number(submittedValues(event).keep_names_days), refresh)}><h2>${say('names.title')}</h2>
-    <p class="now">${days ? count('names.kept', days) : say('names.for-ever')}</p>
+    <p class="now">${days ? sayCount('names.kept', days) : say('names.for-ever')}</p>
     <p class="small">${say('names.how')}</p>
     <div class="row"><label class="field">${say('names.days')}
       <input name="keep_names_days" type="number" min="0" max=${daysMax} required .value=${String(days)}></label>
@@ -30,12 +30,12 @@ export const nameRetentionForm = (days, refresh) => html`
 function saveRetention(oldDays, days, refresh) {
   const send = async () => {
     await ask('/v1/settings', { verb: 'PATCH', body: { keep_names_days: days } });
-    close();
+    dismissDialog();
     await refresh();
   };
   if (days && (!oldDays || days < oldDays)) {
-    open(() =>
-      form(say('names.title'), html`<p>${count('names.sure', days)}</p>`, {
+    showDialog(() =>
+      form(say('names.title'), html`<p>${sayCount('names.sure', days)}</p>`, {
         text: say('names.delete'),
         said: say('names.said'),
         send,

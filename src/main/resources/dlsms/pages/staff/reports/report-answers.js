@@ -1,21 +1,21 @@
 /** The report sections on occupancy: how full the branch was, when and where, and how many no-shows there were. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { clock, day, time } from '../../times.js';
+import { formatClock, formatDay, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName } from '../desk.js';
 import { bar, barTable, dayChart, heatMap, reportSection } from './report-charts.js';
 import {
   dayName,
-  everyDay,
+  dailyTotals,
   fullestFirst,
-  hourName,
-  hours,
+  formatHour,
+  formatHours,
   noShowRate,
-  number,
-  percent,
-  period,
-  seatHours,
+  formatNumber,
+  formatPercent,
+  reportPeriod,
+  formatSeatHours,
   totals,
   occupancyOf,
   wasOpen,
@@ -35,24 +35,24 @@ import { weekdayName } from '../weekdays.js';
 export function mainFigures(report) {
   const reportTotals = totals(report);
   return [
-    [say('report.of-open'), percent(occupancyOf(reportTotals))],
-    [say('report.hours-used'), hours(reportTotals.used_minutes)],
-    [say('report.check-ins'), number(reportTotals.used)],
+    [say('report.of-open'), formatPercent(occupancyOf(reportTotals))],
+    [say('report.hours-used'), formatHours(reportTotals.used_minutes)],
+    [say('report.check-ins'), formatNumber(reportTotals.used)],
     report.nameless_reservations
-      ? [say('report.most'), number(report.peak_seats)]
-      : [say('report.people'), number(report.people)],
+      ? [say('report.most'), formatNumber(report.peak_seats)]
+      : [say('report.people'), formatNumber(report.people)],
   ];
 }
 
 /** @param {Report} report */
-export function peak(report) {
+export function peakText(report) {
   const seats = Math.max(totals(report).seats, report.peak_seats); // some seats may have been closed since
   return report.peak_time
     ? say('report.peak', {
-        day: day(time(report.peak_time)),
-        time: clock(time(report.peak_time)),
-        peak: number(report.peak_seats),
-        seats: number(seats),
+        day: formatDay(parseTime(report.peak_time)),
+        time: formatClock(parseTime(report.peak_time)),
+        peak: formatNumber(report.peak_seats),
+        seats: formatNumber(seats),
         count: seats,
       })
     : '';
@@ -74,31 +74,31 @@ export function occupancySection(report, previousReport) {
     baselineReport && baselineReport.days.filter(occupancyOf).length >= baselineReport.days.filter(wasOpen).length / 2;
   const trend = !isComparable
     ? 'alone'
-    : percent(currentOccupancy) === percent(previousOccupancy)
+    : formatPercent(currentOccupancy) === formatPercent(previousOccupancy)
       ? 'same'
       : currentOccupancy > previousOccupancy
         ? 'more'
         : 'less';
   return reportSection(
     'full',
-    say(`report.full-${trend}`, { share: percent(currentOccupancy), before: percent(previousOccupancy) }),
+    say(`report.full-${trend}`, { share: formatPercent(currentOccupancy), before: formatPercent(previousOccupancy) }),
     html`
     <dl class="figures">${mainFigures(report).map(
       ([name, figure]) => html`
       <div><dt>${name}</dt><dd>${figure}</dd></div>`,
     )}</dl>
-    <p>${peak(report)}</p>
+    <p>${peakText(report)}</p>
     ${barTable(
       say('report.periods'),
       [say('report.period'), say('staff.used'), say('report.hours-used'), say('report.hours-open'), say('report.most')],
       (baselineReport ? [report, baselineReport] : [report]).map((each) => {
         const reportTotals = totals(each);
         return [
-          period(each),
+          reportPeriod(each),
           bar(occupancyOf(reportTotals)),
-          hours(reportTotals.used_minutes),
-          hours(reportTotals.past_open_minutes),
-          number(each.peak_seats),
+          formatHours(reportTotals.used_minutes),
+          formatHours(reportTotals.past_open_minutes),
+          formatNumber(each.peak_seats),
         ];
       }),
     )}
@@ -139,14 +139,14 @@ export function peakTimesSection(report) {
     'when',
     say('report.when-answer', {
       weekday: weekdayName(hour.weekday - 1),
-      time: hourName(hour.hour),
-      share: percent(occupancyOf(hour)),
+      time: formatHour(hour.hour),
+      share: formatPercent(occupancyOf(hour)),
       day: dayName(fullest.day),
-      dayShare: percent(occupancyOf(fullest)),
+      dayShare: formatPercent(occupancyOf(fullest)),
     }),
     html`
     <h3>${say('report.by-hour')}</h3>${heatMap(say('report.by-hour'), byHour)}
-    <h3>${say('report.by-day')}</h3>${dayChart(everyDay(report))}`,
+    <h3>${say('report.by-day')}</h3>${dayChart(dailyTotals(report))}`,
   );
 }
 
@@ -162,9 +162,9 @@ function fullestAndEmptiest(kind, places) {
   const [fullest, emptiest] = [places[0], places[places.length - 1]];
   const values = {
     fullest: fullest.name,
-    most: percent(occupancyOf(fullest)),
+    most: formatPercent(occupancyOf(fullest)),
     emptiest: emptiest.name,
-    least: percent(occupancyOf(emptiest)),
+    least: formatPercent(occupancyOf(emptiest)),
   };
   return say(
     places.length === 1 ? 'report.only' : values.most === values.least ? 'report.alike' : `report.where-${kind}`,
@@ -177,7 +177,7 @@ const ranking = (title, column, places) =>
   barTable(
     title,
     [column, say('staff.used'), say('staff.seats-open'), say('report.hours-used')],
-    places.map((each) => [each.name, bar(occupancyOf(each)), number(each.seats), hours(each.used_minutes)]),
+    places.map((each) => [each.name, bar(occupancyOf(each)), formatNumber(each.seats), formatHours(each.used_minutes)]),
   );
 
 /**
@@ -216,35 +216,35 @@ export function noShowsSection(report) {
   const rateMax = Math.max(...[...areas, ...groups].map(noShowRate));
   /** @param {Due} each @returns {[import('../desk.js').Drawn, string, string]} */
   const cells = (each) => [
-    bar(noShowRate(each), percent(noShowRate(each)), rateMax),
-    number(each.no_shows),
-    number(each.used + each.no_shows),
+    bar(noShowRate(each), formatPercent(noShowRate(each)), rateMax),
+    formatNumber(each.no_shows),
+    formatNumber(each.used + each.no_shows),
   ];
   const columns = [say('report.missed-share'), say('report.missed'), say('report.due')];
   return reportSection(
     'away',
     say('report.away-answer', {
-      count: number(reportTotals.no_shows),
-      all: number(reportTotals.used + reportTotals.no_shows),
-      share: percent(noShowRate(reportTotals)),
-      lost: seatHours(reportTotals.no_show_minutes),
+      count: formatNumber(reportTotals.no_shows),
+      all: formatNumber(reportTotals.used + reportTotals.no_shows),
+      share: formatPercent(noShowRate(reportTotals)),
+      lost: formatSeatHours(reportTotals.no_show_minutes),
       quantity: reportTotals.no_shows,
     }),
     html`
     <dl class="figures">
       ${
         hasNames
-          ? html`<div><dt>${say('report.away-people')}</dt><dd>${number(report.no_show_people)}</dd></div>
-        <div><dt>${say('report.away-often')}</dt><dd>${number(report.frequent_no_show_people)}</dd></div>`
+          ? html`<div><dt>${say('report.away-people')}</dt><dd>${formatNumber(report.no_show_people)}</dd></div>
+        <div><dt>${say('report.away-often')}</dt><dd>${formatNumber(report.frequent_no_show_people)}</dd></div>`
           : nothing
       }
-      <div><dt>${say('report.hours-lost')}</dt><dd>${hours(reportTotals.no_show_minutes)}</dd></div>
+      <div><dt>${say('report.hours-lost')}</dt><dd>${formatHours(reportTotals.no_show_minutes)}</dd></div>
       <div><dt>${say('report.hours-released')}</dt>
-        <dd>${hours(reportTotals.no_show_booked_minutes - reportTotals.no_show_minutes)}</dd></div></dl>
+        <dd>${formatHours(reportTotals.no_show_booked_minutes - reportTotals.no_show_minutes)}</dd></div></dl>
     ${barTable(
       say('report.away-areas'),
       [say('staff.area'), ...columns, say('report.hours-lost')],
-      areas.map((each) => [areaName(each.area), ...cells(each), hours(each.no_show_minutes)]),
+      areas.map((each) => [areaName(each.area), ...cells(each), formatHours(each.no_show_minutes)]),
     )}
     ${
       groups.length

@@ -1,12 +1,21 @@
 /** The report's what-if section: the effect of a shorter check-in deadline or a different seat count. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { count, say } from '../../words.js';
+import { sayCount, say } from '../../words.js';
 import { areaName, show } from '../desk.js';
-import { select, value } from '../parts.js';
+import { select, inputValue } from '../parts.js';
 import { rankedAreas } from './report-answers.js';
 import { bar, barTable, reportSection } from './report-charts.js';
-import { hours, minutesBeyond, minutesWith, number, percent, seatHours, fraction, totals } from './report-figures.js';
+import {
+  formatHours,
+  minutesOverCapacity,
+  minutesWithAtLeast,
+  formatNumber,
+  formatPercent,
+  formatSeatHours,
+  fraction,
+  totals,
+} from './report-figures.js';
 
 /** @typedef {import('./report-figures.js').Report} Report */
 /** @typedef {import('./report-figures.js').Area} Area */
@@ -17,7 +26,7 @@ const seatsMax = 20_000;
 /** The area and the number of seats for the what-if calculation. Both are unset until staff change them. */
 let whatIfInput = /** @type {{area?: string, seats?: string, isNoNumber?: boolean}} */ ({});
 
-export function forgetTrial() {
+export function resetWhatIf() {
   whatIfInput = {};
 }
 
@@ -30,9 +39,9 @@ export function whatIfSection(report) {
   const answer = mostLenientTrial
     ? say('report.change-answer', {
         minutes: mostLenientTrial.minutes,
-        freed: seatHours(mostLenientTrial.freed_minutes),
-        late: number(mostLenientTrial.late_check_ins),
-        all: number(checkInCount),
+        freed: formatSeatHours(mostLenientTrial.freed_minutes),
+        late: formatNumber(mostLenientTrial.late_check_ins),
+        all: formatNumber(checkInCount),
         count: checkInCount,
       })
     : say('report.change-none');
@@ -48,9 +57,9 @@ export function whatIfSection(report) {
         [say('report.limit'), say('report.hours-freed'), say('report.late'), say('report.late-share')],
         trials.map((each) => [
           say('report.minutes', { minutes: each.minutes, count: each.minutes }),
-          bar(Number(each.freed_minutes), hours(each.freed_minutes), Number(trials[0].freed_minutes)),
-          number(each.late_check_ins),
-          percent(fraction(each.late_check_ins, checkInCount)),
+          bar(Number(each.freed_minutes), formatHours(each.freed_minutes), Number(trials[0].freed_minutes)),
+          formatNumber(each.late_check_ins),
+          formatPercent(fraction(each.late_check_ins, checkInCount)),
         ]),
       )}
       <p class="small">${say('report.limit-method')}</p>`
@@ -74,14 +83,16 @@ function seatCountWhatIf(areas) {
     <h3>${say('report.seats')}</h3>
     <div class="trial">
       ${select(say('staff.area'), 'area', choices, area.area, (event) => {
-        whatIfInput = { area: value(event) };
+        whatIfInput = { area: inputValue(event) };
         show();
       })}
-      <label class="field">${say('report.seats-instead', { seats: number(area.seats) })}
+      <label class="field">${say('report.seats-instead', { seats: formatNumber(area.seats) })}
         <input name="seats" type="number" min="0" max=${seatsMax} .value=${seatCountText} aria-invalid=${!isValid}
           aria-describedby="seats-effect" @input=${onSeatCountInput}></label>
       <p id="seats-effect" role="status">${
-        isValid ? describeEffect(area, Number(seatCountText)) : say('report.seats-invalid', { max: number(seatsMax) })
+        isValid
+          ? describeEffect(area, Number(seatCountText))
+          : say('report.seats-invalid', { max: formatNumber(seatsMax) })
       }</p></div>
     ${barTable(
       say('report.seats'),
@@ -90,9 +101,9 @@ function seatCountWhatIf(areas) {
         const peakSeats = each.minutes_by_reserved_seats.length;
         return [
           areaName(each.area),
-          bar(peakSeats, `${number(peakSeats)} / ${number(each.seats)}`, each.seats),
-          number(Math.max(each.seats - peakSeats, 0)),
-          hours(minutesWith(each, each.seats)),
+          bar(peakSeats, `${formatNumber(peakSeats)} / ${formatNumber(each.seats)}`, each.seats),
+          formatNumber(Math.max(each.seats - peakSeats, 0)),
+          formatHours(minutesWithAtLeast(each, each.seats)),
         ];
       }),
     )}
@@ -106,7 +117,7 @@ function seatCountWhatIf(areas) {
  */
 function onSeatCountInput(event) {
   whatIfInput.isNoNumber = /** @type {HTMLInputElement} */ (event.target).validity.badInput;
-  whatIfInput.seats = whatIfInput.isNoNumber ? whatIfInput.seats : value(event);
+  whatIfInput.seats = whatIfInput.isNoNumber ? whatIfInput.seats : inputValue(event);
   show();
 }
 
@@ -116,19 +127,19 @@ function describeEffect(area, seats) {
     return say('report.seats-same');
   }
   if (seats < area.seats) {
-    const excessMinutes = minutesBeyond(area, seats);
+    const excessMinutes = minutesOverCapacity(area, seats);
     return excessMinutes
       ? say('report.seats-fewer', {
-          beyond: seatHours(excessMinutes),
-          share: percent(fraction(excessMinutes, minutesBeyond(area, 0))),
+          beyond: formatSeatHours(excessMinutes),
+          share: formatPercent(fraction(excessMinutes, minutesOverCapacity(area, 0))),
         })
       : say('report.seats-enough');
   }
-  const fullMinutes = minutesWith(area, area.seats);
+  const fullMinutes = minutesWithAtLeast(area, area.seats);
   return fullMinutes
-    ? count('report.seats-more', seats - area.seats, {
-        hours: hours(fullMinutes),
-        gain: seatHours(fullMinutes * (seats - area.seats)),
+    ? sayCount('report.seats-more', seats - area.seats, {
+        hours: formatHours(fullMinutes),
+        gain: formatSeatHours(fullMinutes * (seats - area.seats)),
       })
     : say('report.seats-never-full');
 }

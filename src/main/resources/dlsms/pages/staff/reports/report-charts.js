@@ -2,11 +2,19 @@
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { dayName, hourName, hours, percent, shortDayName, occupancyOf, wasOpen } from './report-figures.js';
+import {
+  dayName,
+  formatHour,
+  formatHours,
+  formatPercent,
+  shortDayName,
+  occupancyOf,
+  wasOpen,
+} from './report-figures.js';
 import { weekdayName } from '../weekdays.js';
 
 /** @typedef {import('../desk.js').Drawn} Drawn */
-/** @typedef {ReturnType<typeof import('./report-figures.js').everyDay>} Days */
+/** @typedef {ReturnType<typeof import('./report-figures.js').dailyTotals>} Days */
 /** @typedef {ReturnType<typeof import('./report-figures.js').hourlyTotals>} Week */
 
 const shadeCount = 5;
@@ -22,7 +30,7 @@ export const reportSection = (name, answer, content) => html`
     <p class="answer">${answer}</p>${content}</section>`;
 
 /** @param {number} part @param {string} [text] @param {number} [whole] the value that fills the bar */
-export const bar = (part, text = percent(part), whole = 1) => html`
+export const bar = (part, text = formatPercent(part), whole = 1) => html`
   <span class="bar"><svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
     <rect class="whole" width="100" height="10"></rect>
     <rect width=${whole ? 100 * Math.min(part / whole, 1) : 0} height="10"></rect></svg><span>${text}</span></span>`;
@@ -73,7 +81,7 @@ export function heatMap(title, week) {
     <div class="scrolls" tabindex="0" role="region" aria-label=${title}><table class="heat">
       <thead><tr><th scope="col"><span class="unseen">${say('report.day')}</span></th>${columns.map(
         (hour) => html`
-        <th scope="col"><span aria-hidden="true">${hour}</span><span class="unseen">${hourName(hour)}</span></th>`,
+        <th scope="col"><span aria-hidden="true">${hour}</span><span class="unseen">${formatHour(hour)}</span></th>`,
       )}
       </tr></thead>
       <tbody>${rows.map(
@@ -113,14 +121,14 @@ export function dayChart(days) {
     <div class="chart by-day"><svg height="175" aria-hidden="true">
       ${[0, 0.5, 1].map(
         (part) => svg`
-        <text x="-8" y=${base - part * height + 4} text-anchor="end">${percent(part * axisMax)}</text>
+        <text x="-8" y=${base - part * height + 4} text-anchor="end">${formatPercent(part * axisMax)}</text>
         <line x2="100%" y1=${base - part * height} y2=${base - part * height}></line>`,
       )}
       ${days.map(
         (each, at) => svg`<rect x="${(at + 0.12) * width}%" width="${0.76 * width}%" rx="2"
         y=${base - (height * occupancyOf(each)) / axisMax} height=${(height * occupancyOf(each)) / axisMax}
         class=${occupancyOf(each) === occupancyMax ? 'fullest' : nothing}
-        ><title>${dayName(each.day)}: ${percent(occupancyOf(each))}</title></rect>`,
+        ><title>${dayName(each.day)}: ${formatPercent(occupancyOf(each))}</title></rect>`,
       )}
       ${labelledIndexes.map(
         (at) => svg`<text x="${(at + 0.5) * width}%" y="170" class="hour"
@@ -130,6 +138,6 @@ export function dayChart(days) {
       ${barTable(
         say('report.by-day'),
         [say('report.day'), say('staff.used'), say('report.hours-used')],
-        days.filter(wasOpen).map((each) => [dayName(each.day), bar(occupancyOf(each)), hours(each.used_minutes)]),
+        days.filter(wasOpen).map((each) => [dayName(each.day), bar(occupancyOf(each)), formatHours(each.used_minutes)]),
       )}</details>`;
 }

@@ -1,7 +1,7 @@
 /** Computes the reports' figures from the API's responses, and formats them for the user's locale. */
 
 import { dayMillis } from '../../times.js';
-import { count, locale } from '../../words.js';
+import { sayCount, locale } from '../../words.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {Schemas['BranchReport']} Report */
@@ -76,7 +76,7 @@ export function hourlyTotals(areas) {
  * Returns every day of the period with its minutes. Closed days get zero minutes.
  * @param {Report} report
  */
-export function everyDay(report) {
+export function dailyTotals(report) {
   const byDay = new Map(report.days.map((each) => [each.day, each]));
   return Array.from({ length: dayCount(report.first_day, report.last_day) }, (_, at) => {
     const day = addDays(report.first_day, at);
@@ -89,14 +89,15 @@ export function everyDay(report) {
  * @param {Area} area
  * @param {number} seats
  */
-export const minutesWith = (area, seats) => sum(area.minutes_by_reserved_seats.slice(Math.max(seats - 1, 0)), Number);
+export const minutesWithAtLeast = (area, seats) =>
+  sum(area.minutes_by_reserved_seats.slice(Math.max(seats - 1, 0)), Number);
 
 /**
  * Returns the reserved seat-minutes that would have exceeded a capacity of `seats` seats.
  * @param {Area} area
  * @param {number} seats
  */
-export const minutesBeyond = (area, seats) =>
+export const minutesOverCapacity = (area, seats) =>
   sum(
     area.minutes_by_reserved_seats.slice(seats).map((minutes, at) => Number(minutes) * (at + 1)),
     Number,
@@ -123,7 +124,8 @@ const shortDateFormat = dateFormat({ day: 'numeric', month: 'short' });
 const clockFormat = dateFormat({ hour: 'numeric', minute: '2-digit' });
 
 /** @param {Report} report */
-export const period = (report) => fullDateFormat.formatRange(new Date(report.first_day), new Date(report.last_day));
+export const reportPeriod = (report) =>
+  fullDateFormat.formatRange(new Date(report.first_day), new Date(report.last_day));
 
 /** @param {string} day */
 export const dayName = (day) => weekdayFormat.format(new Date(day));
@@ -132,21 +134,22 @@ export const dayName = (day) => weekdayFormat.format(new Date(day));
 export const shortDayName = (day) => shortDateFormat.format(new Date(day));
 
 /** @param {number} hour */
-export const hourName = (hour) => clockFormat.format(hour * 3_600_000);
+export const formatHour = (hour) => clockFormat.format(hour * 3_600_000);
 
-export const percent = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 0 }).format;
+export const formatPercent = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 0 }).format;
 
-export const number = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 }).format;
+export const formatNumber = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 }).format;
 
 /**
  * Converts minutes to hours, with one decimal place below ten hours.
  * @param {Figure} minutes
  */
-export const inHours = (minutes) =>
+export const toHours = (minutes) =>
   Number(minutes) < 600 ? Math.round(Number(minutes) / 6) / 10 : Math.round(Number(minutes) / 60);
 
 /** @param {Figure} minutes */
-export const hours = (minutes) => number(inHours(minutes));
+export const formatHours = (minutes) => formatNumber(toHours(minutes));
 
 /** @param {Figure} minutes */
-export const seatHours = (minutes) => count('report.seat-hours', inHours(minutes), { hours: hours(minutes) });
+export const formatSeatHours = (minutes) =>
+  sayCount('report.seat-hours', toHours(minutes), { hours: formatHours(minutes) });

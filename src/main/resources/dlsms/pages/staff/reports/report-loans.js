@@ -4,15 +4,15 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { areaName } from '../desk.js';
 import { bar, barTable, reportSection } from './report-charts.js';
-import { hours, number, fraction, sum } from './report-figures.js';
+import { formatHours, formatNumber, fraction, sum } from './report-figures.js';
 
 /** @param {import('./report-figures.js').Report} report @param {import('../desk.js').Drawn[]} downloadLinks */
 export function loansSection({ loans, areas }, downloadLinks) {
   const lentAreas = areas.filter((each) => each.lent_seats);
   const answer = say('report.lent-answer', {
-    lent: number(sum(loans, (each) => each.lent)),
-    places: number(sum(loans, (each) => each.places)),
-    overdue: number(sum(loans, (each) => each.overdue_keys)),
+    lent: formatNumber(sum(loans, (each) => each.lent)),
+    places: formatNumber(sum(loans, (each) => each.places)),
+    overdue: formatNumber(sum(loans, (each) => each.overdue_keys)),
   });
   return loans.length || lentAreas.length
     ? reportSection(
@@ -39,10 +39,10 @@ const kindTable = (loans) =>
     ],
     loans.map((each) => [
       say(/** @type {import('../../words.js').Text} */ (`report.lent-${each.kind}`)),
-      bar(each.lent, number(each.lent), each.places),
-      number(each.places),
-      number(each.out_of_order),
-      number(each.overdue_keys),
+      bar(each.lent, formatNumber(each.lent), each.places),
+      formatNumber(each.places),
+      formatNumber(each.out_of_order),
+      formatNumber(each.overdue_keys),
     ]),
   );
 
@@ -55,8 +55,8 @@ const lentSeatsTable = (areas) => html`
     areas.map(({ area, lent_seats: count, past_lent_minutes: lentMinutes, past_open_minutes: openMinutes }) => [
       areaName(area),
       bar(fraction(lentMinutes, Number(lentMinutes) + Number(openMinutes))),
-      number(count),
-      hours(lentMinutes),
+      formatNumber(count),
+      formatHours(lentMinutes),
     ]),
   )}
   <p class="small">${say('report.lent-method')}</p>`;

@@ -4,9 +4,9 @@ import { html } from '../../lib/lit-html.js';
 import { saveFile } from '../../save-file.js';
 import { locale, say } from '../../words.js';
 import { attempt, branchName, desk } from '../desk.js';
-import { missingDataWarning, mainFigures, peak, rankedAreas } from './report-answers.js';
+import { missingDataWarning, mainFigures, peakText, rankedAreas } from './report-answers.js';
 import { dayScale, reportSection, weekGrid } from './report-charts.js';
-import { everyDay, percent, period, shortDayName, occupancyOf, hourlyTotals } from './report-figures.js';
+import { dailyTotals, formatPercent, reportPeriod, shortDayName, occupancyOf, hourlyTotals } from './report-figures.js';
 import { weekdayName } from '../weekdays.js';
 
 /** @typedef {import('./report-figures.js').Report} Report */
@@ -78,19 +78,19 @@ function header(report, library, colour) {
         + `preserveAspectRatio="xMaxYMin meet" xlink:href="${escapeXml(library.logo)}"/>`
       : '',
     text(titleText(library), margin, 78, { size: 34, weight: 700, fill: textColour, room: widthMax }),
-    text(`${say('report.picture-title')} · ${period(report)}`, margin, 112, { size: 19, room: widthMax }),
+    text(`${say('report.picture-title')} · ${reportPeriod(report)}`, margin, 112, { size: 19, room: widthMax }),
     ...mainFigures(report).flatMap(([name, figure], at) => [
       box([margin + at * column, 148, 4, 78], colour),
       text(figure, margin + at * column + 18, 192, { size: 46, weight: 700, fill: textColour, room: column - 36 }),
       text(name, margin + at * column + 18, 220, { size: 15, room: column - 36 }),
     ]),
-    text(peak(report), margin, 266, { size: 17, fill: textColour, room: width - 2 * margin }),
+    text(peakText(report), margin, 266, { size: 17, fill: textColour, room: width - 2 * margin }),
   ];
 }
 
 /** @param {Report} report @param {string} colour */
 function dailyChart(report, colour) {
-  const days = everyDay(report);
+  const days = dailyTotals(report);
   const { top, labelled: labelledIndexes } = dayScale(days);
   const [left, base, chartHeight] = [margin + 48, 470, 130];
   const columnWidth = (width - margin - left) / days.length;
@@ -98,7 +98,7 @@ function dailyChart(report, colour) {
     heading(say('report.by-day'), margin, 318, width - 2 * margin),
     ...[0, 0.5, 1].flatMap((part) => [
       box([left, base - part * chartHeight, width - margin - left, 1], gridColour),
-      text(percent(part * top), left - 8, base - part * chartHeight + 5, { size: 13, anchor: 'end' }),
+      text(formatPercent(part * top), left - 8, base - part * chartHeight + 5, { size: 13, anchor: 'end' }),
     ]),
     ...days.map((each, at) =>
       box(
@@ -174,7 +174,7 @@ function areaChart(report, colour) {
       text(each.name, left, 578 + at * rowHeight, { size: 15, fill: textColour, room: 210 }),
       box([left + 220, 566 + at * rowHeight, 190, 14], gridColour),
       box([left + 220, 566 + at * rowHeight, 190 * Math.min(occupancyOf(each), 1), 14], colour),
-      text(percent(occupancyOf(each)), right, 578 + at * rowHeight, {
+      text(formatPercent(occupancyOf(each)), right, 578 + at * rowHeight, {
         size: 15,
         weight: 700,
         fill: textColour,
@@ -194,9 +194,9 @@ const titleText = (library) => [...new Set([library.name, branchName()])].filter
  */
 const altText = (report, library) =>
   [
-    `${titleText(library)}, ${period(report)}`,
+    `${titleText(library)}, ${reportPeriod(report)}`,
     ...mainFigures(report).map(([name, figure]) => `${name}: ${figure}`),
-    peak(report),
+    peakText(report),
   ].join('. ');
 
 /** @param {Report} report @param {Library} library */
@@ -250,7 +250,7 @@ const save = (report, svg, format) =>
   });
 
 /** @param {Report} report @param {Library} library */
-export function picture(report, library) {
+export function pictureSection(report, library) {
   const svg = buildSvg(report, library);
   return reportSection(
     'picture',

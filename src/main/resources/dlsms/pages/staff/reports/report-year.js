@@ -3,7 +3,7 @@
 import { html } from '../../lib/lit-html.js';
 import { locale, say } from '../../words.js';
 import { bar, barTable, reportSection } from './report-charts.js';
-import { hours, number, period } from './report-figures.js';
+import { formatHours, formatNumber, reportPeriod } from './report-figures.js';
 
 /** @typedef {import('../desk.js').Drawn} Drawn */
 /** @typedef {import('../desk.js').Schemas['UseSummary']} Summary */
@@ -19,11 +19,11 @@ const occupancy = (summary) => (summary.occupancy_percent ?? 0) / 100;
 const row = (name, summary) => [
   name,
   bar(occupancy(summary), formatPercent(occupancy(summary))),
-  number(summary.peak_seats),
-  number(summary.open_days),
-  hours(summary.used_minutes),
-  number(summary.used),
-  number(summary.no_shows),
+  formatNumber(summary.peak_seats),
+  formatNumber(summary.open_days),
+  formatHours(summary.used_minutes),
+  formatNumber(summary.used),
+  formatNumber(summary.no_shows),
 ];
 
 /**
@@ -34,7 +34,7 @@ export const boardSection = (report, downloadLinks) =>
   report.summary
     ? reportSection(
         'board',
-        say('report.board-answer', { period: period(report), share: formatPercent(occupancy(report.summary)) }),
+        say('report.board-answer', { period: reportPeriod(report), share: formatPercent(occupancy(report.summary)) }),
         html`
     ${barTable(
       say('report.months'),

@@ -2,18 +2,18 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { date, libraryNow } from '../../times.js';
-import { byName, count, say } from '../../words.js';
+import { isoDate, libraryNow } from '../../times.js';
+import { byName, sayCount, say } from '../../words.js';
 import { areaName, desk, refreshInBackground, branchPath, show } from '../desk.js';
-import { tabs, value } from '../parts.js';
+import { tabs, inputValue } from '../parts.js';
 import { occupancySection, noShowsSection, peakTimesSection, areasSection } from './report-answers.js';
-import { whatIfSection, forgetTrial } from './report-changes.js';
+import { whatIfSection, resetWhatIf } from './report-changes.js';
 import { bar, heatMap } from './report-charts.js';
 import {
   dayCount,
   fullestFirst,
-  number,
-  percent,
+  formatNumber,
+  formatPercent,
   addDays,
   fraction,
   totals,
@@ -21,11 +21,11 @@ import {
   hourlyTotals,
 } from './report-figures.js';
 import { loansSection } from './report-loans.js';
-import { picture } from './report-picture.js';
+import { pictureSection } from './report-picture.js';
 import { boardSection } from './report-year.js';
 import { proofMethods } from '../reservations/reservation.js';
-import { clockName, weekdayName } from '../weekdays.js';
-import { load, loaded } from '../view-state.js';
+import { formatTimeOfDay, weekdayName } from '../weekdays.js';
+import { loadPageData, withPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {import('./report-figures.js').Report} Report */
@@ -60,9 +60,9 @@ const fetchReport = (branch, days) => ask(`${branchPath(branch)}/report?${days}`
 function selectPeriod(days) {
   const responses = {};
   Object.assign(state, days, { received: responses });
-  forgetTrial();
+  resetWhatIf();
   if (desk.branch && isValidPeriod()) {
-    load(() => readPeriod(responses));
+    loadPageData(() => readPeriod(responses));
   }
   show();
 }
@@ -83,7 +83,7 @@ async function readPeriod(responses) {
 async function readComparisons(responses, report) {
   const { branch } = desk;
   const { first, last } = state;
-  const isStillCurrent = () => responses === state.received && desk.page === reports;
+  const isStillCurrent = () => responses === state.received && desk.page === reportsPage;
   if (!isStillCurrent() || !hasHistory(report)) {
     return;
   }
@@ -104,7 +104,7 @@ const hasHistory = (report) => report.areas.some((each) => each.used || each.no_
 
 /** Returns the preset periods. */
 function presetPeriods() {
-  const today = date(libraryNow());
+  const today = isoDate(libraryNow());
   const year = Number(today.slice(0, 4));
   return [
     { text: say('report.weeks', { count: 4 }), first: addDays(today, -27), last: today },
@@ -115,7 +115,7 @@ function presetPeriods() {
 }
 
 /** @type {import('../desk.js').Page} */
-export const reports = {
+export const reportsPage = {
   enter() {
     const [{ first, last }] = presetPeriods();
     selectPeriod({ first, last });
@@ -136,7 +136,7 @@ export const reports = {
         !isValidPeriod()
           ? html`<p class="alert" role="alert">
       ${say('report.bad-period', { max: daysMax, count: daysMax })}</p>`
-          : loaded(() => (state.received.report ? reportView(state.received.report, state.received) : nothing))
+          : withPageData(() => (state.received.report ? reportView(state.received.report, state.received) : nothing))
       }</div>`,
 };
 
@@ -154,8 +154,8 @@ const reportView = (report, responses) => html`
   ${report.incomplete ? html`<p class="card incomplete">${say('report.incomplete')}</p>` : nothing}
   ${
     report.nameless_reservations
-      ? html`<p class="card nameless">${count('report.nameless', report.nameless_reservations, {
-          number: number(report.nameless_reservations),
+      ? html`<p class="card nameless">${sayCount('report.nameless', report.nameless_reservations, {
+          number: formatNumber(report.nameless_reservations),
         })}</p>`
       : nothing
   }
@@ -173,7 +173,7 @@ function tabContent(report, { before: previousReport, branches = [], library = {
   }
   if (tab === '#reports/annual') {
     return html`${boardSection(report, downloadLinks('MONTHS'))}${
-      hourlyTotals(report.areas).length ? picture(report, library) : nothing
+      hourlyTotals(report.areas).length ? pictureSection(report, library) : nothing
     }`;
   }
   return tab === '#reports/no-shows'
@@ -201,7 +201,7 @@ const downloadLinks = (table) =>
 /** @param {'first' | 'last'} name @param {string} label */
 const dayField = (name, label) => html`
   <label class="field">${label} <input type="date" name=${name} .value=${state[name]} min=${earliestDay} required
-    @change=${(/** @type {Event} */ event) => selectPeriod({ [name]: value(event) })}></label>`;
+    @change=${(/** @type {Event} */ event) => selectPeriod({ [name]: inputValue(event) })}></label>`;
 
 /** @param {Schemas['AreaReport'][]} areas */
 const summary = (areas) => html`
@@ -214,9 +214,9 @@ const summary = (areas) => html`
     <tbody>${areas.map(
       (each) => html`<tr><th scope="row">${areaName(each.area)}</th>
       <td class="number">${each.seats}</td><td>${bar(fraction(each.reserved_minutes, each.open_minutes))}</td>
-      <td>${bar(occupancyOf(each))}</td><td class="number">${number(each.reservations)}</td>
-      <td class="number">${number(each.no_shows)}</td>
-      <td class="number">${number(each.cancelled)}</td></tr>`,
+      <td>${bar(occupancyOf(each))}</td><td class="number">${formatNumber(each.reservations)}</td>
+      <td class="number">${formatNumber(each.no_shows)}</td>
+      <td class="number">${formatNumber(each.cancelled)}</td></tr>`,
     )}</tbody></table></div>`;
 
 /** @param {Schemas['AreaReport']} each */
@@ -253,15 +253,15 @@ function areaDetails(each) {
   const busiestText = isUsed
     ? say('staff.busiest', {
         day: weekdayName(busiestHour.weekday - 1),
-        time: clockName(`${busiestHour.hour}:00`),
-        share: percent(occupancyOf(busiestHour)),
+        time: formatTimeOfDay(`${busiestHour.hour}:00`),
+        share: formatPercent(occupancyOf(busiestHour)),
       })
     : say('staff.not-used');
   return html`
     <section class="card chart"><h3>${areaName(each.area)}</h3><p class="small">${busiestText}
       ${
         each.waiters_told
-          ? count('staff.waited', each.waiters_told, { minutes: Math.max(Number(each.median_wait_minutes ?? 0), 1) })
+          ? sayCount('staff.waited', each.waiters_told, { minutes: Math.max(Number(each.median_wait_minutes ?? 0), 1) })
           : nothing
       }</p>
       ${

@@ -2,15 +2,22 @@
 
 import { html } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { attention } from '../attention.js';
-import { areaName, close, open, sayOfSeat } from '../desk.js';
+import { currentAttention } from '../attention.js';
+import { areaName, dismissDialog, showDialog, sayOfSeat } from '../desk.js';
 import { field, form } from '../parts.js';
-import { dayAndDeadline, decide, openReservation, partyDetails, roomAnswer, periodText } from './reservation.js';
+import {
+  dayAndDeadline,
+  decideApproval,
+  openReservation,
+  partyDetails,
+  roomAnswer,
+  periodText,
+} from './reservation.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
 /** Returns a list item for each reservation or series. */
-export const approvals = () => groupBySeries(attention().approvals ?? []).map(approvalItem);
+export const approvalItems = () => groupBySeries(currentAttention().approvals ?? []).map(approvalItem);
 
 /** @param {Reservation} each */
 const seatOf = (each) => sayOfSeat('staff.seat-in', each.seat_id, { area: areaName(each.area) });
@@ -70,10 +77,10 @@ function decisionButton(each, restOfSeries, isApproval) {
         text,
         said: say(isApproval ? 'staff.said-approved' : 'staff.said-refused', { name: each.user_name ?? '' }),
         send: async (values) => {
-          await decide(each, isApproval, values.reason, restOfSeries.length > 0);
-          close();
+          await decideApproval(each, isApproval, values.reason, restOfSeries.length > 0);
+          dismissDialog();
         },
       },
     );
-  return html`<button aria-label="${text}: ${each.user_name}" @click=${() => open(dialog)}>${text}</button>`;
+  return html`<button aria-label="${text}: ${each.user_name}" @click=${() => showDialog(dialog)}>${text}</button>`;
 }

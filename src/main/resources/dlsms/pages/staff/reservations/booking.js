@@ -3,9 +3,19 @@
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { isReported, isRoom } from '../../standing.js';
-import { date, endAfter, formatEnd, libraryNow, moment, time, timeOfDay } from '../../times.js';
+import { isoDate, endAfter, formatEnd, libraryNow, toInstant, parseTime, isoTime } from '../../times.js';
 import { say } from '../../words.js';
-import { areaName, close, desk, open, sayOfSeat, seatKind, seatName, seats, show } from '../desk.js';
+import {
+  areaName,
+  dismissDialog,
+  desk,
+  showDialog,
+  sayOfSeat,
+  seatKind,
+  seatName,
+  branchSeats,
+  show,
+} from '../desk.js';
 import {
   checkbox,
   field,
@@ -14,7 +24,7 @@ import {
   reasonField,
   select,
   unknownPeriodWarning,
-  value,
+  inputValue,
 } from '../parts.js';
 import { choosePerson, chosenPerson, personPicker } from '../who.js';
 
@@ -43,15 +53,15 @@ const state = {
 };
 
 /** @param {Wish} prefill */
-export function bookFor(prefill) {
-  const from = prefill.from && time(prefill.from) > libraryNow() ? time(prefill.from) : libraryNow();
-  const isToday = !prefill.date || prefill.date === date(libraryNow());
-  const until = prefill.until ? time(prefill.until) : new Date(from.getTime() + 2 * hour);
+export function openBookingForm(prefill) {
+  const from = prefill.from && parseTime(prefill.from) > libraryNow() ? parseTime(prefill.from) : libraryNow();
+  const isToday = !prefill.date || prefill.date === isoDate(libraryNow());
+  const until = prefill.until ? parseTime(prefill.until) : new Date(from.getTime() + 2 * hour);
   Object.assign(state, {
     seat: prefill.seat ?? 0,
-    date: isToday ? date(from) : prefill.date,
-    from: timeOfDay(from),
-    until: timeOfDay(until),
+    date: isToday ? isoDate(from) : prefill.date,
+    from: isoTime(from),
+    until: isoTime(until),
     isNow: isToday && !prefill.from,
   });
   const usableSeats = freeSeats().filter((seat) => !isReported(seat, start()));
@@ -60,7 +70,7 @@ export function bookFor(prefill) {
     ?? (usableSeats.find((seat) => !isRoom(seat)) ?? usableSeats[0])?.id
     ?? 0;
   choosePerson(prefill.user);
-  open(view);
+  showDialog(view);
 }
 
 /**
@@ -84,18 +94,18 @@ function wantedOrSimilarSeat(usableSeats, id = 0) {
   );
 }
 
-const start = () => (state.isNow ? libraryNow() : moment(state.date, state.from || '00:00'));
+const start = () => (state.isNow ? libraryNow() : toInstant(state.date, state.from || '00:00'));
 
 /** Returns the end time. An end at or before the start time falls on the next day. */
 function end() {
-  const sameDayEnd = moment(state.date, state.until || '00:00');
+  const sameDayEnd = toInstant(state.date, state.until || '00:00');
   const lengthMillis = Date.parse(`${state.date}T${state.until}Z`) - Date.parse(`${state.date}T${state.from}Z`);
   if (!state.isNow && lengthMillis > 0) {
     return endAfter(start(), sameDayEnd, lengthMillis);
   }
   return sameDayEnd > start()
     ? sameDayEnd
-    : moment(date(new Date(sameDayEnd.getTime() + 24 * hour)), state.until || '00:00');
+    : toInstant(isoDate(new Date(sameDayEnd.getTime() + 24 * hour)), state.until || '00:00');
 }
 
 /**
@@ -104,12 +114,12 @@ function end() {
  */
 function freeSeats() {
   const [from, until] = [start(), end()];
-  return seats().filter((seat) => !unavailableReason(seat, from, until));
+  return branchSeats().filter((seat) => !unavailableReason(seat, from, until));
 }
 
 /** @param {'date' | 'from' | 'until'} name */
 const fieldSetter = (name) => (/** @type {Event} */ event) => {
-  state[name] = value(event);
+  state[name] = inputValue(event);
   if (name !== 'until') {
     state.isNow = false;
   }
@@ -145,7 +155,7 @@ function view() {
       })),
       state.seat,
       (event) => {
-        state.seat = Number(value(event));
+        state.seat = Number(inputValue(event));
         show();
       },
     )}
@@ -188,7 +198,7 @@ async function send(values) {
     };
     await ask('/v1/reservations:batchCreate', { verb: 'POST', body });
   }
-  desk.said = sayOfSeat('staff.said-booked', seat, { name: user.name ?? '', time: formatEnd(end()) });
-  close();
+  desk.statusMessage = sayOfSeat('staff.said-booked', seat, { name: user.name ?? '', time: formatEnd(end()) });
+  dismissDialog();
   desk.page?.seatsChanged?.();
 }

@@ -2,7 +2,7 @@
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { calendarDay, time, formatTimeOrDate } from '../../times.js';
+import { formatDate, parseTime, formatTimeOrDate } from '../../times.js';
 import { say } from '../../words.js';
 import { desk, branchPath } from '../desk.js';
 
@@ -22,14 +22,14 @@ function row(draw) {
   const [first = 0, second = 0, ...others] = draw.winners;
   const results = [first, second, others.reduce((sum, each) => sum + each, 0), draw.without_seat];
   const figures = [draw.seats, draw.entries, ...(results.some(Boolean) ? results : results.map(() => '–'))];
-  return html`<tr><td><b>${calendarDay(draw.date)}</b></td><td>${
-    draw.draw_time ? formatTimeOrDate(time(draw.draw_time)) : '–'
+  return html`<tr><td><b>${formatDate(draw.date)}</b></td><td>${
+    draw.draw_time ? formatTimeOrDate(parseTime(draw.draw_time)) : '–'
   }</td>
     ${figures.map((each) => html`<td class="number">${each}</td>`)}</tr>`;
 }
 
 /** @param {Draw[]} draws */
-export const dailyDraws = (draws) => html`
+export const dailyDrawsSection = (draws) => html`
   <h2>${say('staff.draws')}</h2>
   <div class="sheets draws" tabindex="0" role="region" aria-label=${say('staff.draws')}><table class="table">
     <thead><tr><th scope="col">${say('when.day')}</th><th scope="col">${say('staff.draws-time')}</th>

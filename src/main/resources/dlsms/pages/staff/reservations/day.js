@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { isClosed, overlaps } from '../../standing.js';
-import { clock, date, deadline, formatEnd, lastDay, libraryNow, time } from '../../times.js';
+import { formatClock, isoDate, shownDeadline, formatEnd, formatLastDay, libraryNow, parseTime } from '../../times.js';
 import { say } from '../../words.js';
-import { bookFor } from './booking.js';
-import { areaName, desk, sayOfSeat, seatCount, seatName, seats, show } from '../desk.js';
+import { openBookingForm } from './booking.js';
+import { areaName, desk, sayOfSeat, seatCountText, seatName, branchSeats, show } from '../desk.js';
 import { setInStoredList, storedList } from '../kept.js';
 import { openPeriodsOn } from './open-times.js';
 import { openReservation, userName } from './reservation.js';
@@ -52,8 +52,8 @@ let pendingMove;
 
 /** @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
 function chooseHours(day, reservations) {
-  const start = time(day.start_time).getTime();
-  const end = time(day.end_time).getTime();
+  const start = parseTime(day.start_time).getTime();
+  const end = parseTime(day.end_time).getTime();
   const openPeriods = desk.areas.flatMap((area) => openPeriodsOn(day, area.id));
   const partialDayPeriods = openPeriods.filter((each) => each.end - each.start < end - start);
   const now = libraryNow().getTime();
@@ -64,19 +64,19 @@ function chooseHours(day, reservations) {
       : [start + defaultHours.from * hour, start + defaultHours.until * hour]),
     ...(openPeriods.some((each) => each.start <= now && now < each.end) ? [now, Math.min(now + hour, end)] : []),
   ];
-  const startTimes = reservations.map((each) => Math.max(start, time(each.start_time).getTime()));
-  const endTimes = reservations.map((each) => Math.min(end, time(each.end_time).getTime()));
+  const startTimes = reservations.map((each) => Math.max(start, parseTime(each.start_time).getTime()));
+  const endTimes = reservations.map((each) => Math.min(end, parseTime(each.end_time).getTime()));
   shownPeriod.from = Math.floor((Math.min(...times, ...startTimes) - start) / hour) * hour + start;
   shownPeriod.until = Math.ceil((Math.max(...times, ...endTimes) - start) / hour) * hour + start;
   shownPeriod.date = day.date ?? '';
 }
 
 /** Scrolls the grid to the current hour. The grid follows the clock until the user scrolls it horizontally. */
-export function keepNearNow() {
+export function autoScrollToNow() {
   const grid = document.querySelector('section.grid');
   const now = libraryNow();
   const hours =
-    date(now) === shownPeriod.date
+    isoDate(now) === shownPeriod.date
       ? Math.max(0, Math.floor((now.getTime() - lookBackMillis - shownPeriod.from) / hour))
       : 0;
   const isNew = grid !== lastAutoScroll.grid || shownPeriod.date !== lastAutoScroll.date;
@@ -87,7 +87,7 @@ export function keepNearNow() {
   }
 }
 
-export function returnToNow() {
+export function resetAutoScroll() {
   lastAutoScroll.grid = null;
 }
 
@@ -136,7 +136,7 @@ export function dayGrid(day, reservations) {
         @click=${bookAt} @pointerdown=${onPointerDown} @keydown=${onKeyDown} @keyup=${revealFocused}
         @touchmove=${touchGuard} @contextmenu=${touchGuard}>
       <div class="line hours" aria-hidden="true"><div>${say('staff.seat')}</div>
-        <div>${hours.map((at) => html`<span>${clock(new Date(at))}</span>`)}${nowMark()}</div></div>
+        <div>${hours.map((at) => html`<span>${formatClock(new Date(at))}</span>`)}${nowMark()}</div></div>
       ${desk.areas.map(
         ({ id }) => html`
         <section class="area ${isCollapsed(id) ? 'folded' : ''}">${heading(id, day, reservations)}
@@ -144,7 +144,7 @@ export function dayGrid(day, reservations) {
             isCollapsed(id)
               ? nothing
               : html`<div class="behind">${closedHours(id, day)}${nowMark()}</div>
-            <ul>${seats(id).map((seat) => seatRow(seat, bySeat.get(seat.id ?? 0) ?? []))}</ul>`
+            <ul>${branchSeats(id).map((seat) => seatRow(seat, bySeat.get(seat.id ?? 0) ?? []))}</ul>`
           }</section>`,
       )}
       <p class="unseen" role="status">${
@@ -178,7 +178,7 @@ function nowMark() {
 /** @param {string | undefined} area @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
 function heading(area, day, reservations) {
   const usedCount = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
-  const totalCount = seats(area).length;
+  const totalCount = branchSeats(area).length;
   const toggleCollapsed = () => {
     setInStoredList('folded', collapseKey(area), !isCollapsed(area));
     show();
@@ -188,9 +188,9 @@ function heading(area, day, reservations) {
       <small>${
         !openPeriodsOn(day, area).length
           ? say('staff.closed')
-          : day.date === date(libraryNow())
+          : day.date === isoDate(libraryNow())
             ? say('staff.in-use', { used: usedCount, all: totalCount })
-            : seatCount(seats(area))
+            : seatCountText(branchSeats(area))
       }</small></button></h2>`;
 }
 
@@ -214,7 +214,7 @@ function closedHours(area, day) {
 const seatRow = (seat, reservations) => html`
   <li class="line" data-seat=${seat.id}>
     <button class="seat-name" aria-label=${sayOfSeat('staff.book-seat', seat.id)}
-      @click=${() => bookFor({ seat: seat.id })}>${seatName(seat)} <small>${
+      @click=${() => openBookingForm({ seat: seat.id })}>${seatName(seat)} <small>${
         seat.people && seat.people > 1
           ? say('staff.people-at', { count: seat.people })
           : seat.features?.includes('power')
@@ -229,8 +229,8 @@ const seatRow = (seat, reservations) => html`
 /** @param {Seat} seat */
 function closureBlocks(seat) {
   const closures = (seat.closings ?? []).map((each) => ({
-    from: time(each.start_time).getTime(),
-    until: time(each.end_time).getTime(),
+    from: parseTime(each.start_time).getTime(),
+    until: parseTime(each.end_time).getTime(),
     reason: each.reason,
   }));
   const now = libraryNow().getTime();
@@ -249,8 +249,8 @@ const loanBlocks = (seat) =>
     .filter((each) => overlaps(each, new Date(shownPeriod.from), new Date(shownPeriod.until)))
     .map(
       ({ start_time: start, end_time: end }) => html`
-    <span class="block blocked lent" .style=${blockPosition(time(start).getTime(), time(end).getTime())}>
-      <span>${say('staff.lent-until', { day: lastDay(time(end)) })}</span></span>`,
+    <span class="block blocked lent" .style=${blockPosition(parseTime(start).getTime(), parseTime(end).getTime())}>
+      <span>${say('staff.lent-until', { day: formatLastDay(parseTime(end)) })}</span></span>`,
     );
 
 const blockStyles = /** @type {const} */ ({
@@ -262,24 +262,24 @@ const blockStyles = /** @type {const} */ ({
 
 /** @param {Reservation} each @param {Reservation[]} others of the same seat @param {Seat} seat */
 function block(each, others, seat) {
-  const from = time(each.start_time).getTime();
+  const from = parseTime(each.start_time).getTime();
   const isMoved = pendingMove?.reservation.id === each.id && pendingMove?.seat === seat.id;
   const isMoveOrigin = pendingMove?.reservation.id === each.id && !isMoved;
-  const end = isMoved && pendingMove ? pendingMove.until : time(each.end_time).getTime();
+  const end = isMoved && pendingMove ? pendingMove.until : parseTime(each.end_time).getTime();
   // End a no-show's block where the seat's next reservation starts.
   const laterStarts =
     each.status === 'NO_SHOW'
-      ? others.map((other) => time(other.start_time).getTime()).filter((start) => start > from)
+      ? others.map((other) => parseTime(other.start_time).getTime()).filter((start) => start > from)
       : [];
   const until = Math.min(end, ...laterStarts);
   const [kind, mark, statusKey] = each.away
     ? /** @type {const} */ (['out', '◷ ', 'staff.is-away'])
     : blockStyles[/** @type {keyof blockStyles} */ (each.status)];
-  const deadlineText = each.check_in_deadline ? clock(deadline(time(each.check_in_deadline))) : '';
+  const deadlineText = each.check_in_deadline ? formatClock(shownDeadline(parseTime(each.check_in_deadline))) : '';
   const stateText = say(each.status === 'CONFIRMED' && !deadlineText ? 'staff.needs-no-check-in' : statusKey, {
     time: deadlineText,
   });
-  const times = `${clock(new Date(from))} – ${formatEnd(new Date(end), new Date(from))}`;
+  const times = `${formatClock(new Date(from))} – ${formatEnd(new Date(end), new Date(from))}`;
   const seatText = sayOfSeat('staff.seat-named', seat.id);
   return html`
     <button class="block ${kind} ${isMoved ? 'moved' : isMoveOrigin ? 'left' : ''}"
@@ -304,7 +304,7 @@ function bookAt(event) {
     const from =
       Math.floor((shownPeriod.from + part * (shownPeriod.until - shownPeriod.from)) / stepMillis) * stepMillis;
     const seat = Number(/** @type {HTMLElement} */ (track.closest('[data-seat]')).dataset.seat);
-    bookFor({ seat, from: new Date(from).toISOString() });
+    openBookingForm({ seat, from: new Date(from).toISOString() });
   }
 }
 
@@ -323,7 +323,7 @@ const beginMove = (reservation) =>
     : {
         reservation,
         seat: reservation.seat_id ?? 0,
-        until: time(reservation.end_time).getTime(),
+        until: parseTime(reservation.end_time).getTime(),
       };
 
 /** Finishes a move by opening the form that asks for a reason and sends the change. */
@@ -437,7 +437,7 @@ function cancelMove() {
 
 /** @param {number} at @param {Reservation} reservation */
 const snapEndTime = (at, reservation) =>
-  Math.max(Math.round(at / stepMillis) * stepMillis, time(reservation.start_time).getTime() + stepMillis);
+  Math.max(Math.round(at / stepMillis) * stepMillis, parseTime(reservation.start_time).getTime() + stepMillis);
 
 /**
  * Handles keys on a block: arrows move or extend the reservation, Enter opens the form, and Escape cancels the move.
@@ -449,7 +449,7 @@ function onKeyDown(event) {
     return;
   }
   const targetMove = beginMove(reservation);
-  const visibleSeats = desk.areas.filter((area) => !isCollapsed(area.id)).flatMap((area) => seats(area.id));
+  const visibleSeats = desk.areas.filter((area) => !isCollapsed(area.id)).flatMap((area) => branchSeats(area.id));
   const at = visibleSeats.findIndex((seat) => seat.id === targetMove.seat);
   const isRightToLeft = getComputedStyle(/** @type {Element} */ (event.target)).direction === 'rtl';
   const extendKey = isRightToLeft ? 'ArrowLeft' : 'ArrowRight';

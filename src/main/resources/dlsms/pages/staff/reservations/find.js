@@ -2,11 +2,11 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { libraryNow, time } from '../../times.js';
-import { count, toSearchText, say } from '../../words.js';
-import { areaName, attempt, desk, refreshInBackground, may, sayOfSeat, seatName, seats, show } from '../desk.js';
+import { libraryNow, parseTime } from '../../times.js';
+import { sayCount, toSearchText, say } from '../../words.js';
+import { areaName, attempt, desk, refreshInBackground, may, sayOfSeat, seatName, branchSeats, show } from '../desk.js';
 import { openSeat } from './live-plan.js';
-import { findPeople, moreHint, value } from '../parts.js';
+import { findPeople, moreMatchesHint, inputValue } from '../parts.js';
 import { openPerson } from '../account/person.js';
 
 /** @typedef {import('../desk.js').User} User */
@@ -46,7 +46,7 @@ async function search() {
   if (text === state.text) {
     state.people = people;
     state.seats = text
-      ? seats()
+      ? branchSeats()
           .filter((each) => toSearchText(seatName(each)).startsWith(toSearchText(text)))
           .slice(0, seatsMax)
       : [];
@@ -104,7 +104,7 @@ function resultsNote() {
     return say('loading');
   }
   return searchResults().length
-    ? moreHint(state.people)
+    ? moreMatchesHint(state.people)
     : say(isNumber(text) ? 'today.found-number' : 'today.found-none', { number: text });
 }
 
@@ -115,7 +115,7 @@ async function findReservationHolder(text) {
     && (await ask(`/v1/reservations/${text}`).catch((error) =>
       [400, 403, 404].includes(error.status) ? undefined : Promise.reject(error),
     ));
-  return reservation && time(reservation.end_time).getTime() > libraryNow().getTime() - searchableAfterEndMillis
+  return reservation && parseTime(reservation.end_time).getTime() > libraryNow().getTime() - searchableAfterEndMillis
     ? (await findPeople(reservation.student_id)).find(({ id }) => id === reservation.user_id)
     : undefined;
 }
@@ -169,7 +169,7 @@ function onKeyDown(event) {
 
 /** @param {Event} event */
 function onInput(event) {
-  state.text = value(event).trim();
+  state.text = inputValue(event).trim();
   clearTimeout(state.next);
   desk.problem = '';
   state.at = -1;
@@ -217,7 +217,7 @@ export function searchBox(currentReservations) {
           )}</ul>
         <p class="small" ?hidden=${!resultsNote()}>${resultsNote()}</p></div>
       <p class="unseen" role="status">${
-        results.length ? count('today.found', results.length) : state.text === state.searched ? resultsNote() : ''
+        results.length ? sayCount('today.found', results.length) : state.text === state.searched ? resultsNote() : ''
       }</p>
     </div>`;
 }

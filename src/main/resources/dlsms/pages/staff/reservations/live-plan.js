@@ -1,15 +1,15 @@
 /** Shows who is at an area's seats right now. Clicking a seat opens its reservation, or the form for a new one. */
 
 import { html } from '../../lib/lit-html.js';
-import { arrange, centreSeats, room, seatStateText } from '../../room.js';
+import { positionSeats, centreSeats, planView, seatStateText } from '../../room.js';
 import { isReported, isRoom, availability } from '../../standing.js';
-import { clock, deadline, libraryNow, time } from '../../times.js';
+import { formatClock, shownDeadline, libraryNow, parseTime } from '../../times.js';
 import { say } from '../../words.js';
-import { bookFor } from './booking.js';
-import { areaName, desk, sayOfSeat, seats, show } from '../desk.js';
+import { openBookingForm } from './booking.js';
+import { areaName, desk, sayOfSeat, branchSeats, show } from '../desk.js';
 import { openPeriodsOn } from './open-times.js';
-import { value } from '../parts.js';
-import { isOpen, openReservation, userName } from './reservation.js';
+import { inputValue } from '../parts.js';
+import { isActive, openReservation, userName } from './reservation.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 /** @typedef {import('../desk.js').Seat} Seat */
@@ -24,36 +24,36 @@ const areaKey = () => `dlsms.area.${desk.branch}`;
 
 const shownArea = () =>
   desk.areas.find(({ id }) => id === localStorage.getItem(areaKey()))
-  ?? desk.areas.find(({ id }) => !seats(id).every(isRoom))
+  ?? desk.areas.find(({ id }) => !branchSeats(id).every(isRoom))
   ?? desk.areas[0];
 
 /** @param {Reservation[]} reservations */
-export function areaChoice(reservations) {
+export function areaPicker(reservations) {
   const area = shownArea()?.id;
   const usedCount = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
   return html`
     <select name="plan-area" aria-label=${say('staff.area')}
         @change=${(/** @type {Event} */ event) => {
-          localStorage.setItem(areaKey(), value(event));
+          localStorage.setItem(areaKey(), inputValue(event));
           show();
         }}>
       ${desk.areas.map(({ id }) => html`<option value=${id} .selected=${id === area}>${areaName(id)}</option>`)}
     </select>
-    <small>${say('staff.in-use', { used: usedCount, all: seats(area).length })}</small>`;
+    <small>${say('staff.in-use', { used: usedCount, all: branchSeats(area).length })}</small>`;
 }
 
 /** @param {Reservation[]} reservations */
 const holdersBySeat = (reservations) =>
   new Map(
     reservations
-      .filter((each) => isOpen(each) && (each.status === 'CHECKED_IN' || time(each.start_time) <= libraryNow()))
+      .filter((each) => isActive(each) && (each.status === 'CHECKED_IN' || parseTime(each.start_time) <= libraryNow()))
       .map((each) => [each.seat_id, each]),
   );
 
 /** @param {number} seat @param {Reservation[]} reservations */
 export function openSeat(seat, reservations) {
   const holder = holdersBySeat(reservations).get(seat);
-  return holder ? openReservation(holder) : bookFor({ seat });
+  return holder ? openReservation(holder) : openBookingForm({ seat });
 }
 
 /** @param {import('../desk.js').Schemas['OpenDay']} today @param {Reservation[]} reservations */
@@ -68,8 +68,8 @@ export function livePlan(today, reservations) {
   };
   return html`
     <div class="live-plan" @click=${onClick} @keydown=${moveFocus}>
-      ${room(
-        seats(area?.id).map((seat) => shownSeat(seat, holders.get(seat.id), isAreaOpen)),
+      ${planView(
+        branchSeats(area?.id).map((seat) => shownSeat(seat, holders.get(seat.id), isAreaOpen)),
         [],
         area,
       )}</div>
@@ -90,7 +90,7 @@ function shownSeat(seat, holder, isAreaOpen) {
   const from = libraryNow();
   const until = new Date(+from + minute);
   const seatState = holder
-    ? { kind: /** @type {const} */ ('taken'), until: time(holder.end_time) }
+    ? { kind: /** @type {const} */ ('taken'), until: parseTime(holder.end_time) }
     : availability(seat, { from, until, closing: isAreaOpen ? until : from }, []);
   const checkInBy = holder?.check_in_deadline;
   const isExpected = checkInBy && (holder.away || holder.status === 'CONFIRMED');
@@ -99,7 +99,7 @@ function shownSeat(seat, holder, isAreaOpen) {
     sayOfSeat('staff.seat-named', seat.id),
     holder && userName(holder),
     isExpected
-      ? say(holder.away ? 'staff.is-away' : 'staff.is-due', { time: clock(deadline(time(checkInBy))) })
+      ? say(holder.away ? 'staff.is-away' : 'staff.is-due', { time: formatClock(shownDeadline(parseTime(checkInBy))) })
       : seatStateText(seatState.kind === 'free' ? { kind: 'free', until: undefined } : seatState),
     hasReport && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
   ]
@@ -143,7 +143,7 @@ export function fitPlan() {
   if (!frame) {
     return;
   }
-  const areaSeats = seats(area?.id);
+  const areaSeats = branchSeats(area?.id);
   const order = areaSeats.map(({ id }) => id).join();
   const inputs = [frame, area, order, desk.live?.layout, frame.offsetWidth, frame.offsetHeight];
   if (inputs.every((each, at) => each === lastLayout[at])) {
@@ -152,7 +152,7 @@ export function fitPlan() {
   lastLayout = inputs;
   const floor = /** @type {HTMLElement} */ (frame.querySelector('.floor'));
   floor.removeAttribute('style');
-  const size = arrange(floor, areaSeats, area);
+  const size = positionSeats(floor, areaSeats, area);
   if (size) {
     const scaleToFit = Math.min(floor.clientWidth / size.width, floor.clientHeight / size.height);
     const scale = Math.min(Math.max(scaleToFit, scaleMin), scaleMax);

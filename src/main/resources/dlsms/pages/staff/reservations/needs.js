@@ -3,10 +3,10 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { isReported } from '../../standing.js';
-import { clock, libraryNow, time } from '../../times.js';
-import { count, say } from '../../words.js';
-import { attention, lendingAttention, overdueMax } from '../attention.js';
-import { approvals } from './approvals.js';
+import { formatClock, libraryNow, parseTime } from '../../times.js';
+import { sayCount, say } from '../../words.js';
+import { currentAttention, loanAttention, overdueMax } from '../attention.js';
+import { approvalItems } from './approvals.js';
 import { areaName, attempt, desk, sayOfSeat, seatNameOf } from '../desk.js';
 import { dayAndTime, openReservation } from './reservation.js';
 import { withSeats } from '../view-state.js';
@@ -28,19 +28,19 @@ export const attentionCount = () => allItems([]).length;
 
 /** @param {Reservation[]} reservations */
 function allItems(reservations) {
-  const at = (/** @type {Seat} */ seat) => +time(seat.report?.create_time);
+  const at = (/** @type {Seat} */ seat) => +parseTime(seat.report?.create_time);
   const reportedSeats = [...(desk.live?.seats.values() ?? [])]
     .filter((seat) => seat.report && isReported(seat, libraryNow()))
     .sort((one, other) => at(other) - at(one));
-  const { awaited: awaitingNumber, overdue: overdueCount } = lendingAttention();
+  const { awaited: awaitingNumber, overdue: overdueCount } = loanAttention();
   return [
-    ...attention().screensOff.map(
+    ...currentAttention().screensOff.map(
       (each) => html`<li class="screens-off">
       <p>${say('staff.screens-off', { area: areaName(each.area), time: dayAndTime(each.suspend_time) })}</p></li>`,
     ),
     ...reportedSeats.map((seat) => reportItem(seat, reservations)),
     ...unresolvedReportItems(reportedSeats, reservations),
-    ...approvals(),
+    ...approvalItems(),
     ...awaitingNumber.map((each) =>
       linkItem(
         say('lending.number-waits', { title: each.terms.title }),
@@ -53,7 +53,7 @@ function allItems(reservations) {
           linkItem(
             overdueCount > overdueMax
               ? say('lending.overdue-more', { count: overdueMax })
-              : count('lending.overdue', overdueCount),
+              : sayCount('lending.overdue', overdueCount),
             '#loans/overdue',
             say('lending.show-overdue'),
           ),
@@ -70,7 +70,7 @@ const linkItem = (text, address, action) => html`
 const heading = (seat, problem) => html`
   <h3 class="problem">${sayOfSeat('staff.seat-named', seat)} ·
     ${say(`staff.problem-${/** @type {'BROKEN'} */ (problem?.kind)}`)}</h3>
-  <p class="small">${say('today.reported-at', { time: clock(time(problem?.create_time)) })}</p>`;
+  <p class="small">${say('today.reported-at', { time: formatClock(parseTime(problem?.create_time)) })}</p>`;
 
 /** @param {Reservation} each */
 const reporterButton = (each) =>

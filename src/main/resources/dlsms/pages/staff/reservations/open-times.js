@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { mergedPeriods } from '../../hall/hours.js';
-import { day as fullDay, time } from '../../times.js';
+import { formatDay, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName, desk, branchPath } from '../desk.js';
 import { dayAndTime } from './reservation.js';
@@ -24,7 +24,7 @@ let cachedHours = {
   periods: /** @type {Map<string, Period[]>} */ (new Map()),
 };
 
-export function forgetOpenTimes() {
+export function invalidateOpenTimes() {
   cachedHours.at = 0;
 }
 
@@ -73,7 +73,7 @@ export function useOpenTimes(loadedHours) {
  * @param {string} [area]
  */
 export function openPeriodsOn(day, area = '') {
-  const [start, end] = [time(day.start_time).getTime(), time(day.end_time).getTime()];
+  const [start, end] = [parseTime(day.start_time).getTime(), parseTime(day.end_time).getTime()];
   return (cachedHours.periods.get(area) ?? cachedHours.periods.get('') ?? [])
     .filter((each) => each.start < end && each.end > start)
     .map((each) => ({ start: Math.max(each.start, start), end: Math.min(each.end, end) }));
@@ -87,10 +87,10 @@ export function closedNotice(day) {
   if (day.open_periods?.length) {
     return nothing;
   }
-  const nextPeriod = cachedHours.periods.get('')?.find((each) => each.start >= time(day.end_time).getTime());
+  const nextPeriod = cachedHours.periods.get('')?.find((each) => each.start >= parseTime(day.end_time).getTime());
   const openAreas = desk.areas.filter(({ id = '' }) => cachedHours.periods.has(id) && openPeriodsOn(day, id).length);
   return html`
-    <p class="closed-day"><b>${say('today.closed-on', { day: fullDay(time(day.start_time)) })}</b>
+    <p class="closed-day"><b>${say('today.closed-on', { day: formatDay(parseTime(day.start_time)) })}</b>
       ${day.reason ? html`<bdi>${day.reason}</bdi>` : nothing}
       ${
         openAreas.length

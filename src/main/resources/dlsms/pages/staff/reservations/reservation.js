@@ -2,10 +2,20 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, date, datedPeriod, deadline, libraryNow, moment, shortDay, time, timeOfDay } from '../../times.js';
-import { count, say } from '../../words.js';
+import {
+  formatClock,
+  isoDate,
+  formatDatedPeriod,
+  shownDeadline,
+  libraryNow,
+  toInstant,
+  formatShortDay,
+  parseTime,
+  isoTime,
+} from '../../times.js';
+import { sayCount, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
-import { areaName, attempt, close, desk, open, sayOfSeat, seatKind } from '../desk.js';
+import { areaName, attempt, dismissDialog, desk, showDialog, sayOfSeat, seatKind } from '../desk.js';
 import { field, form, unavailableReason, reasonField, seatChoices, select, unknownPeriodWarning } from '../parts.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
@@ -32,29 +42,29 @@ export const checkIn = (reservation) =>
   );
 
 /** @param {Reservation} reservation */
-export const isOpen = (reservation) => reservation.status === 'CONFIRMED' || reservation.status === 'CHECKED_IN';
+export const isActive = (reservation) => reservation.status === 'CONFIRMED' || reservation.status === 'CHECKED_IN';
 
 /** No booking rule can allow a check-in more than this long before a reservation starts. */
 const checkInAheadMillis = 2 * 3_600_000;
 
 /** @param {Reservation} reservation */
-export const isFarAhead = (reservation) => +time(reservation.start_time) - +libraryNow() > checkInAheadMillis;
+export const isFarAhead = (reservation) => +parseTime(reservation.start_time) - +libraryNow() > checkInAheadMillis;
 
 /** @param {string | undefined} text a time from the API */
-export const dayAndTime = (text) => `${shortDay(time(text))}, ${clock(time(text))}`;
+export const dayAndTime = (text) => `${formatShortDay(parseTime(text))}, ${formatClock(parseTime(text))}`;
 
 /** @param {string | undefined} text a deadline from the API */
-export const dayAndDeadline = (text) => dayAndTime(deadline(time(text)).toISOString());
+export const dayAndDeadline = (text) => dayAndTime(shownDeadline(parseTime(text)).toISOString());
 
 /** @param {Reservation} reservation */
-const awaitsApproval = (reservation) => isOpen(reservation) && Boolean(reservation.party?.approval_deadline);
+const awaitsApproval = (reservation) => isActive(reservation) && Boolean(reservation.party?.approval_deadline);
 
 /**
  * @param {Reservation} reservation
  * @param {boolean} isApproval
  * @param {string} message the message for the user
  */
-export async function decide(reservation, isApproval, message, wholeSeries = false) {
+export async function decideApproval(reservation, isApproval, message, wholeSeries = false) {
   try {
     await postAction(reservation, 'decide', {
       approve: isApproval,
@@ -78,7 +88,7 @@ export function partyDetails(reservation) {
     confirm_deadline: confirmDeadline,
   } = reservation.party ?? {};
   return html`
-    ${peopleCount ? html`<p>${count('staff.party', peopleCount)}</p>` : nothing}
+    ${peopleCount ? html`<p>${sayCount('staff.party', peopleCount)}</p>` : nothing}
     ${
       guests.length
         ? html`<ul class="guests" aria-label=${say('staff.guests')}>${guests.map(
@@ -95,9 +105,9 @@ export function partyDetails(reservation) {
         : nothing
     }
     ${
-      confirmDeadline && isOpen(reservation)
+      confirmDeadline && isActive(reservation)
         ? html`<p class="small">
-      ${count('staff.confirm', confirmationsNeeded, { time: dayAndDeadline(confirmDeadline) })}</p>`
+      ${sayCount('staff.confirm', confirmationsNeeded, { time: dayAndDeadline(confirmDeadline) })}</p>`
         : nothing
     }`;
 }
@@ -128,9 +138,11 @@ export function statusText(reservation) {
   if (reservation.status === 'CONFIRMED' && !reservation.check_in_deadline) {
     return say('staff.needs-no-check-in');
   }
-  const checkInBy = reservation.check_in_deadline ? clock(deadline(time(reservation.check_in_deadline))) : '';
+  const checkInBy = reservation.check_in_deadline
+    ? formatClock(shownDeadline(parseTime(reservation.check_in_deadline)))
+    : '';
   const text =
-    reservation.reported_empty && isOpen(reservation)
+    reservation.reported_empty && isActive(reservation)
       ? 'staff.is-reported'
       : reservation.away
         ? 'staff.is-away'
@@ -146,7 +158,7 @@ export function statusText(reservation) {
 }
 
 /** @param {Reservation} reservation */
-export const periodText = (reservation) => datedPeriod(reservation.start_time, reservation.end_time);
+export const periodText = (reservation) => formatDatedPeriod(reservation.start_time, reservation.end_time);
 
 /**
  * Changes a reservation's seat and end. The seat is changed first, because the new seat may be free for longer.
@@ -158,7 +170,7 @@ async function change(reservation, target, reason = '') {
     target.seat === reservation.seat_id
       ? reservation
       : await postAction(reservation, 'move', { seat_id: target.seat, reason });
-  if (target.until.getTime() !== time(reservation.end_time).getTime()) {
+  if (target.until.getTime() !== parseTime(reservation.end_time).getTime()) {
     const body = { end_time: target.until.toISOString() };
     await ask(`/v1/reservations/${movedReservation.id}?reason=${encodeURIComponent(reason)}`, { verb: 'PATCH', body });
   }
@@ -170,7 +182,7 @@ async function change(reservation, target, reason = '') {
  */
 export function openReservation(
   reservation,
-  prefill = { seat: reservation.seat_id ?? 0, until: time(reservation.end_time) },
+  prefill = { seat: reservation.seat_id ?? 0, until: parseTime(reservation.end_time) },
 ) {
   const isHere = reservation.status === 'CHECKED_IN' && !reservation.away;
   const isSelectable = (/** @type {import('../desk.js').Seat} */ seat) =>
@@ -180,12 +192,12 @@ export function openReservation(
       ? ''
       : unavailableReason(
           seat,
-          new Date(Math.max(+libraryNow(), +time(reservation.start_time))),
-          time(reservation.end_time),
-        ) || unknownPeriodWarning(seat, time(reservation.end_time));
+          new Date(Math.max(+libraryNow(), +parseTime(reservation.start_time))),
+          parseTime(reservation.end_time),
+        ) || unknownPeriodWarning(seat, parseTime(reservation.end_time));
   const closeAfter = async (/** @type {Promise<unknown>} */ work) => {
     await work;
-    close();
+    dismissDialog();
     desk.page?.seatsChanged?.();
   };
   const readReason = () => /** @type {HTMLInputElement} */ (document.querySelector('dialog [name=reason]')).value;
@@ -197,15 +209,15 @@ export function openReservation(
       () => closeAfter(work()),
       sayOfSeat(confirmationKey, reservation.seat_id, { name: reservation.user_name ?? '' }),
     );
-  const primaryButtons = !isOpen(reservation)
+  const primaryButtons = !isActive(reservation)
     ? nothing
     : awaitsApproval(reservation)
       ? html`
     <button type="button" @click=${() =>
-      runAction(() => decide(reservation, true, readReason()), 'staff.said-approved')}>
+      runAction(() => decideApproval(reservation, true, readReason()), 'staff.said-approved')}>
       ${say('staff.approve')}</button>
     <button type="button" class="danger"
-      @click=${() => runAction(() => decide(reservation, false, readReason()), 'staff.said-refused')}>
+      @click=${() => runAction(() => decideApproval(reservation, false, readReason()), 'staff.said-refused')}>
       ${say('staff.refuse')}</button>`
       : isHere
         ? html`
@@ -218,7 +230,7 @@ export function openReservation(
     <button type="button" autofocus @click=${() =>
       runAction(() => postAction(reservation, 'checkIn'), 'staff.said-here')}>
       ${say(reservation.away ? 'staff.is-back' : 'staff.check-in')}</button>`;
-  open(() =>
+  showDialog(() =>
     form(
       userName(reservation),
       html`
@@ -228,10 +240,10 @@ export function openReservation(
         .join(' · ')}</span></p>
     ${extraDetails(reservation)}
     ${
-      isOpen(reservation)
+      isActive(reservation)
         ? html`<div class="pair">
       ${select(seatKind(prefill.seat), 'seat', seatChoices(isSelectable, note), prefill.seat)}
-      ${field(say('staff.until'), 'until', timeOfDay(prefill.until), { type: 'time', isNeeded: true })}</div>
+      ${field(say('staff.until'), 'until', isoTime(prefill.until), { type: 'time', isNeeded: true })}</div>
       ${
         awaitsApproval(reservation)
           ? reasonField()
@@ -239,7 +251,7 @@ export function openReservation(
       }`
         : nothing
     }`,
-      isOpen(reservation)
+      isActive(reservation)
         ? {
             text: say('staff.change'),
             said: say('staff.said-changed', { name: reservation.user_name ?? '' }),
@@ -255,7 +267,7 @@ export function openReservation(
         : undefined,
       awaitsApproval(reservation)
         ? primaryButtons
-        : isOpen(reservation)
+        : isActive(reservation)
           ? html`${primaryButtons}
     <button type="button" class="danger" @click=${() =>
       runAction(
@@ -273,7 +285,7 @@ export function openReservation(
  * @param {string} clockTime
  */
 function endOf(reservation, clockTime) {
-  const start = time(reservation.start_time);
-  const sameDay = moment(date(start), clockTime);
-  return sameDay > start ? sameDay : moment(date(new Date(start.getTime() + 24 * 3_600_000)), clockTime);
+  const start = parseTime(reservation.start_time);
+  const sameDay = toInstant(isoDate(start), clockTime);
+  return sameDay > start ? sameDay : toInstant(isoDate(new Date(start.getTime() + 24 * 3_600_000)), clockTime);
 }

@@ -5,19 +5,28 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { isClosed, loanPeriodAt } from '../../standing.js';
-import { clock, date, deadline, libraryNow, moment, shortDay, time } from '../../times.js';
-import { count, say } from '../../words.js';
-import { attention, loadAttention, loadLending } from '../attention.js';
-import { bookFor } from './booking.js';
-import { dayGrid, keepNearNow, returnToNow } from './day.js';
-import { loadAllPages, desk, refreshInBackground, branchPath, seatKind, seatNameOf, seats, show } from '../desk.js';
+import { formatClock, isoDate, shownDeadline, libraryNow, toInstant, formatShortDay, parseTime } from '../../times.js';
+import { sayCount, say } from '../../words.js';
+import { currentAttention, loadAttention, loadLoanAttention } from '../attention.js';
+import { openBookingForm } from './booking.js';
+import { dayGrid, autoScrollToNow, resetAutoScroll } from './day.js';
+import {
+  loadAllPages,
+  desk,
+  refreshInBackground,
+  branchPath,
+  seatKind,
+  seatNameOf,
+  branchSeats,
+  show,
+} from '../desk.js';
 import { searchBox, searchAgain } from './find.js';
 import { setInStoredList, storedList } from '../kept.js';
-import { areaChoice, fitPlan, livePlan } from './live-plan.js';
+import { areaPicker, fitPlan, livePlan } from './live-plan.js';
 import { attentionCard } from './needs.js';
-import { closedNotice, forgetOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
+import { closedNotice, invalidateOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
 import { checkIn, openReservation } from './reservation.js';
-import { load, loaded, loading, withSeats } from '../view-state.js';
+import { loadPageData, withPageData, loading, withSeats } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -81,7 +90,7 @@ async function read() {
   const dueQuery = `start_time=${new Date(now).toISOString()}&end_time=${new Date(now + dueAheadMillis).toISOString()}`;
   const from = state.date && `&from_date=${state.date}`;
   const day = (await ask(`${branch}/openDays?day_count=1${from}`)).days[0];
-  const isToday = time(day.start_time).getTime() <= now && time(day.end_time).getTime() > now;
+  const isToday = parseTime(day.start_time).getTime() <= now && parseTime(day.end_time).getTime() > now;
   const [reservations, waitlist, currentReservations, openTimes] = await Promise.all([
     loadAllPages(
       `${branch}/reservations?start_time=${day.start_time}&end_time=${day.end_time}&over=true`,
@@ -90,7 +99,7 @@ async function read() {
     loadAllPages(`${branch}/waitlist?`, 'entries'),
     isToday ? undefined : loadAllPages(`${branch}/reservations?${dueQuery}`, 'reservations'),
     loadOpenTimes(day),
-    attention().needsApproval ? loadAttention() : undefined,
+    currentAttention().needsApproval ? loadAttention() : undefined,
   ]);
   if (requestKey === [desk.branch, state.date].join()) {
     const waitingEntries = waitlist.filter(isWaiting);
@@ -119,19 +128,19 @@ function refreshSoon() {
 }
 
 // Poll as well: the seat stream doesn't report breaks or new waitlist entries, and deadlines pass without an event.
-setInterval(() => desk.page === today && !document.hidden && refresh(), pollMillis);
+setInterval(() => desk.page === todayPage && !document.hidden && refresh(), pollMillis);
 
 /** @type {import('../desk.js').Page} */
-export const today = {
+export const todayPage = {
   enter() {
     state.day = undefined;
-    forgetOpenTimes();
-    load(async () => {
-      await Promise.all([read(), loadAttention(), loadLending()]);
+    invalidateOpenTimes();
+    loadPageData(async () => {
+      await Promise.all([read(), loadAttention(), loadLoanAttention()]);
     });
   },
   drawn() {
-    keepNearNow();
+    autoScrollToNow();
     fitPlan();
     keepFocus();
   },
@@ -142,9 +151,9 @@ export const today = {
       ${searchBox(state.current)}
       <p class="small grow">${summary()}</p>
       ${dayChoice()}
-      <button class="main" @click=${() => bookFor({ date: state.date })}>${say('staff.book-for')}</button>
+      <button class="main" @click=${() => openBookingForm({ date: state.date })}>${say('staff.book-for')}</button>
     </div>
-    ${loaded(dayView)}`,
+    ${withPageData(dayView)}`,
 };
 
 function dayView() {
@@ -158,7 +167,7 @@ function dayView() {
           'today.right-now',
         )}</h2>${dueList()}${breakList()}${waitlistSection()}</section></div>
       <section class="day-sheet" aria-label=${say('today.seats')}>
-        <div class="row views">${isPlanShown() ? areaChoice(state.current) : nothing}<span class="grow"></span>
+        <div class="row views">${isPlanShown() ? areaPicker(state.current) : nothing}<span class="grow"></span>
           <div class="row">${viewButton('staff.plan', true)}${viewButton('today.timeline', false)}</div></div>
         <div role="status">${day ? closedNotice(day) : nothing}</div>
         ${
@@ -176,7 +185,7 @@ const viewStorageKey = 'today';
 const isPlanShown = () =>
   !storedList(viewStorageKey).includes('timeline')
   && desk.areas.length > 0
-  && (!state.date || state.date === date(libraryNow()));
+  && (!state.date || state.date === isoDate(libraryNow()));
 
 /** @param {import('../../words.js').Text} title @param {boolean} isPlan */
 const viewButton = (title, isPlan) => html`
@@ -201,11 +210,13 @@ function keepFocus() {
 
 function summary() {
   const now = libraryNow();
-  const usableCount = seats().filter((seat) => !isClosed(seat) && !loanPeriodAt(seat, now)).length;
-  const lentCount = seats().filter((seat) => loanPeriodAt(seat, now)).length;
-  const usedCount = state.current.filter((each) => each.status === 'CHECKED_IN' && time(each.start_time) <= now).length;
+  const usableCount = branchSeats().filter((seat) => !isClosed(seat) && !loanPeriodAt(seat, now)).length;
+  const lentCount = branchSeats().filter((seat) => loanPeriodAt(seat, now)).length;
+  const usedCount = state.current.filter(
+    (each) => each.status === 'CHECKED_IN' && parseTime(each.start_time) <= now,
+  ).length;
   const dueCount = state.current.filter(
-    (each) => each.status === 'CONFIRMED' && time(each.start_time).getTime() < now.getTime() + hour,
+    (each) => each.status === 'CONFIRMED' && parseTime(each.start_time).getTime() < now.getTime() + hour,
   ).length;
   const noShowCount = state.reservations.filter((each) => each.status === 'NO_SHOW').length;
   return !usableCount || !state.day || !(usedCount || dueCount || state.day.open_periods?.length)
@@ -213,8 +224,8 @@ function summary() {
     : [
         say('staff.in-use', { used: usedCount, all: usableCount }),
         lentCount ? say('staff.lent-count', { count: lentCount }) : '',
-        dueCount ? count('staff.due-count', dueCount) : '',
-        noShowCount ? count('today.missed', noShowCount) : '',
+        dueCount ? sayCount('staff.due-count', dueCount) : '',
+        noShowCount ? sayCount('today.missed', noShowCount) : '',
       ]
         .filter(Boolean)
         .join(' · ');
@@ -222,26 +233,26 @@ function summary() {
 
 /** @param {number} days */
 function shiftDay(days) {
-  const noon = moment(state.date || date(libraryNow()), '12:00').getTime();
-  state.date = date(new Date(noon + days * 24 * hour));
+  const noon = toInstant(state.date || isoDate(libraryNow()), '12:00').getTime();
+  state.date = isoDate(new Date(noon + days * 24 * hour));
   show();
   refresh();
 }
 
 function backToNow() {
   state.date = '';
-  returnToNow();
+  resetAutoScroll();
   show();
   refresh();
 }
 
 function dayChoice() {
-  const shownDate = state.date || date(libraryNow());
+  const shownDate = state.date || isoDate(libraryNow());
   return html`
     <div class="days row" role="group" aria-label=${say('staff.day')}>
       <button class="quiet" aria-label=${say('staff.day-before')} @click=${() => shiftDay(-1)}><span
         class="turns">‹</span></button>
-      <span aria-live="polite">${shortDay(moment(shownDate, '12:00'))}</span>
+      <span aria-live="polite">${formatShortDay(toInstant(shownDate, '12:00'))}</span>
       <button class="quiet" aria-label=${say('staff.day-after')} @click=${() => shiftDay(1)}><span
         class="turns">›</span></button>
       <button class="quiet to-now" @click=${backToNow}>${say('today.now')}</button>
@@ -275,13 +286,13 @@ function collapsibleList(name, rows) {
 
 /** @param {Reservation} each @param {import('../../words.js').Text} action */
 function personRow(each, action) {
-  const checkInBy = time(each.check_in_deadline ?? each.start_time);
+  const checkInBy = parseTime(each.check_in_deadline ?? each.start_time);
   const isLate = checkInBy.getTime() < libraryNow().getTime() + 5 * minute;
   const label = each.away ? 'staff.back-by' : 'staff.here-by';
   return html`<li>
     <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
     <small id="row-${each.id}">${seatOf(each.seat_id)}
-      <time class=${isLate ? 'late' : ''}>${`${say(label)} ${clock(deadline(checkInBy))}`}</time></small>
+      <time class=${isLate ? 'late' : ''}>${`${say(label)} ${formatClock(shownDeadline(checkInBy))}`}</time></small>
     <button aria-label="${say(action)}: ${each.user_name}" aria-describedby="row-${each.id}"
       @click=${() => checkIn(each)}>${say(action)}</button></li>`;
 }
@@ -292,12 +303,15 @@ const seatOf = (id) => html`
 
 /** @param {Reservation} one @param {Reservation} other */
 const byDeadline = (one, other) =>
-  time(one.check_in_deadline ?? one.start_time).getTime() - time(other.check_in_deadline ?? other.start_time).getTime();
+  parseTime(one.check_in_deadline ?? one.start_time).getTime()
+  - parseTime(other.check_in_deadline ?? other.start_time).getTime();
 
 function dueList() {
   const until = libraryNow().getTime() + dueAheadMillis;
   const reservations = state.current
-    .filter((each) => each.status === 'CONFIRMED' && each.check_in_deadline && time(each.start_time).getTime() <= until)
+    .filter(
+      (each) => each.status === 'CONFIRMED' && each.check_in_deadline && parseTime(each.start_time).getTime() <= until,
+    )
     .sort(byDeadline);
   return collapsibleList(
     'due',
@@ -320,10 +334,10 @@ function waitlistSection() {
       (each) => html`<li>
     <span class="name">${each.user_name}</span>
     <small>${seatOf(each.seat_id)}
-      <time>${`${say('staff.since')} ${clock(time(each.create_time))}`}</time></small>
+      <time>${`${say('staff.since')} ${formatClock(parseTime(each.create_time))}`}</time></small>
     <button aria-label="${say('staff.give-seat')}: ${each.user_name}"
       @click=${() =>
-        bookFor({
+        openBookingForm({
           user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
           seat: each.offered_seat_id,
           like: each.seat_id,

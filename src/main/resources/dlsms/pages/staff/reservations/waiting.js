@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, deadline, formatEnd, shortDay, time } from '../../times.js';
+import { formatClock, shownDeadline, formatEnd, formatShortDay, parseTime } from '../../times.js';
 import { say } from '../../words.js';
-import { bookFor } from './booking.js';
-import { dailyDraws, loadDraws } from './daily-draws.js';
+import { openBookingForm } from './booking.js';
+import { dailyDrawsSection, loadDraws } from './daily-draws.js';
 import {
   loadAllPages,
   areaName,
@@ -16,7 +16,7 @@ import {
   sayOfSeat,
   seatNameOf,
 } from '../desk.js';
-import { load, loaded } from '../view-state.js';
+import { loadPageData, withPageData } from '../view-state.js';
 
 const reloadDelayMillis = 500;
 
@@ -47,30 +47,30 @@ async function read() {
 const refresh = () => refreshInBackground(read);
 
 /** @type {import('../desk.js').Page} */
-export const waiting = {
-  enter: () => load(read),
+export const waitlistPage = {
+  enter: () => loadPageData(read),
   seatsChanged() {
     state.next ??= setTimeout(refresh, reloadDelayMillis);
   },
   view: () => html`
     <div class="title"><h1>${say('staff.waiting')}</h1></div>
-    ${loaded(
+    ${withPageData(
       () => html`
-      ${state.draws.length ? dailyDraws(state.draws) : nothing}
+      ${state.draws.length ? dailyDrawsSection(state.draws) : nothing}
       <p class="lead">${say('staff.waiting-how')}</p>
       ${state.entries.length ? table() : html`<p>${say('staff.none-waiting')}</p>`}`,
     )}`,
 };
 
 /** @param {string | undefined} text */
-const formatTime = (text) => `${shortDay(time(text))}, ${clock(time(text))}`;
+const formatTime = (text) => `${formatShortDay(parseTime(text))}, ${formatClock(parseTime(text))}`;
 
 /** @param {any} each */
 const requestedTimeText = (each) =>
   !each.desired_time
     ? say('staff.any-time')
     : `${formatTime(each.desired_time)}${
-        each.desired_end_time ? ` – ${formatEnd(time(each.desired_end_time), time(each.desired_time))}` : ''
+        each.desired_end_time ? ` – ${formatEnd(parseTime(each.desired_end_time), parseTime(each.desired_time))}` : ''
       }`;
 
 /** @param {any} each */
@@ -79,7 +79,7 @@ const statusText = (each) =>
     ? say('staff.waits-since', { time: formatTime(each.create_time) })
     : each.offer_end_time
       ? sayOfSeat(each.held ? 'staff.holds-until' : 'staff.told-until', each.offered_seat_id, {
-          time: clock(deadline(time(each.offer_end_time))),
+          time: formatClock(shownDeadline(parseTime(each.offer_end_time))),
         })
       : say('staff.told', { time: formatTime(each.notify_time) });
 
@@ -95,7 +95,7 @@ const table = () => html`
       <td>${requestedTimeText(each)}</td><td>${statusText(each)}</td>
       <td class="number">
         <button @click=${() =>
-          bookFor({
+          openBookingForm({
             user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
             seat: each.offered_seat_id,
             like: each.seat_id,

@@ -1,11 +1,11 @@
 /** A plan that is being edited, with its selection and undo history. Positions are in square units. */
 
-import { extentOf, rescaled, apiPlanSize } from '../../plan-picture.js';
+import { planExtent, rescaled, apiPlanSize } from '../../plan-picture.js';
 import {
   cellMax,
   cellMin,
   cellOnPictureMax,
-  onPicture,
+  layOutOnPicture,
   seatPosition,
   separateOverlapping,
   typicalDistance,
@@ -33,7 +33,7 @@ const undoStepsMax = 200;
 
 const byNumber = new Intl.Collator(undefined, { numeric: true });
 
-export class Draft {
+export class PlanDraft {
   /**
    * @param {import('../desk.js').Seat[]} seats
    * @param {import('../desk.js').Schemas['PlanShape'][]} shapes
@@ -42,34 +42,34 @@ export class Draft {
   constructor(seats, shapes, picture) {
     const placedSeats = seats.filter((seat) => seat.position);
     this.picture = picture?.hash ? picture : undefined;
-    this.extent = extentOf(picture);
+    this.extent = planExtent(picture);
     this.cell = this.picture
       ? seatSizeOnPicture(this.picture, placedSeats, seats.length)
       : seatSize(placedSeats, seats.length);
-    this.count = 0;
+    this.keyCount = 0;
     /** @type {Item[]} */
     this.items = [
       ...shapes.map((each) => ({
         ...rescaled(each, this.extent),
-        key: this.key(),
+        key: this.newKey(),
         kind: kindOf(each.kind),
         text: each.text ?? '',
       })),
       ...placedSeats.map((seat) => {
         const { x, y } = rescaled(seatPosition(seat), this.extent);
-        return this.seat(seat, x - this.cell / 2, y - this.cell / 2);
+        return this.seatItem(seat, x - this.cell / 2, y - this.cell / 2);
       }),
     ];
     this.saved = this.items;
     /** @type {Item[][]} */
-    this.before = [];
+    this.undoStack = [];
     /** @type {Item[][]} */
-    this.after = [];
+    this.redoStack = [];
     /**
      * The keys of the selected items.
      * @type {Set<string>}
      */
-    this.chosen = new Set();
+    this.selectedKeys = new Set();
     const unplacedSeats = seats.filter((seat) => !seat.position);
     this.addedCount = unplacedSeats.length;
     const { width, height } = this.extent;
@@ -83,8 +83,8 @@ export class Draft {
     if (unplacedSeats.length) {
       this.items = [
         ...this.items,
-        ...this.inRows(
-          unplacedSeats.map((seat) => this.seat(seat, 0, 0)),
+        ...this.arrangeInRows(
+          unplacedSeats.map((seat) => this.seatItem(seat, 0, 0)),
           columns,
         ),
       ];
@@ -98,8 +98,8 @@ export class Draft {
   usePicture(picture) {
     const from = this.extent;
     this.picture = picture?.hash ? picture : undefined;
-    this.extent = extentOf(picture);
-    this.convert((each) => rescaled(each, this.extent, from));
+    this.extent = planExtent(picture);
+    this.transformAllVersions((each) => rescaled(each, this.extent, from));
   }
 
   /**
@@ -109,7 +109,7 @@ export class Draft {
    */
   scaleSeats(factor) {
     this.cell = Math.min(Math.max(Math.round(this.cell * factor), cellMin), cellOnPictureMax);
-    this.convert((each) => each);
+    this.transformAllVersions((each) => each);
   }
 
   /**
@@ -117,10 +117,10 @@ export class Draft {
    * history. Records no undo step. Each seat is then set to the current seat size, keeping its centre in place.
    * @param {(item: Item) => Item} transform
    */
-  convert(transform) {
+  transformAllVersions(transform) {
     const { cell } = this;
     const versions = new Map(
-      [this.items, this.saved, ...this.before, ...this.after].map((items) => [
+      [this.items, this.saved, ...this.undoStack, ...this.redoStack].map((items) => [
         items,
         items.map(transform).map((each) =>
           each.kind !== 'SEAT'
@@ -139,20 +139,20 @@ export class Draft {
     Object.assign(this, {
       items: convertedVersionOf(this.items),
       saved: convertedVersionOf(this.saved),
-      before: this.before.map(convertedVersionOf),
-      after: this.after.map(convertedVersionOf),
+      undoStack: this.undoStack.map(convertedVersionOf),
+      redoStack: this.redoStack.map(convertedVersionOf),
     });
   }
 
-  key() {
-    this.count += 1;
-    return `i${this.count}`;
+  newKey() {
+    this.keyCount += 1;
+    return `i${this.keyCount}`;
   }
 
   /** @param {Partial<import('../desk.js').Seat>} seat @param {number} x @param {number} y @returns {Item} */
-  seat(seat, x, y) {
+  seatItem(seat, x, y) {
     return {
-      key: this.key(),
+      key: this.newKey(),
       kind: 'SEAT',
       x,
       y,
@@ -169,7 +169,7 @@ export class Draft {
    * Arranges the items in a grid with the given number of columns, below all other items.
    * @param {Item[]} items @param {number} columns
    */
-  inRows(items, columns) {
+  arrangeInRows(items, columns) {
     const bottom = Math.max(0, ...this.items.map((each) => each.y + each.height));
     const top = bottom ? bottom + this.cell : this.cell;
     return items.map((each, at) => ({
@@ -183,7 +183,7 @@ export class Draft {
    * Returns the bounds for a room that encloses all items, or an empty object if the plan already has a room.
    * @returns {Partial<Item>}
    */
-  aroundAll() {
+  enclosingBounds() {
     const itemList = this.items.filter((each) => each.kind !== 'WALL');
     if (!itemList.length || itemList.length < this.items.length) {
       return {};
@@ -200,10 +200,10 @@ export class Draft {
    * Returns a free position for each seat that overlaps another. If one of two overlapping seats is selected, the
    * selected seat gets the new position.
    */
-  overlaps() {
+  overlapFixes() {
     const seats = this.items
       .filter((each) => each.kind === 'SEAT')
-      .sort((one, other) => Number(this.chosen.has(one.key)) - Number(this.chosen.has(other.key)));
+      .sort((one, other) => Number(this.selectedKeys.has(one.key)) - Number(this.selectedKeys.has(other.key)));
     const limit = { x: this.extent.width - this.cell, y: this.extent.height - this.cell };
     return new Map(
       separateOverlapping(seats, this.cell, limit).flatMap((spot, at) =>
@@ -213,8 +213,10 @@ export class Draft {
   }
 
   moveApart() {
-    const spots = this.overlaps();
-    this.change(this.items.map((each) => (spots.has(each) ? this.inside({ ...each, ...spots.get(each) }) : each)));
+    const spots = this.overlapFixes();
+    this.setItems(
+      this.items.map((each) => (spots.has(each) ? this.clampToPlan({ ...each, ...spots.get(each) }) : each)),
+    );
   }
 
   get isChanged() {
@@ -226,14 +228,14 @@ export class Draft {
    * @param {Item[]} items the saved items
    * @param {Map<string, number>} ids the ids of the new seats, by item key
    */
-  isSaved(items, ids) {
+  markSaved(items, ids) {
     const withNewIds = (/** @type {Item[]} */ itemList) =>
       itemList.map((each) => (ids.has(each.key) ? { ...each, id: ids.get(each.key) } : each));
     const isCurrentVersion = items === this.items;
     this.saved = withNewIds(items);
     this.items = isCurrentVersion ? this.saved : withNewIds(this.items);
-    this.before = isCurrentVersion ? [] : this.before.map(withNewIds);
-    this.after = [];
+    this.undoStack = isCurrentVersion ? [] : this.undoStack.map(withNewIds);
+    this.redoStack = [];
     this.addedCount = 0;
   }
 
@@ -241,32 +243,32 @@ export class Draft {
    * Replaces the items and records an undo step.
    * @param {Item[]} items
    */
-  change(items) {
-    this.before = [...this.before, this.items].slice(-undoStepsMax);
-    this.after = [];
+  setItems(items) {
+    this.undoStack = [...this.undoStack, this.items].slice(-undoStepsMax);
+    this.redoStack = [];
     this.items = items;
   }
 
   undo() {
-    const last = this.before.pop();
+    const last = this.undoStack.pop();
     if (last) {
-      this.after.push(this.items);
+      this.redoStack.push(this.items);
       this.items = last;
     }
   }
 
   redo() {
-    const next = this.after.pop();
+    const next = this.redoStack.pop();
     if (next) {
-      this.before.push(this.items);
+      this.undoStack.push(this.items);
       this.items = next;
     }
   }
 
   /** The selected items, in reading order. */
-  get those() {
+  get selection() {
     return this.items
-      .filter((each) => this.chosen.has(each.key))
+      .filter((each) => this.selectedKeys.has(each.key))
       .sort((one, other) => (Math.abs(one.y - other.y) < this.cell / 2 ? one.x - other.x : one.y - other.y));
   }
 
@@ -274,16 +276,16 @@ export class Draft {
    * Changes the selected items.
    * @param {(item: Item, at: number) => Partial<Item>} transform
    */
-  changeThose(transform) {
-    const { those: selectedItems } = this;
+  changeSelection(transform) {
+    const { selection: selectedItems } = this;
     const changedItems = new Map(
-      selectedItems.map((each, at) => [each.key, this.inside({ ...each, ...transform(each, at) })]),
+      selectedItems.map((each, at) => [each.key, this.clampToPlan({ ...each, ...transform(each, at) })]),
     );
-    this.change(this.items.map((each) => changedItems.get(each.key) ?? each));
+    this.setItems(this.items.map((each) => changedItems.get(each.key) ?? each));
   }
 
   /** @param {Item} item @returns {Item} */
-  inside(item) {
+  clampToPlan(item) {
     const sizeMin = item.kind === 'SEAT' ? this.cell : this.cell / 2;
     const width = Math.min(Math.max(Math.round(item.width), sizeMin), this.extent.width);
     const height = Math.min(Math.max(Math.round(item.height), sizeMin), this.extent.height);
@@ -314,12 +316,12 @@ export class Draft {
 
   /** @param {number} x @param {number} y */
   move(x, y) {
-    this.changeThose((each) => ({ x: each.x + x, y: each.y + y }));
+    this.changeSelection((each) => ({ x: each.x + x, y: each.y + y }));
   }
 
   /** @param {number} width @param {number} height */
   resize(width, height) {
-    this.changeThose((each) =>
+    this.changeSelection((each) =>
       each.kind === 'SEAT' ? {} : { width: each.width + width, height: each.height + height },
     );
   }
@@ -329,43 +331,44 @@ export class Draft {
    * @param {'x' | 'y'} axis the coordinate to make equal
    */
   align(axis) {
-    const first = Math.min(...this.those.map((each) => each[axis]));
-    this.changeThose(() => ({ [axis]: first }));
+    const first = Math.min(...this.selection.map((each) => each[axis]));
+    this.changeSelection(() => ({ [axis]: first }));
   }
 
   /** Spaces the selected items evenly between the outermost two. */
-  spread() {
-    const { those: selectedItems } = this;
+  spaceEvenly() {
+    const { selection: selectedItems } = this;
     const width = (/** @type {'x' | 'y'} */ axis) =>
       Math.max(...selectedItems.map((each) => each[axis])) - Math.min(...selectedItems.map((each) => each[axis]));
     const axis = width('x') >= width('y') ? 'x' : 'y';
     const order = [...selectedItems].sort((one, other) => one[axis] - other[axis]);
     const step = width(axis) / Math.max(order.length - 1, 1);
     const keys = order.map((each) => each.key);
-    this.changeThose((each) => ({ [axis]: order[0][axis] + step * keys.indexOf(each.key) }));
+    this.changeSelection((each) => ({ [axis]: order[0][axis] + step * keys.indexOf(each.key) }));
   }
 
   /** Copies the selected items. The labels of new seats continue the numbering. */
   copy() {
     let last = this.lastLabel;
     const selectionWidth =
-      Math.max(...this.those.map((each) => each.x + each.width)) - Math.min(...this.those.map((each) => each.x));
-    const bottom = Math.max(...this.those.map((each) => each.y + each.height));
+      Math.max(...this.selection.map((each) => each.x + each.width))
+      - Math.min(...this.selection.map((each) => each.x));
+    const bottom = Math.max(...this.selection.map((each) => each.y + each.height));
     const isRoomBelow = bottom + this.cell + selectionWidth < this.extent.height;
-    const height = bottom - Math.min(...this.those.map((each) => each.y)) + this.cell;
-    const copies = this.those.map((each) => {
+    const height = bottom - Math.min(...this.selection.map((each) => each.y)) + this.cell;
+    const copies = this.selection.map((each) => {
       last = each.kind === 'SEAT' ? labelAfter(last, 1) : last;
-      return this.inside({
+      return this.clampToPlan({
         ...each,
-        key: this.key(),
+        key: this.newKey(),
         id: undefined,
         text: each.kind === 'SEAT' ? last : each.text,
         x: isRoomBelow ? each.x : each.x + selectionWidth + this.cell,
         y: isRoomBelow ? each.y + height : each.y,
       });
     });
-    this.change([...this.items, ...copies]);
-    this.choose(copies);
+    this.setItems([...this.items, ...copies]);
+    this.selectItems(copies);
   }
 
   get nextLabel() {
@@ -380,9 +383,9 @@ export class Draft {
    */
   addRows(rows, columns, label, /** @type {string[]} */ features) {
     const seats = Array.from({ length: rows * columns }, (_, at) =>
-      this.seat({ label: labelAfter(label, at), features }, 0, 0),
+      this.seatItem({ label: labelAfter(label, at), features }, 0, 0),
     );
-    this.add(this.inRows(seats, columns));
+    this.add(this.arrangeInRows(seats, columns));
   }
 
   get lastLabel() {
@@ -399,32 +402,32 @@ export class Draft {
    * Numbers the selected seats row by row, or all seats if none is selected.
    * @param {string} first
    */
-  number(first) {
-    const previousSelection = new Set(this.chosen);
+  numberSeats(first) {
+    const previousSelection = new Set(this.selectedKeys);
     if (!previousSelection.size) {
-      this.choose(this.items);
+      this.selectItems(this.items);
     }
     let at = 0;
-    this.changeThose((each) => (each.kind === 'SEAT' ? { text: labelAfter(first, at++) } : {}));
-    this.chosen = previousSelection;
+    this.changeSelection((each) => (each.kind === 'SEAT' ? { text: labelAfter(first, at++) } : {}));
+    this.selectedKeys = previousSelection;
   }
 
   /** @param {Item[]} items */
-  choose(items) {
-    this.chosen = new Set(items.map((each) => each.key));
+  selectItems(items) {
+    this.selectedKeys = new Set(items.map((each) => each.key));
   }
 
   /** @param {Item[]} items */
   add(items) {
-    this.change([...this.items, ...items.map((each) => this.inside(each))]);
-    this.choose(items);
+    this.setItems([...this.items, ...items.map((each) => this.clampToPlan(each))]);
+    this.selectItems(items);
   }
 
   /** Removes the selected items, except existing seats, which must be retired on the seats page. */
   remove() {
-    const remainingItems = this.items.filter((each) => !this.chosen.has(each.key) || each.id);
+    const remainingItems = this.items.filter((each) => !this.selectedKeys.has(each.key) || each.id);
     if (remainingItems.length < this.items.length) {
-      this.change(remainingItems);
+      this.setItems(remainingItems);
     }
   }
 }
@@ -449,8 +452,8 @@ function seatSize(placedSeats, /** @type {number} */ count) {
  * @param {number} count
  */
 function seatSizeOnPicture(picture, placedSeats, count) {
-  const { width, height } = extentOf(picture);
+  const { width, height } = planExtent(picture);
   const fittingSize =
     placedSeats.length < count ? Math.min(cellMax, Math.sqrt((width * height) / (3 * count))) : Infinity;
-  return Math.max(cellMin, Math.floor(Math.min(fittingSize, onPicture(placedSeats, { picture }).cell)));
+  return Math.max(cellMin, Math.floor(Math.min(fittingSize, layOutOnPicture(placedSeats, { picture }).cell)));
 }

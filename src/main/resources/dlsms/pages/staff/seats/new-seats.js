@@ -2,7 +2,7 @@
 
 import { ask, Problem } from '../../api.js';
 import { say } from '../../words.js';
-import { importOf } from '../imports/csv.js';
+import { toImportRequest } from '../imports/csv.js';
 import { branchPath } from '../desk.js';
 
 /** @typedef {import('../desk.js').Seat} Seat */
@@ -15,7 +15,7 @@ import { branchPath } from '../desk.js';
  */
 export async function createSeats(place, labels, details) {
   const rows = [['branch', 'area', 'label'], ...labels.map((label) => [place.branch, place.area, label])];
-  const table = importOf(rows);
+  const table = toImportRequest(rows);
   const dryRunReport = await ask('/v1/seats:import', { verb: 'POST', body: { ...table, validate_only: true } });
   if (dryRunReport.problem_count) {
     throw new Problem(400, { detail: dryRunReport.problems[0].text });

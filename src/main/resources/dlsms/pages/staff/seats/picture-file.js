@@ -1,6 +1,6 @@
 /** Turns a file that staff have chosen into a picture that is small enough to upload. */
 
-import { inBase64 } from '../parts.js';
+import { toBase64 } from '../parts.js';
 
 /** @typedef {{pixels: number, bytes: number}} Budget */
 
@@ -14,7 +14,7 @@ export const fileMegabytesMax = 60;
 const sidePixelsMax = 4_096;
 
 /** The size limits by kind of picture. Plans get more, because users zoom in to read their labels. */
-export const budgets = { plan: { pixels: 6_000_000, bytes: 500_000 }, photo: { pixels: 1_000_000, bytes: 120_000 } };
+export const sizeLimits = { plan: { pixels: 6_000_000, bytes: 500_000 }, photo: { pixels: 1_000_000, bytes: 120_000 } };
 
 /** The scales and qualities that are tried in turn, until a picture is within its budget. */
 const encodingSteps = [
@@ -28,7 +28,7 @@ const encodingSteps = [
 export const svgType = 'image/svg+xml';
 
 /** A file that can't be used. */
-export class Unusable extends Error {
+export class UnusableFileError extends Error {
   /** @param {'unreadable' | 'too-large'} reason */
   constructor(reason) {
     super(reason);
@@ -41,11 +41,11 @@ export class Unusable extends Error {
  * @param {Blob} file
  * @param {Budget} budget
  * @returns {Promise<Blob>}
- * @throws {Unusable}
+ * @throws {UnusableFileError}
  */
 export async function prepareUpload(file, budget) {
   if (file.size > fileMegabytesMax * 1e6) {
-    throw new Unusable('too-large');
+    throw new UnusableFileError('too-large');
   }
   const start = await file.slice(0, 10_000).text().catch(throwUnreadable);
   const typedFile = /^\s*</.test(start) ? new Blob([file], { type: svgType }) : file;
@@ -53,12 +53,12 @@ export async function prepareUpload(file, budget) {
     await decodeImage(typedFile).catch(throwUnreadable);
     return typedFile;
   }
-  return rasterised(typedFile, budget);
+  return rasterise(typedFile, budget);
 }
 
 /** @returns {never} */
 function throwUnreadable() {
-  throw new Unusable('unreadable');
+  throw new UnusableFileError('unreadable');
 }
 
 /**
@@ -66,9 +66,9 @@ function throwUnreadable() {
  * @param {Blob} file
  * @param {Budget} budget
  * @returns {Promise<Blob>}
- * @throws {Unusable}
+ * @throws {UnusableFileError}
  */
-export async function rasterised(file, budget) {
+export async function rasterise(file, budget) {
   const image = await decodeImage(file).catch(throwUnreadable);
   const { naturalWidth: width, naturalHeight: height } = image;
   const scaleToFit = Math.min(
@@ -84,7 +84,7 @@ export async function rasterised(file, budget) {
     }
   }
   if (result.size > uploadBytesMax) {
-    throw new Unusable('too-large');
+    throw new UnusableFileError('too-large');
   }
   return result;
 }
@@ -93,7 +93,7 @@ export async function rasterised(file, budget) {
  * Returns a `data:` address, because the content security policy forbids `blob:`.
  * @param {Blob} file
  */
-export const dataUrl = async (file) => `data:${file.type};base64,${await inBase64(file)}`;
+export const dataUrl = async (file) => `data:${file.type};base64,${await toBase64(file)}`;
 
 /**
  * Decodes a file with an image element, which applies the Exif orientation and runs no script of an SVG file.

@@ -2,11 +2,29 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
-import { addressOf } from '../../plan-picture.js';
+import { pictureUrl } from '../../plan-picture.js';
 import { languages, say } from '../../words.js';
-import { areaName, close, desk, open, branchPath, refreshAreas, sayOfSeat, seatName, show } from '../desk.js';
-import { form, inBase64 } from '../parts.js';
-import { budgets, dataUrl, fileMegabytesMax, prepareUpload, rasterised, svgType, Unusable } from './picture-file.js';
+import {
+  areaName,
+  dismissDialog,
+  desk,
+  showDialog,
+  branchPath,
+  refreshAreas,
+  sayOfSeat,
+  seatName,
+  show,
+} from '../desk.js';
+import { form, toBase64 } from '../parts.js';
+import {
+  sizeLimits,
+  dataUrl,
+  fileMegabytesMax,
+  prepareUpload,
+  rasterise,
+  svgType,
+  UnusableFileError,
+} from './picture-file.js';
 
 /**
  * @typedef {object} Subject
@@ -42,7 +60,7 @@ export const editRoomPhoto = (room) =>
 /** @param {Subject} subject */
 function edit(subject) {
   const editor = new PictureForm(subject);
-  open(() => editor.view());
+  showDialog(() => editor.view());
 }
 
 class PictureForm {
@@ -64,7 +82,7 @@ class PictureForm {
   }
 
   get savedPreview() {
-    return this.subject.picture?.hash ? addressOf(this.subject.picture) : '';
+    return this.subject.picture?.hash ? pictureUrl(this.subject.picture) : '';
   }
 
   view() {
@@ -94,7 +112,8 @@ class PictureForm {
       <div class="row picture-buttons">
         <label class="button">${say(this.preview ? `picture.replace-${kind}` : `picture.add-${kind}`)}
           <input class="unseen" type="file" accept="image/png,image/jpeg,image/webp,${svgType}"
-            ?disabled=${Boolean(this.preparing)} @change=${(/** @type {Event} */ event) => this.choose(event)}></label>
+            ?disabled=${Boolean(this.preparing)} @change=${(/** @type {Event} */ event) =>
+              this.chooseFile(event)}></label>
         ${
           this.preview || isRemoved
             ? html`
@@ -115,18 +134,18 @@ class PictureForm {
   }
 
   /** @param {Event} event */
-  async choose(event) {
+  async chooseFile(event) {
     const input = /** @type {HTMLInputElement} */ (event.target);
     const chosenFile = input.files?.[0];
     if (!chosenFile) {
       return;
     }
     this.refusal = '';
-    this.preparing = prepareUpload(chosenFile, budgets[this.subject.kind])
+    this.preparing = prepareUpload(chosenFile, sizeLimits[this.subject.kind])
       .then(async (file) => {
         Object.assign(this, { file, preview: await dataUrl(file) });
       })
-      .catch((error) => this.refuse(error))
+      .catch((error) => this.showFileError(error))
       .finally(() => {
         this.preparing = undefined;
       });
@@ -161,11 +180,11 @@ class PictureForm {
       if (this.file || changedDescriptions.length) {
         await this.send(this.file, Object.fromEntries(changedDescriptions));
         await refreshAreas();
-        desk.said = say('picture.saved');
+        desk.statusMessage = say('picture.saved');
       }
-      close();
+      dismissDialog();
     } catch (error) {
-      this.refuse(error);
+      this.showFileError(error);
       show();
       document.querySelector('.picture-buttons')?.scrollIntoView({ block: 'nearest' });
     }
@@ -179,7 +198,7 @@ class PictureForm {
    * @returns {Promise<void>}
    */
   async send(file, descriptions) {
-    const content = file?.size ? await inBase64(file) : file && '';
+    const content = file?.size ? await toBase64(file) : file && '';
     try {
       await ask(this.subject.address, { verb: 'POST', body: { content, descriptions } });
     } catch (error) {
@@ -187,9 +206,9 @@ class PictureForm {
         throw error;
       }
       if (file?.type !== svgType) {
-        throw new Unusable('unreadable');
+        throw new UnusableFileError('unreadable');
       }
-      await this.send(await rasterised(file, budgets[this.subject.kind]), descriptions);
+      await this.send(await rasterise(file, sizeLimits[this.subject.kind]), descriptions);
     }
   }
 
@@ -197,8 +216,8 @@ class PictureForm {
    * If the error concerns the chosen file, shows it beside the file button. Rethrows any other error.
    * @param {unknown} error
    */
-  refuse(error) {
-    if (error instanceof Unusable) {
+  showFileError(error) {
+    if (error instanceof UnusableFileError) {
       this.refusal = say(`picture.${error.why}`, { megabytes: fileMegabytesMax });
     } else if (error instanceof Problem && error.details.limit === 'picturesBytesMax') {
       this.refusal = say('picture.storage-full');

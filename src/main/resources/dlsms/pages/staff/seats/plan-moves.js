@@ -2,7 +2,7 @@
 
 import { show } from '../desk.js';
 
-/** @typedef {import('./draft.js').Draft} Draft */
+/** @typedef {import('./draft.js').PlanDraft} Draft */
 
 /** @param {Event} event @returns {SVGElement | null} */
 const itemAt = (event) => /** @type {Element} */ (event.target).closest('[data-key]');
@@ -22,8 +22,8 @@ export function onPointerDown(event, draft) {
   }
   if (event.shiftKey || event.ctrlKey || event.metaKey) {
     toggle(key, draft);
-  } else if (!draft.chosen.has(key)) {
-    draft.chosen = new Set(key ? [key] : []);
+  } else if (!draft.selectedKeys.has(key)) {
+    draft.selectedKeys = new Set(key ? [key] : []);
   }
   show();
   if (!item && event.pointerType === 'touch') {
@@ -31,7 +31,7 @@ export function onPointerDown(event, draft) {
   }
   canvas.setPointerCapture(event.pointerId);
   const scale = canvas.viewBox.baseVal.width / canvas.getBoundingClientRect().width;
-  const [items, undoHistory] = [draft.items, draft.before];
+  const [items, undoHistory] = [draft.items, draft.undoStack];
   const move = (/** @type {PointerEvent} */ moveEvent) => {
     const x = (moveEvent.clientX - event.clientX) * scale;
     const y = (moveEvent.clientY - event.clientY) * scale;
@@ -39,7 +39,7 @@ export function onPointerDown(event, draft) {
       selectWithin(canvas, event, moveEvent, draft);
     } else if (draft.snapped(x) || draft.snapped(y) || draft.items !== items) {
       // Reset to the state before the drag, so that the whole drag is a single undo step.
-      Object.assign(draft, { items, before: undoHistory });
+      Object.assign(draft, { items, undoStack: undoHistory });
       draft[isHandle ? 'resize' : 'move'](draft.snapped(x), draft.snapped(y));
     }
     show();
@@ -56,8 +56,8 @@ export function onPointerDown(event, draft) {
 
 /** @param {string} key @param {Draft} draft */
 function toggle(key, draft) {
-  if (key && !draft.chosen.delete(key)) {
-    draft.chosen.add(key);
+  if (key && !draft.selectedKeys.delete(key)) {
+    draft.selectedKeys.add(key);
   }
 }
 
@@ -69,7 +69,7 @@ function selectWithin(canvas, from, to, draft) {
     const bounds = each.getBoundingClientRect();
     return bounds.left < right && bounds.right > left && bounds.top < bottom && bounds.bottom > top;
   });
-  draft.chosen = new Set(coveredItems.map((each) => each.dataset.key ?? ''));
+  draft.selectedKeys = new Set(coveredItems.map((each) => each.dataset.key ?? ''));
 }
 
 const arrows = /** @type {Record<string, [number, number]>} */ ({
@@ -85,8 +85,8 @@ export function onKeyDown(event, draft) {
   const arrow = arrows[event.key];
   const command = event.ctrlKey || event.metaKey ? event.key.toLowerCase() : '';
   if (arrow) {
-    if (!draft.chosen.has(focusedKey)) {
-      draft.chosen = new Set([focusedKey]);
+    if (!draft.selectedKeys.has(focusedKey)) {
+      draft.selectedKeys = new Set([focusedKey]);
     }
     draft[event.shiftKey ? 'resize' : 'move'](arrow[0] * draft.step, arrow[1] * draft.step);
   } else if (event.key === ' ' || event.key === 'Enter') {
@@ -94,10 +94,10 @@ export function onKeyDown(event, draft) {
   } else if (event.key === 'Delete' || event.key === 'Backspace') {
     draft.remove();
   } else if (event.key === 'Escape') {
-    draft.chosen = new Set();
+    draft.selectedKeys = new Set();
   } else if (command === 'a') {
-    draft.choose(draft.items);
-  } else if (command === 'd' && draft.chosen.size) {
+    draft.selectItems(draft.items);
+  } else if (command === 'd' && draft.selectedKeys.size) {
     draft.copy();
   } else if (command === 'z') {
     draft[event.shiftKey ? 'redo' : 'undo']();

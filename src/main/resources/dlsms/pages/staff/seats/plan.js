@@ -2,23 +2,33 @@
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { backdrop, extentOf, rescaled, apiPlanSize } from '../../plan-picture.js';
+import { planBackground, planExtent, rescaled, apiPlanSize } from '../../plan-picture.js';
 import { shortNames } from '../../room.js';
-import { contextOf, labelCharsMax } from '../../standing.js';
-import { count, say } from '../../words.js';
-import { areaName, attempt, close, desk, open, branchPath, refreshAreas, seats, show } from '../desk.js';
-import { Draft } from './draft.js';
+import { textContext, labelCharsMax } from '../../standing.js';
+import { sayCount, say } from '../../words.js';
+import {
+  areaName,
+  attempt,
+  dismissDialog,
+  desk,
+  showDialog,
+  branchPath,
+  refreshAreas,
+  branchSeats,
+  show,
+} from '../desk.js';
+import { PlanDraft } from './draft.js';
 import { createSeats } from './new-seats.js';
 import { editAreaPicture } from './picture-form.js';
 import { onPointerDown, onKeyDown } from './plan-moves.js';
 import { field, form } from '../parts.js';
-import { change, featureBoxes, features } from './seat-forms.js';
+import { updateSeat, featureBoxes, features } from './seat-forms.js';
 
 /** @typedef {import('./draft.js').Item} Item */
 
 /**
  * The plan drafts by branch and area. Unsaved drafts survive navigation to another page.
- * @type {Map<string, Draft>}
+ * @type {Map<string, PlanDraft>}
  */
 const drafts = new Map();
 
@@ -27,7 +37,7 @@ const seatScaleFactor = 1.25;
 
 let area = '';
 
-/** @type {Draft} */
+/** @type {PlanDraft} */
 let draft;
 
 /** @param {string} id */
@@ -39,22 +49,22 @@ export function openPlan(id) {
   const isOutdated =
     existingDraft
     && !existingDraft.isChanged
-    && seats(id).some((seat) => !existingDraft.items.some((each) => each.id === seat.id));
+    && branchSeats(id).some((seat) => !existingDraft.items.some((each) => each.id === seat.id));
   const { plan, picture } = desk.areas.find((each) => each.id === id) ?? {};
   const hasNewPicture = existingDraft && (existingDraft.picture?.hash ?? '') !== (picture?.hash ?? '');
-  if (existingDraft && !isOutdated && (!hasNewPicture || existingDraft.before.length)) {
+  if (existingDraft && !isOutdated && (!hasNewPicture || existingDraft.undoStack.length)) {
     draft = existingDraft;
     if (hasNewPicture) {
       draft.usePicture(picture);
     }
     return;
   }
-  draft = new Draft(seats(id), plan?.shapes ?? [], picture);
+  draft = new PlanDraft(branchSeats(id), plan?.shapes ?? [], picture);
   drafts.set(draftKey, draft);
 }
 
 addEventListener('beforeunload', (event) => {
-  if ([...drafts.values()].some((each) => each.before.length && each.isChanged)) {
+  if ([...drafts.values()].some((each) => each.undoStack.length && each.isChanged)) {
     event.preventDefault();
   }
 });
@@ -70,12 +80,12 @@ function add(kind) {
   const { cell } = draft;
   const text = kind === 'LABEL' ? say('staff.new-text') : '';
   const [width, height] = { SEAT: [1, 1], WALL: [10, 6], TABLE: [4, 1], LABEL: [5, 1] }[kind];
-  const item = { key: draft.key(), kind, x: cell, y: cell, width: width * cell, height: height * cell, text };
-  draft.add(kind === 'WALL' ? [{ ...item, ...draft.aroundAll() }] : draft.inRows([item], 1));
+  const item = { key: draft.newKey(), kind, x: cell, y: cell, width: width * cell, height: height * cell, text };
+  draft.add(kind === 'WALL' ? [{ ...item, ...draft.enclosingBounds() }] : draft.arrangeInRows([item], 1));
 }
 
 const addSeats = () =>
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.add-seats'),
       html`
@@ -92,14 +102,14 @@ const addSeats = () =>
             values.label,
             features.filter((each) => values[each]),
           );
-          close();
+          dismissDialog();
         },
       },
     ),
   );
 
 const openNumbering = () =>
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.number'),
       html`
@@ -108,38 +118,38 @@ const openNumbering = () =>
       {
         text: say('staff.number'),
         send: async (values) => {
-          draft.number(values.label);
-          close();
+          draft.numberSeats(values.label);
+          dismissDialog();
         },
       },
     ),
   );
 
 const editText = () =>
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.text'),
       html`
-  ${field(say('staff.text'), 'text', draft.those[0]?.text, { max: labelCharsMax, focus: true })}`,
+  ${field(say('staff.text'), 'text', draft.selection[0]?.text, { max: labelCharsMax, focus: true })}`,
       {
         text: say('staff.change'),
         send: async (values) => {
-          draft.changeThose(() => ({ text: values.text }));
-          close();
+          draft.changeSelection(() => ({ text: values.text }));
+          dismissDialog();
         },
       },
     ),
   );
 
-/** Returns a seat's centre in API units. @param {Item} item @param {Draft} plan */
+/** Returns a seat's centre in API units. @param {Item} item @param {PlanDraft} plan */
 function positionOf(item, plan) {
-  const { x, y, width, height } = rescaled(item, extentOf(), plan.extent);
+  const { x, y, width, height } = rescaled(item, planExtent(), plan.extent);
   return { x: Math.max(1, Math.round(x + width / 2)), y: Math.max(1, Math.round(y + height / 2)) };
 }
 
-/** Returns a shape in API units. @param {Item} item @param {Draft} plan */
+/** Returns a shape in API units. @param {Item} item @param {PlanDraft} plan */
 function shapeOf(item, plan) {
-  const box = rescaled(item, extentOf(), plan.extent);
+  const box = rescaled(item, planExtent(), plan.extent);
   const [x, y, width, height] = [box.x, box.y, box.width, box.height].map(Math.round);
   return {
     kind: item.kind,
@@ -164,7 +174,7 @@ const save = () =>
         const savedItem = savedItemsByKey.get(each.key);
         const isUnchanged = savedItem?.x === each.x && savedItem.y === each.y && savedItem.text === each.text;
         return each.id && !isUnchanged
-          ? change(each, { label: each.text, position: positionOf(each, plan) })
+          ? updateSeat(each, { label: each.text, position: positionOf(each, plan) })
           : undefined;
       }),
     );
@@ -178,11 +188,11 @@ const save = () =>
         }))
       : [];
     await saveShapes(items, plan, place);
-    plan.isSaved(items, new Map(newSeats.map((each, at) => [each.key, createdSeats[at].id ?? 0])));
+    plan.markSaved(items, new Map(newSeats.map((each, at) => [each.key, createdSeats[at].id ?? 0])));
     await refreshAreas();
   }, say('staff.said-plan'));
 
-/** @param {Item[]} items @param {Draft} plan @param {{branch: string, area: string}} place */
+/** @param {Item[]} items @param {PlanDraft} plan @param {{branch: string, area: string}} place */
 async function saveShapes(items, plan, place) {
   const shapes = (/** @type {Item[]} */ from) =>
     from.filter((each) => each.kind !== 'SEAT').map((each) => shapeOf(each, plan));
@@ -199,21 +209,21 @@ const toolButton = (text, work, isDisabled = false) => html`
   <button ?disabled=${isDisabled} @click=${withRender(work)}>${say(text)}</button>`;
 
 export function planEditor() {
-  const { those: selectedItems } = draft;
+  const { selection: selectedItems } = draft;
   const singleItem = selectedItems.length === 1 ? selectedItems[0] : undefined;
   const tooFewSelected = selectedItems.length < 2;
-  const overlapping = [...draft.overlaps().keys()];
+  const overlapping = [...draft.overlapFixes().keys()];
   return html`
     <div class="title"><a class="button" href="#seats">${say('staff.back')}</a>
       <h1>${say('staff.plan-of', { area: areaName(area) })}</h1>
       <button class="edit-picture" @click=${() => editAreaPicture(area)}>${say('picture.title-plan')}</button>
-      ${toolButton('staff.undo', () => draft.undo(), !draft.before.length)}
-      ${toolButton('staff.redo', () => draft.redo(), !draft.after.length)}
+      ${toolButton('staff.undo', () => draft.undo(), !draft.undoStack.length)}
+      ${toolButton('staff.redo', () => draft.redo(), !draft.redoStack.length)}
       <button class="main" ?disabled=${!draft.isChanged} @click=${save}>${say('staff.save')}</button></div>
     ${
       draft.addedCount
         ? html`
-      <p class="lead">${draft.picture ? say('picture.unplaced') : count('staff.unplaced', draft.addedCount)}</p>`
+      <p class="lead">${draft.picture ? say('picture.unplaced') : sayCount('staff.unplaced', draft.addedCount)}</p>`
         : nothing
     }
     <div class="tools" role="group" aria-label=${say('staff.tools')}>
@@ -226,7 +236,7 @@ export function planEditor() {
         () => draft.align('x'),
         tooFewSelected,
       )}
-      ${toolButton('staff.spread', () => draft.spread(), selectedItems.length < 3)}
+      ${toolButton('staff.spread', () => draft.spaceEvenly(), selectedItems.length < 3)}
       <button @click=${openNumbering}>${say('staff.number')}</button>
       <button ?disabled=${!singleItem} @click=${editText}>${say('staff.edit-text')}</button>
       ${toolButton('staff.remove', () => draft.remove(), !selectedItems.some((each) => !each.id))}
@@ -244,7 +254,7 @@ export function planEditor() {
 /** @param {Item[]} overlappingItems */
 const overlapWarning = (overlappingItems) => html`
   <div class="warning row"><span class="grow">
-    ${count('staff.overlap', overlappingItems.length, {
+    ${sayCount('staff.overlap', overlappingItems.length, {
       seat: overlappingItems[0].text || String(overlappingItems[0].id ?? ''),
     })}</span>
     ${toolButton('staff.move-apart', () => {
@@ -274,7 +284,7 @@ function planSvg(overlapping) {
         <circle cx="0" cy="0" r=${draft.cell / 20}></circle></pattern></defs>
       ${
         draft.picture
-          ? backdrop(draft.picture)
+          ? planBackground(draft.picture)
           : svg`<rect class="ground" width=${width} height=${height} fill="url(#dots)"></rect>`
       }
       ${items.map((each) => itemPicture(each, captions.get(each) ?? each.text, labelSize, overlapping.has(each)))}
@@ -285,8 +295,8 @@ function planSvg(overlapping) {
 function itemPicture(item, caption, labelSize, overlaps) {
   const { key: id, kind, width, height, text } = item;
   const gap = draft.cell * 0.07;
-  const isChosen = draft.chosen.has(id);
-  const context = contextOf(Boolean(item.features?.includes('group_room')));
+  const isChosen = draft.selectedKeys.has(id);
+  const context = textContext(Boolean(item.features?.includes('group_room')));
   const name =
     kind === 'SEAT'
       ? say('staff.seat-named', { seat: text || String(item.id ?? ''), context })

@@ -2,23 +2,23 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, date, libraryNow, moment, shortDay, time, timeOfDay } from '../../times.js';
-import { count, languages, say } from '../../words.js';
-import { affectedCount, effects } from '../change-preview.js';
+import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, parseTime, isoTime } from '../../times.js';
+import { sayCount, languages, say } from '../../words.js';
+import { affectedCount, effectsView } from '../change-preview.js';
 import {
   areaName,
   attempt,
-  close,
+  dismissDialog,
   desk,
   refreshInBackground,
-  open,
+  showDialog,
   branchPath,
   refreshAreas,
   refreshBranches,
   sayOfSeat,
-  seatCount,
+  seatCountText,
   seatName,
-  seats,
+  branchSeats,
   show,
 } from '../desk.js';
 import { labelAfter } from './labels.js';
@@ -58,7 +58,7 @@ export const featureBoxes = (checkedFeatures = [], offeredFeatures = features, m
     )}</fieldset>`;
 
 /** @param {{id?: number}} seat @param {object} body */
-export const change = (seat, body) => ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body });
+export const updateSeat = (seat, body) => ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body });
 
 const areaField = (/** @type {string} */ area, isRequired = true) => html`
   <label class="field">${say('staff.area')}
@@ -118,7 +118,7 @@ async function create(place, values) {
     ...Object.fromEntries(features.filter((each) => values[each]).map((each) => [each, true])),
     ...(values.people ? { people: Number(values.people), group_room: true } : {}),
   }));
-  desk.said = count(values.people ? 'staff.said-rooms-added' : 'staff.said-added', labels.length);
+  desk.statusMessage = sayCount(values.people ? 'staff.said-rooms-added' : 'staff.said-added', labels.length);
 }
 
 export const addBranch = () =>
@@ -129,7 +129,7 @@ export const addBranch = () =>
       // the user has navigated to another page
       return;
     }
-    open(() =>
+    showDialog(() =>
       form(
         say('staff.add-branch'),
         html`
@@ -160,12 +160,12 @@ export const addBranch = () =>
  * @param {boolean} areRooms
  */
 export function addSeats(areRooms) {
-  const lastSeat = seats()
+  const lastSeat = branchSeats()
     .filter((seat) => isRoom(seat) === areRooms)
     .pop();
   const area = lastSeat ? areaName(lastSeat.area) : areRooms ? say('staff.rooms-area') : '';
   const label = lastSeat?.label ? labelAfter(lastSeat.label, 1) : areRooms ? 'G1' : 'A1';
-  open(() =>
+  showDialog(() =>
     form(
       say(areRooms ? 'staff.add-rooms' : 'staff.add-seats'),
       html`
@@ -176,7 +176,7 @@ export function addSeats(areRooms) {
         send: async (values) => {
           await create({ branch: desk.branch, area: areaId(values.area) }, values);
           await refreshAreas();
-          close();
+          dismissDialog();
         },
       },
     ),
@@ -202,7 +202,7 @@ export function editSeats(seatList, onDone) {
   let targetArea = area;
   let isTargetPreviewed = false;
   const preview = changePreview(seatList, () => ({ area: areaId(targetArea) }));
-  open(() =>
+  showDialog(() =>
     form(
       titleOf(seatList),
       html`
@@ -248,12 +248,12 @@ export function editSeats(seatList, onDone) {
             { reason: values.reason },
           );
           for (const seat of seatList) {
-            await change(seat, body);
+            await updateSeat(seat, body);
           }
-          desk.said = say('staff.said-seats-changed');
+          desk.statusMessage = say('staff.said-seats-changed');
           await refreshAreas();
           onDone();
-          close();
+          dismissDialog();
         },
       },
     ),
@@ -262,7 +262,7 @@ export function editSeats(seatList, onDone) {
 
 /** @param {Seat[]} seatList */
 const titleOf = (seatList) =>
-  seatList.length === 1 ? sayOfSeat('staff.seat-named', seatList[0].id) : seatCount(seatList);
+  seatList.length === 1 ? sayOfSeat('staff.seat-named', seatList[0].id) : seatCountText(seatList);
 
 /**
  * Holds the preview of a seat change, and whether staff want the affected reservations to be moved.
@@ -297,10 +297,10 @@ function changePreview(seatList, body) {
   const view = () =>
     countAffected()
       ? html`
-    <fieldset><legend>${count('staff.hits', countAffected())}</legend>
-      ${effects(previews)}${choice(true, say('staff.move-them'))}${choice(false, say('staff.cancel-them'))}
+    <fieldset><legend>${sayCount('staff.hits', countAffected())}</legend>
+      ${effectsView(previews)}${choice(true, say('staff.move-them'))}${choice(false, say('staff.cancel-them'))}
     </fieldset>`
-      : html`<p class="small">${say('staff.hits-nobody')}</p>${effects(previews)}`;
+      : html`<p class="small">${say('staff.hits-nobody')}</p>${effectsView(previews)}`;
   return { affected: countAffected, reservationOptions, refresh, view };
 }
 
@@ -314,10 +314,10 @@ export const closeSeats = (seatList, onDone) =>
     const now = libraryNow();
     const defaultEnd = new Date(now.getTime() + 24 * hour);
     const times = {
-      day: date(now),
-      from: timeOfDay(now),
-      lastDay: date(defaultEnd),
-      until: timeOfDay(defaultEnd),
+      day: isoDate(now),
+      from: isoTime(now),
+      lastDay: isoDate(defaultEnd),
+      until: isoTime(defaultEnd),
       isUntilReopened: false,
     };
     const fieldSetter = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
@@ -333,8 +333,8 @@ export const closeSeats = (seatList, onDone) =>
         ? { closed: true }
         : {
             closing: {
-              start_time: moment(times.day, times.from).toISOString(),
-              end_time: moment(times.lastDay, times.until).toISOString(),
+              start_time: toInstant(times.day, times.from).toISOString(),
+              end_time: toInstant(times.lastDay, times.until).toISOString(),
               reason,
             },
           };
@@ -351,9 +351,11 @@ export const closeSeats = (seatList, onDone) =>
     const replacedClosures = () =>
       times.isUntilReopened || times.day < '2000' || !times.from
         ? []
-        : closuresOf(seatList).filter(({ closure }) => +time(closure.start_time) === +moment(times.day, times.from));
+        : closuresOf(seatList).filter(
+            ({ closure }) => +parseTime(closure.start_time) === +toInstant(times.day, times.from),
+          );
     await preview.refresh();
-    open(() =>
+    showDialog(() =>
       form(
         `${say('staff.close-seats')} · ${titleOf(seatList)}`,
         html`
@@ -376,21 +378,21 @@ export const closeSeats = (seatList, onDone) =>
     ${closureList(seatList)}
     ${replacedClosures().map(
       ({ closure, closed: closedSeats }) => html`<p class="warning replaces" role="status">
-      ${say('staff.closure-replaces', { closure: `${namesOf(closedSeats)} · ${periodOf(closure)}` })}</p>`,
+      ${say('staff.closure-replaces', { closure: `${seatNamesText(closedSeats)} · ${periodOf(closure)}` })}</p>`,
     )}`,
         {
           text: say(replacedClosures().length ? 'staff.replace-closure' : 'staff.close-seats'),
           said: say('staff.said-closed'),
           send: async (values) => {
             for (const seat of seatList) {
-              await change(seat, {
+              await updateSeat(seat, {
                 ...closureRequest(values.reason),
                 reason: values.reason,
                 ...preview.reservationOptions(),
               });
             }
             onDone();
-            close();
+            dismissDialog();
           },
         },
       ),
@@ -406,22 +408,24 @@ function closuresOf(seatList) {
   /** @type {Map<string, {closure: Closure, closed: Seat[]}>} */
   const closuresByKey = new Map();
   for (const seat of seatList) {
-    for (const closure of (seat.closings ?? []).filter((each) => time(each.end_time) > libraryNow())) {
+    for (const closure of (seat.closings ?? []).filter((each) => parseTime(each.end_time) > libraryNow())) {
       const key = [closure.start_time, closure.end_time, closure.reason].join();
       closuresByKey.set(key, { closure, closed: [...(closuresByKey.get(key)?.closed ?? []), seat] });
     }
   }
   return [...closuresByKey.values()].sort(
-    (one, other) => +time(one.closure.start_time) - +time(other.closure.start_time),
+    (one, other) => +parseTime(one.closure.start_time) - +parseTime(other.closure.start_time),
   );
 }
 
 /** @param {Closure} closure */
 const periodOf = (closure) =>
-  [closure.start_time, closure.end_time].map((text) => `${shortDay(time(text))}, ${clock(time(text))}`).join(' – ');
+  [closure.start_time, closure.end_time]
+    .map((text) => `${formatShortDay(parseTime(text))}, ${formatClock(parseTime(text))}`)
+    .join(' – ');
 
 /** @param {Seat[]} seatList */
-export const namesOf = (seatList) =>
+export const seatNamesText = (seatList) =>
   seatList.slice(0, listedSeatNamesMax).map(seatName).join(', ') + (seatList.length > listedSeatNamesMax ? ' …' : '');
 
 /**
@@ -433,17 +437,19 @@ function closureList(seatList) {
   const remove = (/** @type {Closure} */ closure, /** @type {Seat[]} */ closedSeats) =>
     attempt(async () => {
       for (const seat of closedSeats) {
-        await change(seat, { remove_closing_time: closure.start_time });
+        await updateSeat(seat, { remove_closing_time: closure.start_time });
       }
-      close();
+      dismissDialog();
     }, say('staff.said-closure-removed'));
   return closures.length
     ? html`
     <fieldset class="closures"><legend>${say('staff.closures')}</legend>${closures.map(
       ({ closure, closed: closedSeats }) => html`
-      <div class="row"><span class="grow">${seatList.length > 1 ? html`<b>${namesOf(closedSeats)}</b><br>` : nothing}
+      <div class="row"><span class="grow">${
+        seatList.length > 1 ? html`<b>${seatNamesText(closedSeats)}</b><br>` : nothing
+      }
         ${periodOf(closure)} <small>${closure.reason}</small></span>
-        <button type="button" aria-label="${say('staff.remove')}: ${namesOf(closedSeats)}, ${periodOf(closure)}"
+        <button type="button" aria-label="${say('staff.remove')}: ${seatNamesText(closedSeats)}, ${periodOf(closure)}"
           @click=${() => remove(closure, closedSeats)}>${say('staff.remove')}</button></div>`,
     )}</fieldset>`
     : nothing;
@@ -451,7 +457,9 @@ function closureList(seatList) {
 
 /** @param {Seat} seat */
 const currentClosures = (seat) =>
-  (seat.closings ?? []).filter((each) => time(each.start_time) <= libraryNow() && time(each.end_time) > libraryNow());
+  (seat.closings ?? []).filter(
+    (each) => parseTime(each.start_time) <= libraryNow() && parseTime(each.end_time) > libraryNow(),
+  );
 
 /** @param {Seat} seat */
 export const canReopen = (seat) => isClosed(seat) || currentClosures(seat).length > 0;
@@ -467,11 +475,11 @@ export const reopenSeats = (seatList, onDone) =>
       for (const { start_time: start } of currentClosures(seat)) {
         // Remove this closure by its start time. A cluster below level 3 refuses that request, but allows only one
         // closure per seat, so fall back to clearing the seat's `closing` field.
-        await change(seat, { remove_closing_time: start }).catch((error) =>
-          error.reason === 'UPGRADE_UNDER_WAY' ? change(seat, { closing: {} }) : Promise.reject(error),
+        await updateSeat(seat, { remove_closing_time: start }).catch((error) =>
+          error.reason === 'UPGRADE_UNDER_WAY' ? updateSeat(seat, { closing: {} }) : Promise.reject(error),
         );
       }
-      await change(seat, { closed: false });
+      await updateSeat(seat, { closed: false });
     }
     onDone();
   }, say('staff.said-opened'));
@@ -481,7 +489,7 @@ export const retireSeats = (seatList, onDone) =>
   attempt(async () => {
     const preview = changePreview(seatList, () => ({ retired: true }));
     await preview.refresh();
-    open(() =>
+    showDialog(() =>
       form(
         `${say('staff.retire')} · ${titleOf(seatList)}`,
         html`
@@ -491,11 +499,11 @@ export const retireSeats = (seatList, onDone) =>
           said: say('staff.said-retired'),
           send: async (values) => {
             for (const seat of seatList) {
-              await change(seat, { retired: true, reason: values.reason, ...preview.reservationOptions() });
+              await updateSeat(seat, { retired: true, reason: values.reason, ...preview.reservationOptions() });
             }
             await refreshAreas();
             onDone();
-            close();
+            dismissDialog();
           },
         },
       ),
@@ -521,7 +529,7 @@ function withNewNames(values, place) {
 /** @param {string} id */
 export function editArea(id) {
   const area = desk.areas.find((each) => each.id === id);
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.edit-area'),
       html`
@@ -535,7 +543,7 @@ export function editArea(id) {
           const body = withNewNames(values, area);
           await ask(`${branchPath(desk.branch)}/areas/${encodeURIComponent(id)}`, { verb: 'PATCH', body });
           await refreshAreas();
-          close();
+          dismissDialog();
         },
       },
     ),
@@ -544,7 +552,7 @@ export function editArea(id) {
 
 export function editBranch() {
   const branch = desk.branches.find((each) => each.id === desk.branch);
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.edit-branch'),
       html`
@@ -556,7 +564,7 @@ export function editBranch() {
         send: async (values) => {
           await ask(branchPath(desk.branch), { verb: 'PATCH', body: withNewNames(values, branch) });
           await refreshBranches();
-          close();
+          dismissDialog();
         },
       },
     ),

@@ -3,8 +3,8 @@
 import { floorName } from '../../library.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { isClosed, isRoom, loanPeriodAt } from '../../standing.js';
-import { fullDate, lastDay, libraryNow, time } from '../../times.js';
-import { count, say } from '../../words.js';
+import { formatFullDate, formatLastDay, libraryNow, parseTime } from '../../times.js';
+import { sayCount, say } from '../../words.js';
 import {
   addBranch,
   addSeats,
@@ -13,14 +13,14 @@ import {
   editArea,
   editBranch,
   editSeats,
-  namesOf,
+  seatNamesText,
   reopenSeats,
   retireSeats,
 } from './seat-forms.js';
-import { areaName, desk, sayOfSeat, seatCount, seatName, seats, show, worksEverywhere } from '../desk.js';
+import { areaName, desk, sayOfSeat, seatCountText, seatName, branchSeats, show, worksEverywhere } from '../desk.js';
 import { editRoomPhoto } from './picture-form.js';
 import { openPlan, planEditor } from './plan.js';
-import { whoSatHere } from '../audit/stays.js';
+import { openSeatHistory } from '../audit/stays.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
 import { withSeats } from '../view-state.js';
@@ -111,12 +111,12 @@ function toggle(seat) {
 
 /** @param {import('../desk.js').Schemas['Area']} place */
 function section({ id: area = '', floor = '', seat_count: size = 0 }) {
-  const areaSeats = seats(area);
+  const areaSeats = branchSeats(area);
   const areAllSelected = areaSeats.length > 0 && areaSeats.every((seat) => selectedIds.has(seat.id ?? 0));
   return html`
     <section class="card area-card" aria-label=${areaName(area)}>
       <div class="row"><h2 class="grow">${areaName(area)}
-        <small>${areaSeats.length ? seatCount(areaSeats) : count('staff.seat-count', size)}
+        <small>${areaSeats.length ? seatCountText(areaSeats) : sayCount('staff.seat-count', size)}
           ${floor && `· ${floorName(floor)}`}</small></h2>
         <button class="quiet" @click=${() => {
           areaSeats.forEach((seat) => selectedIds[areAllSelected ? 'delete' : 'add'](seat.id ?? 0));
@@ -144,11 +144,11 @@ const seatDescription = (seat) =>
     ...(isClosed(seat) ? [say('staff.closed')] : []),
     ...(seat.closing?.reason ? [seat.closing.reason] : []),
     ...seat.lent_periods
-      .filter((each) => time(each.end_time) > libraryNow())
+      .filter((each) => parseTime(each.end_time) > libraryNow())
       .map(({ start_time: start, end_time: end }) =>
-        say(time(start) > libraryNow() ? 'staff.lent-later' : 'staff.lent-until', {
-          first: fullDate(time(start)),
-          day: lastDay(time(end)),
+        say(parseTime(start) > libraryNow() ? 'staff.lent-later' : 'staff.lent-until', {
+          first: formatFullDate(parseTime(start)),
+          day: formatLastDay(parseTime(end)),
         }),
       ),
   ].join(', ');
@@ -157,7 +157,7 @@ const seatDescription = (seat) =>
 const seatClass = (seat) => (isClosed(seat) ? 'shut' : loanPeriodAt(seat, libraryNow()) ? 'lent' : '');
 
 function actions() {
-  const selectedSeats = seats().filter((seat) => selectedIds.has(seat.id ?? 0));
+  const selectedSeats = branchSeats().filter((seat) => selectedIds.has(seat.id ?? 0));
   const isAnyClosed = selectedSeats.some(canReopen);
   const clearSelection = () => {
     selectedIds.clear();
@@ -165,10 +165,10 @@ function actions() {
   };
   return html`
     <section class="actions row" aria-label=${say('staff.chosen')}>
-      <b class="grow">${seatCount(selectedSeats)}: ${namesOf(selectedSeats)}</b>
+      <b class="grow">${seatCountText(selectedSeats)}: ${seatNamesText(selectedSeats)}</b>
       ${
         selectedSeats.length === 1
-          ? html`<button @click=${() => whoSatHere(selectedSeats[0])}>${say('sat.ask')}</button>`
+          ? html`<button @click=${() => openSeatHistory(selectedSeats[0])}>${say('sat.ask')}</button>`
           : nothing
       }
       <button @click=${() => editSeats(selectedSeats, clearSelection)}>${say('staff.edit')}</button>

@@ -1,13 +1,13 @@
 /** The setup checklist for a new library. It detects completed steps from the library's data. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { allRules, ask } from '../../api.js';
+import { fetchAllRules, ask } from '../../api.js';
 import { dayMillis, libraryNow } from '../../times.js';
-import { count, say } from '../../words.js';
-import { desk, loadOptional, may, open, branchPath, seatCount, show } from '../desk.js';
+import { sayCount, say } from '../../words.js';
+import { desk, loadOptional, may, showDialog, branchPath, seatCountText, show } from '../desk.js';
 import { setInStoredList, storedList } from '../kept.js';
 import { checkbox, form, mailOffNotice } from '../parts.js';
-import { load, loaded, loading, withSeats } from '../view-state.js';
+import { loadPageData, withPageData, loading, withSeats } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
@@ -85,7 +85,7 @@ async function read() {
   const recentQuery = `start_time=${recentStart}&end_time=${recentEnd}&over=true&page_size=1`;
   const [hours, rules, people, screens, signIn, recentUsage, announcements] = await Promise.all([
     ask('/v1/openingHours'),
-    allRules(),
+    fetchAllRules(),
     ask('/v1/users'),
     ask('/v1/users?query=screen-'),
     ask('/v1/sessions:ways'),
@@ -122,7 +122,7 @@ async function read() {
 
 /** Loads the checklist's progress for the menu, unless the checklist has been dismissed. */
 export function refreshSteps() {
-  if (may('administer') && (!isDismissed() || desk.page === firstSteps || !desk.branch)) {
+  if (may('administer') && (!isDismissed() || desk.page === firstStepsPage || !desk.branch)) {
     loadOptional(read);
   }
 }
@@ -131,22 +131,22 @@ let lastConfirmation = '';
 
 /** Reloads the progress when a new confirmation appears, because the action may have completed a step. */
 export function refreshStepsAfterAction() {
-  if (desk.said && desk.said !== lastConfirmation) {
+  if (desk.statusMessage && desk.statusMessage !== lastConfirmation) {
     refreshSteps();
   }
-  lastConfirmation = desk.said;
+  lastConfirmation = desk.statusMessage;
 }
 
 setInterval(() => !document.hidden && refreshSteps(), pollMillis);
 addEventListener('focus', refreshSteps); // a screen may have been set up in another tab
 
 /** @type {import('../desk.js').Page} */
-export const firstSteps = {
-  enter: () => load(read),
+export const firstStepsPage = {
+  enter: () => loadPageData(read),
   view: () => html`
     <div class="title"><h1>${say('steps.title')}</h1>
       ${isDismissed() ? nothing : html`<button @click=${dismiss}>${say('steps.put-away')}</button>`}</div>
-    ${loaded(() =>
+    ${withPageData(() =>
       withSeats(
         () => html`
       <p class="lead">${say(nextStep() ? 'steps.how' : 'steps.all-done')}</p>
@@ -215,7 +215,7 @@ function stepStatus(step) {
   }
   return step !== 'seats'
     ? say(`steps.${step}-done`)
-    : [seatCount([...(desk.live?.seats.values() ?? [])]), count('steps.area', desk.areas.length)].join(' · ');
+    : [seatCountText([...(desk.live?.seats.values() ?? [])]), sayCount('steps.area', desk.areas.length)].join(' · ');
 }
 
 /** @param {Step} step */
@@ -236,7 +236,7 @@ function stepButton(step) {
 
 // Shows the enabled sign-in methods. They are server options, so they can't be changed here.
 function explainSignIn() {
-  open(() =>
+  showDialog(() =>
     form(
       say('steps.sign-in'),
       html`

@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { moment, shortDay } from '../../times.js';
-import { count, say } from '../../words.js';
-import { attempt, close, open, show } from '../desk.js';
-import { cancelBox, form, inBase64 } from '../parts.js';
+import { toInstant, formatShortDay } from '../../times.js';
+import { sayCount, say } from '../../words.js';
+import { attempt, dismissDialog, showDialog, show } from '../desk.js';
+import { cancelConflictsBox, form, toBase64 } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['Holiday']} Holiday */
 
@@ -39,7 +39,7 @@ export function importHolidays(place, onImported) {
       const input = /** @type {HTMLInputElement} */ (event.target);
       days = [];
       if (input.files?.[0]) {
-        file = await inBase64(input.files[0]);
+        file = await toBase64(input.files[0]);
         const response = await ask('/v1/openingHours:findHolidays', { verb: 'POST', body: { ...place, file } });
         days = response.holidays;
         omittedCount = response.left_out_count ?? 0;
@@ -54,9 +54,9 @@ export function importHolidays(place, onImported) {
   };
   const row = (/** @type {Holiday} */ { date, reason, kind }) => html`
     <li><label class="box"><input type="checkbox" .checked=${selectedDates.has(date)} @change=${() => toggleDate(date)}>
-      <span>${shortDay(moment(date, '12:00'))} ${date.slice(0, 4)} <b>${reason}</b>
+      <span>${formatShortDay(toInstant(date, '12:00'))} ${date.slice(0, 4)} <b>${reason}</b>
         ${kindExplanations[kind] ? html`<small>${say(kindExplanations[kind])}</small>` : nothing}</span></label></li>`;
-  open(() =>
+  showDialog(() =>
     form(
       say('staff.holidays'),
       html`
@@ -69,8 +69,8 @@ export function importHolidays(place, onImported) {
       <ul class="holidays" tabindex="0" aria-label=${say('staff.holidays')}>${days.map(row)}</ul>`
         : nothing
     }
-    ${days.length && omittedCount ? html`<p class="small">${count('staff.left-out', omittedCount)}</p>` : nothing}
-    ${cancelBox()}`,
+    ${days.length && omittedCount ? html`<p class="small">${sayCount('staff.left-out', omittedCount)}</p>` : nothing}
+    ${cancelConflictsBox()}`,
       selectedDates.size && days.length
         ? {
             text: say('staff.import'),
@@ -84,7 +84,7 @@ export function importHolidays(place, onImported) {
               };
               await ask('/v1/openingHours:importHolidays', { verb: 'POST', body });
               await onImported();
-              close();
+              dismissDialog();
             },
           }
         : undefined,

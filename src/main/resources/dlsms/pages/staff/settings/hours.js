@@ -2,19 +2,29 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { clock, date, day, moment, shortDay, time, timeOfDay, useZone, currentZone } from '../../times.js';
+import {
+  formatClock,
+  isoDate,
+  formatDay,
+  toInstant,
+  formatShortDay,
+  parseTime,
+  isoTime,
+  useZone,
+  currentZone,
+} from '../../times.js';
 import { locale, say } from '../../words.js';
-import { previewedHours } from '../change-preview.js';
-import { areaName, close, desk, refreshInBackground, open, branchPath, show, zoneOf } from '../desk.js';
+import { hoursChangeWithPreview } from '../change-preview.js';
+import { areaName, dismissDialog, desk, refreshInBackground, showDialog, branchPath, show, zoneOf } from '../desk.js';
 import { importHolidays } from './holidays.js';
-import { areaChoices, cancelBox, field, form, select, value } from '../parts.js';
+import { areaChoices, cancelConflictsBox, field, form, select, inputValue } from '../parts.js';
 import { addButton, spanFields } from './spans.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
 import { editWeek, proposedWeek } from './week.js';
-import { clockName, weekdayName, weekdays } from '../weekdays.js';
+import { formatTimeOfDay, weekdayName, weekdays } from '../weekdays.js';
 import { browserZone } from './time-zone.js';
-import { load, loaded } from '../view-state.js';
+import { loadPageData, withPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 
@@ -45,7 +55,7 @@ async function read() {
   if (!desk.branch) {
     return;
   }
-  state.month ||= date(new Date()).slice(0, 7);
+  state.month ||= isoDate(new Date()).slice(0, 7);
   const rangeQuery = `from_date=${firstShownDay()}&day_count=${weeksShown * 7}&area=${encodeURIComponent(state.area)}`;
   const [calendar, hoursResponse] = await Promise.all([
     ask(`${branchPath(desk.branch)}/openDays?${rangeQuery}`),
@@ -60,11 +70,11 @@ async function read() {
 const refresh = () => refreshInBackground(read);
 
 /** @type {import('../desk.js').Page} */
-export const hours = {
+export const hoursPage = {
   enter() {
     watchNotificationCounts();
     state.area = '';
-    load(read);
+    loadPageData(read);
   },
   view: () => html`
     <div class="title"><h1>${say('staff.hours')}</h1>
@@ -74,15 +84,15 @@ export const hours = {
         [{ id: '', text: say('staff.whole-library') }, ...areaChoices()],
         state.area,
         (event) => {
-          state.area = value(event);
-          load(read);
+          state.area = inputValue(event);
+          loadPageData(read);
         },
       )}
       <button @click=${() => importHolidays(place(), refresh)}>${say('staff.holidays')}</button>
       <button @click=${() => importTable('openingHours', refresh)}>${say('staff.import')}</button>
       <a class="button" href="/v1/openingHours:export?format=XLSX" download>${say('staff.export')}</a></div>
     ${notificationCounts()}
-    ${loaded(
+    ${withPageData(
       () => html`
       <section class="card week"><div class="row"><h2 class="grow">${say('staff.usual-week')}</h2>${weekButton()}</div>
         ${week()}
@@ -141,7 +151,9 @@ function week() {
         times.length
           ? times.map(
               ({ opens, closes }, index) =>
-                html`${index ? ', ' : ''}<span>${clockName(opens)}</span> – <span>${clockName(closes)}</span>`,
+                html`${index ? ', ' : ''}<span>${formatTimeOfDay(opens)}</span> – <span>${formatTimeOfDay(
+                  closes,
+                )}</span>`,
             )
           : say('staff.closed')
       }</dd></div>`;
@@ -158,7 +170,7 @@ function shiftMonth(months) {
 }
 
 function calendar() {
-  const today = date(new Date());
+  const today = isoDate(new Date());
   const title = new Date(`${state.month}-15`).toLocaleDateString(locale, { month: 'long', year: 'numeric' });
   const weeks = Array.from({ length: weeksShown }, (_, at) => state.days.slice(at * 7, at * 7 + 7));
   return html`
@@ -176,12 +188,13 @@ function calendar() {
 
 /** @param {Schemas['OpenDay']} each */
 function times(each) {
-  const length = time(each.end_time).getTime() - time(each.start_time).getTime();
+  const length = parseTime(each.end_time).getTime() - parseTime(each.start_time).getTime();
   const openPeriods = each.open_periods ?? [];
-  return openPeriods.some((one) => time(one.end_time).getTime() - time(one.start_time).getTime() >= length)
+  return openPeriods.some((one) => parseTime(one.end_time).getTime() - parseTime(one.start_time).getTime() >= length)
     ? say('staff.all-day')
-    : openPeriods.map((one) => `${clock(time(one.start_time))} – ${clock(time(one.end_time))}`).join(', ')
-        || say('staff.closed');
+    : openPeriods
+        .map((one) => `${formatClock(parseTime(one.start_time))} – ${formatClock(parseTime(one.end_time))}`)
+        .join(', ') || say('staff.closed');
 }
 
 /** @param {Schemas['OpenDay']} each @param {string} today */
@@ -195,9 +208,9 @@ function cell(each, today) {
   ].join(' ');
   return html`
     <button class="day ${kind}" aria-current=${id === today ? 'date' : nothing} data-date=${id}
-      @click=${() => editDay(each, isSpecial)}><span class="unseen">${day(moment(id, '12:00'))}: </span>
+      @click=${() => editDay(each, isSpecial)}><span class="unseen">${formatDay(toInstant(id, '12:00'))}: </span>
       <b aria-hidden="true">${Number(id.slice(8)).toLocaleString(locale)}</b>
-      <b class="dated" aria-hidden="true">${shortDay(moment(id, '12:00'))}</b>
+      <b class="dated" aria-hidden="true">${formatShortDay(toInstant(id, '12:00'))}</b>
       <span>${times(each)}</span><small>${each.reason}</small></button>`;
 }
 
@@ -206,8 +219,8 @@ function editDay(each, isSpecial) {
   const first = each.date ?? '';
   let kind = each.open_periods?.length ? 'open' : 'closed';
   const spans = (each.open_periods ?? []).map((one) => ({
-    opens: timeOfDay(time(one.start_time)),
-    closes: timeOfDay(time(one.end_time)),
+    opens: isoTime(parseTime(one.start_time)),
+    closes: isoTime(parseTime(one.end_time)),
   }));
   const choice = (/** @type {string} */ id, /** @type {import('../../words.js').Text} */ text) => html`
     <label class="box"><input type="radio" name="kind" value=${id} .checked=${kind === id}
@@ -221,12 +234,12 @@ function editDay(each, isSpecial) {
       spans.push({ opens: '08:00', closes: '18:00' });
     }
   };
-  const title = day(moment(first, '12:00'));
+  const title = formatDay(toInstant(first, '12:00'));
   const areaSuffix = state.area ? ` · ${areaName(state.area)}` : '';
-  const change = previewedHours('/v1/openingHours:setSpecialDays', '/v1/openingHours:previewSpecialDays');
-  open(() =>
+  const change = hoursChangeWithPreview('/v1/openingHours:setSpecialDays', '/v1/openingHours:previewSpecialDays');
+  showDialog(() =>
     form(
-      shortDay(moment(first, '12:00')) + areaSuffix,
+      formatShortDay(toInstant(first, '12:00')) + areaSuffix,
       html`
     <fieldset><legend>${say('staff.on-this-day')}</legend>
       ${choice('closed', 'staff.is-closed')}${choice('open', 'staff.other-hours')}
@@ -239,7 +252,7 @@ function editDay(each, isSpecial) {
     }
     ${field(say('staff.last-day'), 'last', first, { type: 'date', isNeeded: true })}
     ${kind === 'usual' ? nothing : field(say('staff.why'), 'reason', each.reason, { hint: say('staff.why-hint') })}
-    ${change.view()}${cancelBox()}`,
+    ${change.view()}${cancelConflictsBox()}`,
       {
         text: say('staff.save'),
         said: say('staff.said-hours'),
@@ -266,7 +279,7 @@ function editDay(each, isSpecial) {
           };
           await change.send(body);
           await refresh();
-          close();
+          dismissDialog();
         },
       },
     ),

@@ -2,11 +2,11 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
-import { brand, legalLinks, useLibrary } from '../../library.js';
+import { nameAndLogo, legalLinks, useLibrary } from '../../library.js';
 import { languages, say } from '../../words.js';
 import { attempt, show } from '../desk.js';
-import { field, inBase64, select, value } from '../parts.js';
-import { load, loaded } from '../view-state.js';
+import { field, toBase64, select, inputValue } from '../parts.js';
+import { loadPageData, withPageData } from '../view-state.js';
 import { mergeDraft } from './draft.js';
 
 /** The maximum logo size. In Base64, a file of this size just fits the API's limit. */
@@ -37,11 +37,11 @@ const state = {
 const read = async () => mergeDraft(state, await ask('/v1/library'));
 
 /** @type {import('../desk.js').Page} */
-export const library = {
-  enter: () => load(read),
+export const libraryPage = {
+  enter: () => loadPageData(read),
   view: () => html`
     <p class="lead">${say('staff.library-how')}</p>
-    ${loaded(settings)}`,
+    ${withPageData(settings)}`,
 };
 
 const settings = () => html`
@@ -78,7 +78,7 @@ const settings = () => html`
           field(say(titles[name]), name, state.draft[name], { type: 'url', max: 500, hint: 'https://' }),
         )}</section>
     </div>
-    <section class="card effect">${preview([brand(state.draft), legalLinks(state.draft)])}
+    <section class="card effect">${preview([nameAndLogo(state.draft), legalLinks(state.draft)])}
       <button class="main">${say('staff.save')}</button></section>
   </form>`;
 
@@ -92,7 +92,7 @@ const isColour = () => /^#[0-9a-f]{6}$/i.test(state.draft.colour ?? '');
 function onInput(event) {
   const { name, type } = /** @type {HTMLInputElement} */ (event.target);
   if (type !== 'file') {
-    state.draft = { ...state.draft, [name]: value(event) };
+    state.draft = { ...state.draft, [name]: inputValue(event) };
     show();
   }
 }
@@ -107,7 +107,7 @@ const chooseLogo = (event) =>
       throw fieldError('logo', say('staff.logo-large', { size: Math.ceil(file.size / 1000) }));
     } else if (file) {
       const picture = new Image();
-      picture.src = `data:${file.type};base64,${await inBase64(file)}`;
+      picture.src = `data:${file.type};base64,${await toBase64(file)}`;
       await picture.decode().catch(() => {
         throw fieldError('logo', say('staff.logo-wrong'));
       });

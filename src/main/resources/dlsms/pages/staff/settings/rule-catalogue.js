@@ -1,6 +1,6 @@
 /** Describes each booking rule: its topic, the values that it accepts, and how to display them. */
 
-import { weekday } from '../../times.js';
+import { formatWeekday } from '../../times.js';
 import { locale, toSearchText, say, texts } from '../../words.js';
 
 /** @typedef {import('../../words.js').Text} Text */
@@ -183,7 +183,7 @@ export function valueText(name, value) {
     return format(unit).format(Number(value) / unitSize(name, unit));
   }
   if (kind === 'choice') {
-    return name === 'week_start' ? weekday(Number(value)) : say(/** @type {Text} */ (`rules.choice-${value}`));
+    return name === 'week_start' ? formatWeekday(Number(value)) : say(/** @type {Text} */ (`rules.choice-${value}`));
   }
   return String(value) || say('rules.off');
 }

@@ -1,22 +1,32 @@
 /** Validates the unsaved edits of the booking rules and sends them to the API. */
 
-import { allRules, ask, Problem } from '../../api.js';
+import { fetchAllRules, ask, Problem } from '../../api.js';
 import { say } from '../../words.js';
 import { catalogue, ruleLabel, ruleNames, valueError } from './rule-catalogue.js';
-import { draft, edited, editsOf, isEmpty, isSameScope, keyOf, saved, scopeOf, unsaved } from './rule-draft.js';
+import {
+  draft,
+  editedRulesOf,
+  editsOf,
+  hasNoRules,
+  isSameScope,
+  scopeKey,
+  savedRulesOf,
+  scopeOf,
+  unsavedEdits,
+} from './rule-draft.js';
 
 /** @typedef {import('./rule-draft.js').Edits} Edits */
 /** @typedef {import('./rule-draft.js').Scope} Scope */
 
 /** @param {string} detail */
-export const invalid = (detail) => new Problem(400, { detail });
+export const validationProblem = (detail) => new Problem(400, { detail });
 
 /** @param {Scope} days */
 export function checkDays({ first_day: first, last_day: last }) {
   if (!first || !last) {
-    throw invalid(say('rules.both-days'));
+    throw validationProblem(say('rules.both-days'));
   } else if (last < first) {
-    throw invalid(say('staff.period-backwards'));
+    throw validationProblem(say('staff.period-backwards'));
   }
 }
 
@@ -27,28 +37,28 @@ export function checkDays({ first_day: first, last_day: last }) {
  * @returns {import('./rule-draft.js').Rules[]}
  */
 function editRequests({ scope, title, values }) {
-  const rules = edited(scope);
+  const rules = editedRulesOf(scope);
   const invalidRule = ruleNames.find((name) => valueError(name, rules[name]));
   const isMoved = !isSameScope(rules, scope);
   const targetsSameScope = (/** @type {Edits} */ other) =>
-    other.scope !== scope && isSameScope(edited(other.scope), rules);
+    other.scope !== scope && isSameScope(editedRulesOf(other.scope), rules);
   if (scope.first_day) {
     checkDays(rules);
   }
   if (invalidRule) {
-    throw invalid(
+    throw validationProblem(
       say('rules.wrong', {
         rule: ruleLabel(invalidRule),
         scope: title,
         error: valueError(invalidRule, rules[invalidRule]),
       }),
     );
-  } else if (isMoved && (saved(rules) || unsaved().some(targetsSameScope))) {
-    throw invalid(say('staff.period-taken'));
-  } else if (isEmpty(rules) && ((isMoved && !saved(scope)) || values.explanation)) {
-    throw invalid(say('staff.rules-empty'));
+  } else if (isMoved && (savedRulesOf(rules) || unsavedEdits().some(targetsSameScope))) {
+    throw validationProblem(say('staff.period-taken'));
+  } else if (hasNoRules(rules) && ((isMoved && !savedRulesOf(scope)) || values.explanation)) {
+    throw validationProblem(say('staff.rules-empty'));
   }
-  return isMoved && saved(scope) ? [rules, scope] : [rules];
+  return isMoved && savedRulesOf(scope) ? [rules, scope] : [rules];
 }
 
 /**
@@ -58,20 +68,20 @@ function editRequests({ scope, title, values }) {
 const post = (method, body) =>
   ask(`/v1/bookingRules:${method}`, { verb: 'POST', body }).catch((error) => {
     const example = error instanceof Problem && catalogue[error.field]?.example;
-    throw example ? invalid(say('staff.list-wrong', { rule: ruleLabel(error.field), example })) : error;
+    throw example ? validationProblem(say('staff.list-wrong', { rule: ruleLabel(error.field), example })) : error;
   });
 
 /**
  * Tests all edits against the reservations of the last four weeks.
  * @returns {Promise<import('../desk.js').Schemas['BookingRulesTrial']>}
  */
-export async function tryChanges() {
-  const [first, ...others] = unsaved().flatMap(editRequests);
+export async function runTrial() {
+  const [first, ...others] = unsavedEdits().flatMap(editRequests);
   return post('try', { booking_rules: first, more_booking_rules: others });
 }
 
 export async function loadRules() {
-  draft.all = await allRules();
+  draft.all = await fetchAllRules();
 }
 
 /**
@@ -81,7 +91,7 @@ export async function loadRules() {
 export async function saveChanges(reason) {
   // The API replaces all rules of a scope, so apply the edits on top of colleagues' latest changes.
   await loadRules();
-  for (const { edits, bodies } of unsaved().map((each) => ({ edits: each, bodies: editRequests(each) }))) {
+  for (const { edits, bodies } of unsavedEdits().map((each) => ({ edits: each, bodies: editRequests(each) }))) {
     const savedRules = [];
     for (const body of bodies) {
       savedRules.push(await post('set', { ...body, reason }));
@@ -89,15 +99,15 @@ export async function saveChanges(reason) {
     const { scope } = edits;
     draft.all = [
       ...draft.all.filter((each) => !isSameScope(each, scope)),
-      ...savedRules.filter((each) => !isEmpty(each)),
+      ...savedRules.filter((each) => !hasNoRules(each)),
     ];
     if (editsOf(scope) === edits || !isSameScope(savedRules[0], scope)) {
       // Discard the edits that were just saved. If staff edited this scope again during the save, the check above keeps
       // their input.
-      draft.edits.delete(keyOf(scope));
+      draft.edits.delete(scopeKey(scope));
     }
     if (isSameScope(scope, draft.scope)) {
-      draft.scope = scopeOf(scope.branch && isEmpty(savedRules[0]) ? { branch: scope.branch } : savedRules[0]);
+      draft.scope = scopeOf(scope.branch && hasNoRules(savedRules[0]) ? { branch: scope.branch } : savedRules[0]);
     }
   }
 }

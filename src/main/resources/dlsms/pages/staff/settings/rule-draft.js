@@ -1,6 +1,6 @@
 /** Holds the saved booking rules and the unsaved edits of every scope (branch, area, group, period and weekdays). */
 
-import { calendarDay, weekdayList, weekdayOf, weekdays } from '../../times.js';
+import { formatDate, weekdayList, weekdayOf, weekdays } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName, branchName } from '../desk.js';
 import { ruleNames } from './rule-catalogue.js';
@@ -41,10 +41,10 @@ export const draft = {
 };
 
 /** @param {Scope} scope */
-export const keyOf = (scope) => [...scopeFields.map((name) => scope[name]), scope.weekdays].join('\n');
+export const scopeKey = (scope) => [...scopeFields.map((name) => scope[name]), scope.weekdays].join('\n');
 
 /** @param {Scope} one @param {Scope} other */
-export const isSameScope = (one, other) => keyOf(one) === keyOf(other);
+export const isSameScope = (one, other) => scopeKey(one) === scopeKey(other);
 
 /**
  * Extracts the scope of a rule set. `weekdays` is omitted if it covers all days, because older nodes lack that field.
@@ -61,26 +61,30 @@ const daysOf = (scope) => (scope.weekdays?.length ? scope.weekdays : weekdays);
 /** Whether a scope is limited to some dates or weekdays. @param {Scope} scope */
 export const isLimitedToDays = (scope) => Boolean(scope.first_day || scope.weekdays?.length);
 
-export const saved = (scope = draft.scope) => draft.all.find((each) => isSameScope(each, scope));
+export const savedRulesOf = (scope = draft.scope) => draft.all.find((each) => isSameScope(each, scope));
 
-export const editsOf = (scope = draft.scope) => draft.edits.get(keyOf(scope));
+export const editsOf = (scope = draft.scope) => draft.edits.get(scopeKey(scope));
 
 /**
  * Returns the saved rules with the edits applied. Fields unknown to this page keep their values.
  * @returns {Rules}
  */
-export const edited = (scope = draft.scope) => ({ ...saved(scope), ...scopeOf(scope), ...editsOf(scope)?.values });
+export const editedRulesOf = (scope = draft.scope) => ({
+  ...savedRulesOf(scope),
+  ...scopeOf(scope),
+  ...editsOf(scope)?.values,
+});
 
 /** @param {string} name @param {Value} value @param {Typed} [rawInput] */
-export function edit(name, value, rawInput, scope = draft.scope) {
+export function editRule(name, value, rawInput, scope = draft.scope) {
   /** @type {Rules} */
-  const savedRules = { explanation: '', ...saved(scope), ...scope };
+  const savedRules = { explanation: '', ...savedRulesOf(scope), ...scope };
   const previousEdits = editsOf(scope);
   const values = { ...previousEdits?.values, [name]: value };
   if (value === savedRules[name]) {
     delete values[name];
   }
-  draft.edits.set(keyOf(scope), {
+  draft.edits.set(scopeKey(scope), {
     scope: scopeOf(scope),
     title: scopeName(scope),
     values,
@@ -90,10 +94,10 @@ export function edit(name, value, rawInput, scope = draft.scope) {
 
 export const changedFields = (scope = draft.scope) => Object.keys(editsOf(scope)?.values ?? {});
 
-export const unsaved = () => [...draft.edits.values()].filter((each) => changedFields(each.scope).length);
+export const unsavedEdits = () => [...draft.edits.values()].filter((each) => changedFields(each.scope).length);
 
 /** @param {Rules} rules */
-export const isEmpty = (rules) => ruleNames.every((name) => rules[name] === undefined);
+export const hasNoRules = (rules) => ruleNames.every((name) => rules[name] === undefined);
 
 /**
  * Returns the scopes that have rules or edits, and the given ones.
@@ -101,7 +105,10 @@ export const isEmpty = (rules) => ruleNames.every((name) => rules[name] === unde
  */
 export const knownScopes = (...extraScopes) => [
   ...new Map(
-    [...draft.all, ...unsaved().map((each) => each.scope), ...extraScopes].map((each) => [keyOf(each), scopeOf(each)]),
+    [...draft.all, ...unsavedEdits().map((each) => each.scope), ...extraScopes].map((each) => [
+      scopeKey(each),
+      scopeOf(each),
+    ]),
   ).values(),
 ];
 
@@ -133,7 +140,7 @@ const dayNumbers = (scope) =>
  */
 export const layersOn = (day, days = [weekdayOf(day)]) =>
   knownScopes()
-    .map((each) => edited(each))
+    .map((each) => editedRulesOf(each))
     .filter((each) => scopeFields.slice(0, 3).every((name) => !each[name] || each[name] === draft.scope[name]))
     .filter((each) => !each.first_day || (each.first_day <= day && day <= (each.last_day ?? '')))
     .filter((each) => days.every((name) => daysOf(each).includes(name)))
@@ -142,8 +149,8 @@ export const layersOn = (day, days = [weekdayOf(day)]) =>
 /**
  * Returns the selected scope's rule set, followed by the rule sets from which it inherits. Unsaved edits are included.
  */
-export function layers() {
-  const ownRules = edited();
+export function selectedLayers() {
+  const ownRules = editedRulesOf();
   return [
     ownRules,
     ...layersOn(ownRules.first_day ?? '', daysOf(ownRules)).filter((each) => byPrecedence(ownRules, each) < 0),
@@ -151,10 +158,10 @@ export function layers() {
 }
 
 /** @param {string} name @param {Rules[]} ruleLayers */
-export const sourceOf = (name, ruleLayers) => ruleLayers.find((each) => each[name] !== undefined);
+export const definingLayer = (name, ruleLayers) => ruleLayers.find((each) => each[name] !== undefined);
 
 /** @param {string} name @param {Scope} scope */
-export const setTime = (name, scope) =>
+export const ruleChangeTime = (name, scope) =>
   draft.sources.find((each) => each.rule === name && isSameScope(each, scope))?.set_time;
 
 /** @param {Scope} scope */
@@ -162,7 +169,7 @@ export const scopeName = (scope) =>
   [
     scope.area ? areaName(scope.area) : scope.branch ? branchName() : say('staff.all-libraries'),
     scope.group && say('staff.group-named', { group: scope.group }),
-    scope.first_day && scope.last_day && `${calendarDay(scope.first_day)} – ${calendarDay(scope.last_day)}`,
+    scope.first_day && scope.last_day && `${formatDate(scope.first_day)} – ${formatDate(scope.last_day)}`,
     scope.weekdays && weekdayList(scope.weekdays, 'short'),
   ]
     .filter(Boolean)

@@ -1,12 +1,12 @@
 /** Lists the booking rules that apply to the selected scope, and lets staff find the others. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { date, libraryNow } from '../../times.js';
-import { count, say } from '../../words.js';
+import { isoDate, libraryNow } from '../../times.js';
+import { sayCount, say } from '../../words.js';
 import { show } from '../desk.js';
-import { value } from '../parts.js';
+import { inputValue } from '../parts.js';
 import { catalogue, findRules, ruleLabel, ruleNames, topics, topicTitle } from './rule-catalogue.js';
-import { draft, edit, editsOf, isLimitedToDays, layers, layersOn, sourceOf } from './rule-draft.js';
+import { draft, editRule, editsOf, isLimitedToDays, selectedLayers, layersOn, definingLayer } from './rule-draft.js';
 import { focusRule, ruleRow } from './rule-row.js';
 
 /** The rules that are offered without a search. */
@@ -20,7 +20,7 @@ export const ruleSearch = () => html`
   <input type="search" id="rule-search" autocomplete="off" maxlength="200" aria-label=${say('rules.search')}
     placeholder=${say('rules.search')} .value=${filter.query} @keydown=${focusFirstResult}
     @input=${(/** @type {Event} */ event) => {
-      filter.query = value(event);
+      filter.query = inputValue(event);
       show();
     }}>`;
 
@@ -34,7 +34,7 @@ function focusFirstResult(event) {
 
 /** Renders the rules by topic. Hidden rules leave a placeholder, so that inputs keep the focus when a rule appears. */
 export function ruleList() {
-  const ruleLayers = layers();
+  const ruleLayers = selectedLayers();
   const isSearching = Boolean(filter.query.trim());
   const visibleRules = new Set(
     isSearching ? matchingRules(ruleLayers) : filter.showsAll ? ruleNames : relevantRules(ruleLayers),
@@ -47,7 +47,7 @@ export function ruleList() {
   return html`
     <div class="rule-offers">
       <span class="small ${isSearching ? '' : 'unseen'}" role="status">${
-        isSearching ? count('rules.found', visibleRules.size) : ''
+        isSearching ? sayCount('rules.found', visibleRules.size) : ''
       }</span>
       ${suggestedRules.map((name) =>
         isSearching || visibleRules.has(name)
@@ -85,8 +85,8 @@ function matchingRules(ruleLayers) {
  * @param {import('./rule-draft.js').Rules[]} ruleLayers
  */
 function relevantRules(ruleLayers) {
-  const valueOf = (/** @type {string} */ name) => sourceOf(name, ruleLayers)?.[name];
-  const todayLayers = isLimitedToDays(draft.scope) ? [] : layersOn(date(libraryNow()));
+  const valueOf = (/** @type {string} */ name) => definingLayer(name, ruleLayers)?.[name];
+  const todayLayers = isLimitedToDays(draft.scope) ? [] : layersOn(isoDate(libraryNow()));
   /** @type {Record<string, unknown>} */
   const isReplaced = {
     check_in_late_minutes: valueOf('no_check_in'),
@@ -96,7 +96,7 @@ function relevantRules(ruleLayers) {
   return ruleNames.filter((name) => {
     const { needs, byDefault } = catalogue[name];
     return (
-      sourceOf(name, [...ruleLayers, ...todayLayers])
+      definingLayer(name, [...ruleLayers, ...todayLayers])
       || name in (editsOf()?.typed ?? {})
       || (byDefault !== undefined && !isReplaced[name] && (!needs || (valueOf(needs) ?? 'none') !== 'none'))
       || (name === 'networks' && valueOf('presence') === 'network')
@@ -106,7 +106,7 @@ function relevantRules(ruleLayers) {
 
 /** @param {string} name */
 function add(name) {
-  edit(name, undefined);
+  editRule(name, undefined);
   show();
   focusRule(name);
 }

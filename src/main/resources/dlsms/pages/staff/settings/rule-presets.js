@@ -3,11 +3,11 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { say, texts } from '../../words.js';
-import { attempt, close, desk, open } from '../desk.js';
+import { attempt, dismissDialog, desk, showDialog } from '../desk.js';
 import { areaChoices, field, form, select } from '../parts.js';
 import { ruleLabel, ruleNames, valueText } from './rule-catalogue.js';
-import { checkDays, invalid } from './rule-changes.js';
-import { draft, edit, scopeName, scopeOf } from './rule-draft.js';
+import { checkDays, validationProblem } from './rule-changes.js';
+import { draft, editRule, scopeName, scopeOf } from './rule-draft.js';
 import { dayFields, checkedWeekdays, weekdayBoxes } from './rule-scopes.js';
 
 /** @typedef {import('./rule-draft.js').Rules} Rules */
@@ -42,7 +42,7 @@ export const choosePreset = (selectScope) =>
       <li><button type="button" value=${each.name} ?autofocus=${each.name === commonPresets[0]}
         @click=${() => showPreset(each, selectScope)}>${each.title} <small>${summary(each)}</small></button></li>`,
       )}</ul>`;
-    open(() =>
+    showDialog(() =>
       form(
         say('rules.presets'),
         html`${list(true)}
@@ -78,7 +78,7 @@ function summary({ parts }) {
 
 /** @param {Preset} preset @param {(scope: Scope) => unknown} selectScope */
 const showPreset = ({ title, parts }, selectScope) =>
-  open(() =>
+  showDialog(() =>
     form(
       title,
       html`
@@ -104,12 +104,12 @@ const showPreset = ({ title, parts }, selectScope) =>
               : [];
           });
           if (!chosenParts.length) {
-            throw invalid(say('rules.preset-incomplete'));
+            throw validationProblem(say('rules.preset-incomplete'));
           }
           chosenParts.forEach(({ part, scope }) =>
-            namesIn(part).forEach((name) => edit(name, part[name], undefined, scope)),
+            namesIn(part).forEach((name) => editRule(name, part[name], undefined, scope)),
           );
-          close();
+          dismissDialog();
           await selectScope(chosenParts[0].scope);
         },
       },

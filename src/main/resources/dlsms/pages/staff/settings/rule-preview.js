@@ -3,12 +3,21 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { Problem } from '../../api.js';
 import { ruleLists } from '../../student/account/rules.js';
-import { date, libraryNow } from '../../times.js';
-import { count, say } from '../../words.js';
+import { isoDate, libraryNow } from '../../times.js';
+import { sayCount, say } from '../../words.js';
 import { show } from '../desk.js';
 import { catalogue, ruleLabel, ruleNames, valueError } from './rule-catalogue.js';
-import { tryChanges } from './rule-changes.js';
-import { changedFields, draft, edited, layers, scopeOf, setTime, sourceOf, unsaved } from './rule-draft.js';
+import { runTrial } from './rule-changes.js';
+import {
+  changedFields,
+  draft,
+  editedRulesOf,
+  selectedLayers,
+  scopeOf,
+  ruleChangeTime,
+  definingLayer,
+  unsavedEdits,
+} from './rule-draft.js';
 
 /** @typedef {import('../../words.js').Text} Text */
 
@@ -57,23 +66,23 @@ let latestTrial = { edits: '' };
 
 const fingerprint = () =>
   JSON.stringify(
-    unsaved().map((each) => edited(each.scope)),
+    unsavedEdits().map((each) => editedRulesOf(each.scope)),
     (name, value) => (name === 'explanation' ? undefined : value),
   );
 
 /** Schedules a trial if the edits have changed since the last one. */
-export function refreshEffect() {
+export function scheduleTrial() {
   if (latestTrial.edits === fingerprint()) {
     return;
   }
   latestTrial = { edits: fingerprint() };
   const thisTrial = latestTrial;
   setTimeout(async () => {
-    if (thisTrial !== latestTrial || !unsaved().length) {
+    if (thisTrial !== latestTrial || !unsavedEdits().length) {
       return;
     }
     try {
-      thisTrial.trial = await tryChanges();
+      thisTrial.trial = await runTrial();
     } catch (error) {
       if (!(error instanceof Problem)) {
         throw error;
@@ -84,7 +93,7 @@ export function refreshEffect() {
   }, debounceMillis);
 }
 
-export function effect() {
+export function trialView() {
   const { trial, error } = latestTrial.edits === fingerprint() ? latestTrial : { trial: undefined, error: undefined };
   if (!trial) {
     return html`<p class="small">${error ?? say('rules.trying')}</p>`;
@@ -94,10 +103,12 @@ export function effect() {
     return nothing;
   }
   const hours = Math.round(Number(trial.freed_minutes ?? 0) / 60);
-  const hasFutureDays = unsaved().some((each) => (edited(each.scope).first_day ?? '') > date(libraryNow()));
+  const hasFutureDays = unsavedEdits().some(
+    (each) => (editedRulesOf(each.scope).first_day ?? '') > isoDate(libraryNow()),
+  );
   return html`
     ${hasFutureDays ? html`<p class="small">${say('staff.effect-all-days')}</p>` : nothing}
-    <p>${refusedCount ? count('rules.effect', totalCount, { refused: refusedCount }) : say('rules.effect-none')}</p>
+    <p>${refusedCount ? sayCount('rules.effect', totalCount, { refused: refusedCount }) : say('rules.effect-none')}</p>
     ${
       refusedCount
         ? html`<ul>${trial.reasons?.map(
@@ -106,7 +117,7 @@ export function effect() {
           )}</ul>`
         : nothing
     }
-    ${hours ? html`<p class="small">${count('staff.freed', hours)}</p>` : nothing}
+    ${hours ? html`<p class="small">${sayCount('staff.freed', hours)}</p>` : nothing}
     ${
       trial.untried_rules?.length
         ? html`<details><summary class="small">${say('staff.effect-untried')}</summary>
@@ -116,14 +127,14 @@ export function effect() {
 }
 
 /** Renders the selected scope's rules as the students' page will, leaving out values that are still being typed. */
-export function studentText() {
-  const ruleLayers = layers();
+export function studentPreview() {
+  const ruleLayers = selectedLayers();
   /** @type {import('./rule-draft.js').Rules} */
   const rules = { sources: [] };
   for (const name of ruleNames) {
-    const source = sourceOf(name, ruleLayers);
+    const source = definingLayer(name, ruleLayers);
     if (source && !valueError(name, source[name])) {
-      const setAt = changedFields(source).includes(name) ? undefined : setTime(name, source);
+      const setAt = changedFields(source).includes(name) ? undefined : ruleChangeTime(name, source);
       rules[name] = catalogue[name].kind === 'list' ? normaliseList(name, source[name]) : source[name];
       rules.sources?.push(
         /** @type {import('../desk.js').Schemas['RuleSource']} */ ({

@@ -1,10 +1,10 @@
 /** Renders one booking rule: its label, its input, and where its value comes from. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { date, fullDate, libraryNow, time } from '../../times.js';
+import { isoDate, formatFullDate, libraryNow, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { show } from '../desk.js';
-import { value } from '../parts.js';
+import { inputValue } from '../parts.js';
 import {
   bestUnit,
   catalogue,
@@ -19,14 +19,14 @@ import {
 import {
   changedFields,
   draft,
-  edit,
+  editRule,
   editsOf,
   isLimitedToDays,
   layersOn,
-  saved,
+  savedRulesOf,
   scopeName,
-  setTime,
-  sourceOf,
+  ruleChangeTime,
+  definingLayer,
 } from './rule-draft.js';
 
 /** @typedef {import('./rule-catalogue.js').Value} Value */
@@ -41,7 +41,7 @@ export const focusRule = (name) => document.getElementById(`rule-${name}`)?.focu
 export function ruleRow(name, layers) {
   const { choices, byDefault: defaultValue, example } = catalogue[name];
   const ownValue = layers[0][name];
-  const parent = sourceOf(name, layers.slice(1));
+  const parent = definingLayer(name, layers.slice(1));
   const inheritedValue = parent?.[name] ?? defaultValue;
   const isChanged = changedFields().includes(name);
   const error = valueError(name, ownValue);
@@ -55,7 +55,7 @@ export function ruleRow(name, layers) {
       <p class="small rule-origin"><span id="origin-${name}">${origin(name, ownValue, parent)}</span>
         ${
           isChanged
-            ? action(name, say('staff.undo'), saved()?.[name])
+            ? action(name, say('staff.undo'), savedRulesOf()?.[name])
             : ownValue !== undefined
               ? action(name, say('staff.remove'), undefined)
               : nothing
@@ -73,10 +73,10 @@ export function ruleRow(name, layers) {
  */
 function noEffectReason(name, layers) {
   const { needs: requiredRule } = catalogue[name];
-  if (requiredRule && layers[0][name] && !sourceOf(requiredRule, layers)) {
+  if (requiredRule && layers[0][name] && !definingLayer(requiredRule, layers)) {
     return say('rules.needs', { rule: ruleLabel(requiredRule) });
   }
-  const todaySource = isLimitedToDays(draft.scope) ? undefined : sourceOf(name, layersOn(date(libraryNow())));
+  const todaySource = isLimitedToDays(draft.scope) ? undefined : definingLayer(name, layersOn(isoDate(libraryNow())));
   return todaySource && isLimitedToDays(todaySource)
     ? say('rules.overridden', { value: valueText(name, todaySource[name]), scope: scopeName(todaySource) })
     : '';
@@ -86,12 +86,12 @@ function noEffectReason(name, layers) {
 function origin(name, ownValue, parent) {
   const { byDefault: defaultValue } = catalogue[name];
   if (changedFields().includes(name)) {
-    const previousValue = saved()?.[name] ?? parent?.[name] ?? defaultValue;
+    const previousValue = savedRulesOf()?.[name] ?? parent?.[name] ?? defaultValue;
     return previousValue === undefined ? say('rules.new') : say('rules.was', { value: valueText(name, previousValue) });
   }
   if (ownValue !== undefined) {
-    const setAt = setTime(name, draft.scope);
-    return setAt ? say('rules.since', { day: fullDate(time(setAt)) }) : '';
+    const setAt = ruleChangeTime(name, draft.scope);
+    return setAt ? say('rules.since', { day: formatFullDate(parseTime(setAt)) }) : '';
   }
   if (parent) {
     return parent.branch || parent.group || isLimitedToDays(parent)
@@ -111,7 +111,7 @@ const action = (name, text, newValue) => html`
 
 /** @param {string} name @param {Value} newValue @param {Typed} [rawInput] */
 function change(name, newValue, rawInput) {
-  edit(name, newValue, rawInput);
+  editRule(name, newValue, rawInput);
   show();
 }
 
@@ -122,11 +122,11 @@ const describedByIds = (name) => `unit-${name} hint-${name} origin-${name} warni
 function choice(name, ownValue, inheritedValue, layers) {
   const { choices = [], needs: requiredRule, brings: suggestedValues = {} } = catalogue[name];
   const choose = (/** @type {Event} */ event) => {
-    const newValue = choices.find((each) => String(each) === value(event));
-    if (newValue && requiredRule && !sourceOf(requiredRule, layers)) {
+    const newValue = choices.find((each) => String(each) === inputValue(event));
+    if (newValue && requiredRule && !definingLayer(requiredRule, layers)) {
       Object.keys(suggestedValues)
-        .filter((other) => !sourceOf(other, layers))
-        .forEach((other) => edit(other, suggestedValues[other]));
+        .filter((other) => !definingLayer(other, layers))
+        .forEach((other) => editRule(other, suggestedValues[other]));
     }
     change(name, newValue);
   };
@@ -156,12 +156,12 @@ function input(name, ownValue, inheritedValue) {
       dir=${isText(name) ? 'auto' : nothing} maxlength=${kind === 'text' ? max : nothing}
       aria-describedby=${describedByIds(name)} aria-invalid=${Boolean(valueError(name, ownValue))} .value=${text}
       placeholder=${(ownValue ?? inheritedValue) === '' ? say('rules.off') : toFieldValue(inheritedValue)}
-      @input=${(/** @type {Event} */ event) => enter({ text: value(event), unit })}>
+      @input=${(/** @type {Event} */ event) => enter({ text: inputValue(event), unit })}>
     ${
       units.length > 1
         ? html`
       <select name="${name}-unit" aria-label=${say('rules.unit', { rule: ruleLabel(name) })}
-          @input=${(/** @type {Event} */ event) => enter({ text, unit: /** @type {Unit} */ (value(event)) })}>
+          @input=${(/** @type {Event} */ event) => enter({ text, unit: /** @type {Unit} */ (inputValue(event)) })}>
         ${units.map(
           (each) => html`
           <option value=${each} .selected=${each === unit}>${unitName(each, amount)}</option>`,

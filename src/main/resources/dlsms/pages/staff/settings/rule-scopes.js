@@ -1,12 +1,12 @@
 /** Lets staff choose whose booking rules they edit: those of a place, a group of users, a period or weekdays. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { weekday, weekdays } from '../../times.js';
+import { formatWeekday, weekdays } from '../../times.js';
 import { byName, say } from '../../words.js';
-import { branchName, close, desk, open, worksEverywhere } from '../desk.js';
+import { branchName, dismissDialog, desk, showDialog, worksEverywhere } from '../desk.js';
 import { areaChoices, checkbox, field, form, select } from '../parts.js';
 import { checkDays } from './rule-changes.js';
-import { changedFields, draft, isSameScope, keyOf, knownScopes, scopeName } from './rule-draft.js';
+import { changedFields, draft, isSameScope, scopeKey, knownScopes, scopeName } from './rule-draft.js';
 
 /** @typedef {import('./rule-draft.js').Scope} Scope */
 
@@ -14,7 +14,7 @@ import { changedFields, draft, isSameScope, keyOf, knownScopes, scopeName } from
 export function scopeChips(selectScope) {
   const scopes = knownScopes({ branch: desk.branch }, draft.scope, ...(desk.branches.length > 1 ? [{}] : []))
     .filter((each) => (each.branch ? each.branch === desk.branch : worksEverywhere()))
-    .sort((one, other) => byName(keyOf(one), keyOf(other)));
+    .sort((one, other) => byName(scopeKey(one), scopeKey(other)));
   return html`
     <div class="rule-scopes" role="group" aria-label=${say('rules.scopes')}>
       ${scopes.map(
@@ -47,7 +47,7 @@ function addScope(selectScope) {
         .filter(Boolean),
     ),
   ];
-  open(() =>
+  showDialog(() =>
     form(
       say('rules.add-scope'),
       html`
@@ -65,7 +65,7 @@ function addScope(selectScope) {
           if (rest.first_day || rest.last_day) {
             checkDays(rest);
           }
-          close();
+          dismissDialog();
           await selectScope({ ...places.find((each) => each.id === place), ...rest, weekdays: checkedWeekdays(rest) });
         },
       },
@@ -82,7 +82,7 @@ export const dayFields = (prefix = '') => html`
 export const weekdayBoxes = (prefix = '', checkedDays = []) => html`
   <fieldset class="rule-weekdays"><legend>${say('rules.weekdays')}</legend>
     ${weekdays.map((day, at) =>
-      checkbox(weekday(at + 1, 'short'), prefix + day, checkedDays.includes(day)),
+      checkbox(formatWeekday(at + 1, 'short'), prefix + day, checkedDays.includes(day)),
     )}</fieldset>`;
 
 /** Returns the days that staff have ticked in `weekdayBoxes`. @param {Record<string, string>} values */

@@ -2,31 +2,31 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { firstOn } from '../../student/reservations/slots.js';
-import { date, libraryNow } from '../../times.js';
-import { count, say } from '../../words.js';
+import { firstDateOn } from '../../student/reservations/slots.js';
+import { isoDate, libraryNow } from '../../times.js';
+import { sayCount, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { attempt, selectBranch, desk, refreshInBackground, branchPath, show } from '../desk.js';
-import { field, submittedValues, value } from '../parts.js';
+import { field, submittedValues, inputValue } from '../parts.js';
 import { refreshSteps } from './first-steps.js';
 import { ruleNames } from './rule-catalogue.js';
 import { loadRules, saveChanges } from './rule-changes.js';
 import {
   changedFields,
   draft,
-  edit,
-  edited,
+  editRule,
+  editedRulesOf,
   isLimitedToDays,
-  isEmpty,
+  hasNoRules,
   isSameScope,
   scopeOf,
-  unsaved,
+  unsavedEdits,
 } from './rule-draft.js';
 import { clearFilter, ruleList, ruleSearch } from './rule-list.js';
 import { choosePreset } from './rule-presets.js';
-import { effect, refreshEffect, studentText } from './rule-preview.js';
+import { trialView, scheduleTrial, studentPreview } from './rule-preview.js';
 import { scopeChips } from './rule-scopes.js';
-import { isLoaded, load, loaded } from '../view-state.js';
+import { isLoaded, loadPageData, withPageData } from '../view-state.js';
 
 /** @typedef {import('./rule-draft.js').Scope} Scope */
 
@@ -39,22 +39,22 @@ const state = {
 };
 
 /** @type {import('../desk.js').Page} */
-export const rules = {
+export const rulesPage = {
   enter() {
     if (state.editor !== desk.user?.id) {
       state.editor = desk.user?.id;
       draft.edits.clear();
     }
-    selectScope({ branch: desk.branch }, load);
+    selectScope({ branch: desk.branch }, loadPageData);
   },
   view: () => html`
     <div class="title"><h1>${say('staff.rules')}</h1>${isLoaded() ? scopeChips(selectScope) : nothing}</div>
-    ${loaded(editor)}`,
-  drawn: refreshEffect,
+    ${withPageData(editor)}`,
+  drawn: scheduleTrial,
 };
 
 addEventListener('beforeunload', (event) => {
-  if (state.editor === desk.user?.id && unsaved().length) {
+  if (state.editor === desk.user?.id && unsavedEdits().length) {
     event.preventDefault();
   }
 });
@@ -69,7 +69,7 @@ function selectScope(scope, request = refreshInBackground) {
 
 async function refresh() {
   const { scope } = draft;
-  const day = isLimitedToDays(scope) ? firstOn(scope.first_day || date(libraryNow()), scope.weekdays) : '';
+  const day = isLimitedToDays(scope) ? firstDateOn(scope.first_day || isoDate(libraryNow()), scope.weekdays) : '';
   const query = new URLSearchParams({ area: scope.area ?? '', group: scope.group ?? '', day });
   const [effectiveRules] = await Promise.all([ask(`${branchPath(desk.branch)}/bookingRules?${query}`), loadRules()]);
   if (scope === draft.scope) {
@@ -78,15 +78,19 @@ async function refresh() {
 }
 
 function editor() {
-  const changeCount = unsaved().flatMap((each) => changedFields(each.scope)).length;
-  const status = changeCount ? count('rules.unsaved', changeCount) : say('rules.saved');
+  const changeCount = unsavedEdits().flatMap((each) => changedFields(each.scope)).length;
+  const status = changeCount ? sayCount('rules.unsaved', changeCount) : say('rules.saved');
   return html`
     <form class="rule-editor" novalidate @submit=${save}>
       <div>
         <div class="rule-tools">${ruleSearch()}
           <button type="button" @click=${() => choosePreset(selectScope)}>${say('rules.presets')}</button></div>
         ${ruleList()}
-        ${draft.scope.first_day || !isEmpty(edited()) || edited().explanation ? scopeDetails() : nothing}
+        ${
+          draft.scope.first_day || !hasNoRules(editedRulesOf()) || editedRulesOf().explanation
+            ? scopeDetails()
+            : nothing
+        }
         ${
           changeCount
             ? html`
@@ -97,7 +101,7 @@ function editor() {
       <div class="rule-side">
         <section class="card effect" id="rule-status" tabindex="-1"><h2>${status}</h2>
           ${changedScopes()}
-          <div aria-live="polite">${changeCount ? effect() : nothing}</div>
+          <div aria-live="polite">${changeCount ? trialView() : nothing}</div>
           <p class="small">${say('rules.who-is-exempt')}</p>
           ${
             changeCount
@@ -108,7 +112,7 @@ function editor() {
               : nothing
           }</section>
         <section class="card student-text" tabindex="0" aria-labelledby="student-text">
-          <h2 id="student-text">${say('rules.student-text')}</h2>${studentText()}</section></div>
+          <h2 id="student-text">${say('rules.student-text')}</h2>${studentPreview()}</section></div>
     </form>`;
 }
 
@@ -124,7 +128,7 @@ const scopeDetails = () => html`
     }
     ${textField('staff.explanation', 'explanation')}
     ${
-      isEmpty(edited())
+      hasNoRules(editedRulesOf())
         ? nothing
         : html`
       <p><button type="button" class="rule-link" @click=${removeAll}>${say('rules.remove-all')}</button></p>`
@@ -135,11 +139,11 @@ const scopeDetails = () => html`
 function textField(label, name) {
   const isDate = name !== 'explanation';
   const onInput = (/** @type {Event} */ event) => {
-    edit(name, value(event));
+    editRule(name, inputValue(event));
     show();
   };
   // Assigning a date input's value would interrupt typing, so it is assigned only if it differs.
-  const text = edited()[name] ?? '';
+  const text = editedRulesOf()[name] ?? '';
   const input = /** @type {HTMLInputElement | null} */ (document.getElementById(`rule-${name}`));
   if (input && input.value !== text) {
     input.value = text;
@@ -151,18 +155,18 @@ function textField(label, name) {
 }
 
 function removeAll() {
-  ruleNames.filter((name) => edited()[name] !== undefined).forEach((name) => edit(name, undefined));
-  edit('explanation', '');
+  ruleNames.filter((name) => editedRulesOf()[name] !== undefined).forEach((name) => editRule(name, undefined));
+  editRule('explanation', '');
   show();
   focusStatus();
 }
 
 /** Lists the scopes that have unsaved edits. Renders nothing if all edits are in the selected scope. */
 const changedScopes = () =>
-  unsaved().every((each) => isSameScope(each.scope, draft.scope))
+  unsavedEdits().every((each) => isSameScope(each.scope, draft.scope))
     ? nothing
     : html`
-  <ul class="changed-scopes">${unsaved().map(
+  <ul class="changed-scopes">${unsavedEdits().map(
     ({ scope, title }) => html`
     <li><button type="button" class="rule-link" @click=${() => openScope(scope)}>${title}</button>
       ${changedFields(scope).length}</li>`,
@@ -183,7 +187,7 @@ const openScope = (scope) =>
 function save(event) {
   const { reason } = submittedValues(event);
   return (
-    unsaved().length
+    unsavedEdits().length
     && attempt(async () => {
       await saveChanges(reason);
       focusStatus();

@@ -3,7 +3,7 @@
 import { html } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { show } from '../desk.js';
-import { value } from '../parts.js';
+import { inputValue } from '../parts.js';
 
 /** @typedef {{opens: string, closes: string}} Span */
 
@@ -14,7 +14,7 @@ import { value } from '../parts.js';
 const toFieldTime = (text) => (text === '24:00' ? '00:00' : (text ?? ''));
 
 /** @param {{opens?: string, closes?: string}} open @returns {Span} */
-export const span = (open) => ({ opens: toFieldTime(open.opens), closes: toFieldTime(open.closes) });
+export const toSpan = (open) => ({ opens: toFieldTime(open.opens), closes: toFieldTime(open.closes) });
 
 /**
  * @param {Span[]} spans modified in place
@@ -36,7 +36,7 @@ export const spanFields = (spans, day) =>
 const field = (each, name, day) => html`
   <input type="time" required .value=${each[name]} aria-label="${day}: ${say(`staff.${name}`)}"
     @change=${(/** @type {Event} */ event) => {
-      each[name] = value(event);
+      each[name] = inputValue(event);
     }}>`;
 
 /** @param {string} day @param {() => void} add */

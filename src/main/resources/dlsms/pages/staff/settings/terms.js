@@ -3,9 +3,9 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
 import { languageName, languages, say } from '../../words.js';
-import { attempt, close, open, show } from '../desk.js';
-import { field, form, value } from '../parts.js';
-import { load, loaded } from '../view-state.js';
+import { attempt, dismissDialog, showDialog, show } from '../desk.js';
+import { field, form, inputValue } from '../parts.js';
+import { loadPageData, withPageData } from '../view-state.js';
 import { mergeDraft } from './draft.js';
 
 const textCharactersMax = 20_000;
@@ -32,11 +32,11 @@ function useTerms({ version, text, url, translations }) {
 const read = async () => useTerms(await ask('/v1/terms'));
 
 /** @type {import('../desk.js').Page} */
-export const terms = {
-  enter: () => load(read),
+export const termsPage = {
+  enter: () => loadPageData(read),
   view: () => html`
     <p class="lead">${say('staff.terms-how')}</p>
-    ${loaded(() => (state.saved ? editor(state.saved) : nothing))}`,
+    ${withPageData(() => (state.saved ? editor(state.saved) : nothing))}`,
 };
 
 /** @param {Fields} saved */
@@ -80,7 +80,7 @@ function editor(saved) {
 
 /** @param {Event} event */
 function onInput(event) {
-  state.draft = { ...state.draft, [/** @type {HTMLInputElement} */ (event.target).name]: value(event) };
+  state.draft = { ...state.draft, [/** @type {HTMLInputElement} */ (event.target).name]: inputValue(event) };
   show();
 }
 
@@ -124,16 +124,16 @@ function publish() {
   }
   document.querySelector('.terms-editor details')?.setAttribute('open', '');
   const question = say('staff.terms-unchanged', { languages: unchangedTags.map(languageName).join(', ') });
-  return open(() =>
+  return showDialog(() =>
     form(
       say('staff.terms-publish-new'),
       html`<p>${question}</p>`,
       {
         text: say('staff.terms-publish-anyway'),
         said: say('staff.terms-published'),
-        send: () => saveDraft(false).then(close),
+        send: () => saveDraft(false).then(dismissDialog),
       },
-      html`<button type="button" @click=${close}>${say('staff.terms-edit-translations')}</button>`,
+      html`<button type="button" @click=${dismissDialog}>${say('staff.terms-edit-translations')}</button>`,
     ),
   );
 }
@@ -141,10 +141,10 @@ function publish() {
 const saveCorrection = () => attempt(() => saveDraft(true), say('staff.terms-corrected'));
 
 const remove = () =>
-  open(() =>
+  showDialog(() =>
     form(say('staff.terms-remove'), html`<p>${say('staff.terms-remove-what')}</p>`, {
       text: say('staff.terms-remove'),
       said: say('staff.terms-removed'),
-      send: () => save({}).then(close),
+      send: () => save({}).then(dismissDialog),
     }),
   );

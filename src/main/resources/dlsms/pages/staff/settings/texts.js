@@ -3,10 +3,10 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
 import { saveFile } from '../../save-file.js';
-import { count, language, toSearchText, say } from '../../words.js';
-import { attempt, close, refreshInBackground, open, show } from '../desk.js';
-import { field, form, inBase64, value } from '../parts.js';
-import { load, loaded } from '../view-state.js';
+import { sayCount, language, toSearchText, say } from '../../words.js';
+import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../desk.js';
+import { field, form, toBase64, inputValue } from '../parts.js';
+import { loadPageData, withPageData } from '../view-state.js';
 
 /** @typedef {Required<import('../desk.js').Schemas['TextForm']>} Form */
 /** @typedef {Omit<Required<import('../desk.js').Schemas['TextEntry']>, 'forms'> & {forms: Form[]}} Entry */
@@ -43,10 +43,10 @@ async function read(tag = state.language) {
 
 /** @type {import('../desk.js').Page} */
 export const textsPage = {
-  enter: () => load(read),
+  enter: () => loadPageData(read),
   view: () => html`
     <p class="lead">${say('texts.how')}</p>
-    ${loaded(() => html`<div class="own-texts">${languageCard()}${paragraphCard()}${searchCard()}</div>`)}`,
+    ${withPageData(() => html`<div class="own-texts">${languageCard()}${paragraphCard()}${searchCard()}</div>`)}`,
 };
 
 /** @param {Entry} entry */
@@ -62,14 +62,14 @@ function languageCard() {
     <section class="card">
       <label class="field">${say('staff.language')}
         <select name="language" @change=${(/** @type {Event} */ event) =>
-          refreshInBackground(() => read(value(event)))}>
+          refreshInBackground(() => read(inputValue(event)))}>
           ${Object.entries(state.languages).map(
             ([tag, name]) => html`
             <option value=${tag} lang=${tag} .selected=${tag === state.language}>${name}</option>`,
           )}</select></label>
       ${
         untranslatedCount
-          ? html`<p class="coverage">${count('texts.missing', untranslatedCount, { total })}</p>`
+          ? html`<p class="coverage">${sayCount('texts.missing', untranslatedCount, { total })}</p>`
           : nothing
       }
       <div class="row">
@@ -116,7 +116,7 @@ function searchCard() {
       <label class="field">${say('texts.search')}
         <input type="search" name="query" autocomplete="off" .value=${state.query}
           @input=${(/** @type {Event} */ event) => {
-            state.query = value(event);
+            state.query = inputValue(event);
             show();
           }}></label>
       ${
@@ -130,7 +130,7 @@ function searchCard() {
           ${say('texts.only-untranslated')}</label>`
           : nothing
       }
-      <p class="small" role="status">${count(isSearch ? 'texts.found' : 'texts.own', results.length)}</p>
+      <p class="small" role="status">${sayCount(isSearch ? 'texts.found' : 'texts.own', results.length)}</p>
       ${results.length ? html`<ul>${results.slice(0, resultsShownMax).map(row)}</ul>` : nothing}
       ${
         results.length > resultsShownMax
@@ -166,7 +166,7 @@ function pluralFormLabel(entry, each) {
 function edit(entry) {
   const defaultText = entry.forms[entry.forms.length - 1].default_text;
   const save = (/** @type {Record<string, string>} */ texts) => change(path(), 'PATCH', { texts });
-  open(() =>
+  showDialog(() =>
     form(
       say(entry.key === paragraphKey ? 'texts.paragraph' : 'texts.edit'),
       html`
@@ -198,7 +198,7 @@ const download = () =>
 
 /** @param {string} tag empty for a new language */
 function upload(tag) {
-  open(() =>
+  showDialog(() =>
     form(
       say(tag ? 'texts.upload' : 'texts.add'),
       html`
@@ -220,7 +220,7 @@ function upload(tag) {
           if (file.size > fileBytesMax) {
             throw new Problem(400, { detail: say('texts.too-large', { max: fileBytesMax / 1_000 }) });
           }
-          await change(`${path(tag || values.tag)}/file`, 'POST', { content: await inBase64(file) });
+          await change(`${path(tag || values.tag)}/file`, 'POST', { content: await toBase64(file) });
           Object.assign(state, { query: '', showsUntranslated: false });
         },
       },
@@ -231,14 +231,14 @@ function upload(tag) {
 const removalLabel = () => say(state.bundled ? 'texts.reset-all' : 'texts.remove');
 
 function remove() {
-  open(() =>
+  showDialog(() =>
     form(removalLabel(), html`<p>${say('texts.remove-how', { language: state.languages[state.language] })}</p>`, {
       text: removalLabel(),
       said: say('texts.saved'),
       send: async () => {
         await ask(path(), { verb: 'DELETE' });
         await read(state.bundled ? state.language : 'en');
-        close();
+        dismissDialog();
       },
     }),
   );
@@ -256,5 +256,5 @@ async function change(requestPath, verb, body) {
       : error;
   });
   await read(response.language);
-  close();
+  dismissDialog();
 }

@@ -3,14 +3,23 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
-import { previewedHours } from '../change-preview.js';
-import { allHours, selectBranch, close, desk, open, refreshAreas, refreshBranches, zoneOf } from '../desk.js';
-import { cancelBox, form } from '../parts.js';
+import { hoursChangeWithPreview } from '../change-preview.js';
+import {
+  fetchAllHours,
+  selectBranch,
+  dismissDialog,
+  desk,
+  showDialog,
+  refreshAreas,
+  refreshBranches,
+  zoneOf,
+} from '../desk.js';
+import { cancelConflictsBox, form } from '../parts.js';
 
 export const browserZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 /** Returns the zone to propose for a new branch: the one that is set for all branches, or else the browser's. */
-export const proposedZone = async () => zoneOf(await allHours()) ?? browserZone();
+export const proposedZone = async () => zoneOf(await fetchAllHours()) ?? browserZone();
 
 /** Time zone suggestions, if the browser provides any. Staff can also type a zone. */
 const suggestions = 'supportedValuesOf' in Intl ? Intl.supportedValuesOf('timeZone') : [];
@@ -64,7 +73,7 @@ export async function setUpNewBranches(zone) {
   await refreshBranches();
   const newBranchIds = desk.branches.map((each) => each.id).filter((id) => !oldBranchIds.includes(id));
   try {
-    const hours = newBranchIds.length ? await allHours() : [];
+    const hours = newBranchIds.length ? await fetchAllHours() : [];
     for (const branch of newBranchIds) {
       if (zone && zoneOf(hours, branch) !== zone) {
         await ask('/v1/openingHours:set', { verb: 'POST', body: withZone(hours, branch, zone) });
@@ -72,7 +81,7 @@ export async function setUpNewBranches(zone) {
     }
   } finally {
     await (newBranchIds.length ? selectBranch(newBranchIds[0]) : refreshAreas());
-    close();
+    dismissDialog();
   }
 }
 
@@ -84,20 +93,20 @@ export const zoneNotice = () =>
     : nothing;
 
 function editZone() {
-  const change = previewedHours('/v1/openingHours:set', '/v1/openingHours:preview');
-  open(() =>
+  const change = hoursChangeWithPreview('/v1/openingHours:set', '/v1/openingHours:preview');
+  showDialog(() =>
     form(
       say('zone.set'),
       html`
-    <p>${say('zone.effect')}</p>${zoneField(browserZone())}${change.view()}${cancelBox()}`,
+    <p>${say('zone.effect')}</p>${zoneField(browserZone())}${change.view()}${cancelConflictsBox()}`,
       {
         text: say('staff.save'),
         said: say('zone.saved'),
         send: async (values) => {
-          const body = withZone(await allHours(), desk.branch, values.time_zone);
+          const body = withZone(await fetchAllHours(), desk.branch, values.time_zone);
           await change.send({ ...body, cancel_reservations: Boolean(values.cancel_reservations) });
           await selectBranch(desk.branch);
-          close();
+          dismissDialog();
         },
       },
     ),

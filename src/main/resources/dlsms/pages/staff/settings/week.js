@@ -3,10 +3,10 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { currentZone } from '../../times.js';
 import { say } from '../../words.js';
-import { previewedHours } from '../change-preview.js';
-import { close, desk, open, show } from '../desk.js';
-import { cancelBox, form, reasonField } from '../parts.js';
-import { addButton, span, spanFields } from './spans.js';
+import { hoursChangeWithPreview } from '../change-preview.js';
+import { dismissDialog, desk, showDialog, show } from '../desk.js';
+import { cancelConflictsBox, form, reasonField } from '../parts.js';
+import { addButton, toSpan, spanFields } from './spans.js';
 import { weekdayName, weekdays } from '../weekdays.js';
 import { zoneField } from './time-zone.js';
 
@@ -30,7 +30,7 @@ export function editWeek(place, initialHours, inheritedText, onSaved) {
    * @type {Span[][]}
    */
   const week = weekdays.map((day) =>
-    (initialHours?.week ?? []).filter((each) => each.days?.some((one) => one === day)).map(span),
+    (initialHours?.week ?? []).filter((each) => each.days?.some((one) => one === day)).map(toSpan),
   );
   /**
    * Whether an empty week means "closed" or "inherited". Staff must choose explicitly, to prevent accidental closing or
@@ -56,8 +56,8 @@ export function editWeek(place, initialHours, inheritedText, onSaved) {
         emptyWeekMeaning = id;
         show();
       }}> ${text}</label>`;
-  const change = previewedHours('/v1/openingHours:set', '/v1/openingHours:preview');
-  open(() =>
+  const change = hoursChangeWithPreview('/v1/openingHours:set', '/v1/openingHours:preview');
+  showDialog(() =>
     form(
       say('staff.usual-week'),
       html`
@@ -73,7 +73,7 @@ export function editWeek(place, initialHours, inheritedText, onSaved) {
       show();
     }}>${say('staff.like-monday')}</button></div>
     ${zoneField(place.time_zone, { inherited: currentZone() })}
-    ${initialHours === proposedWeek && !desk.refusal ? nothing : reasonField()}${change.view()}${cancelBox()}`,
+    ${initialHours === proposedWeek && !desk.refusal ? nothing : reasonField()}${change.view()}${cancelConflictsBox()}`,
       {
         text: say('staff.save'),
         said: say('staff.said-hours'),
@@ -88,7 +88,7 @@ export function editWeek(place, initialHours, inheritedText, onSaved) {
           };
           await change.send(body);
           await onSaved();
-          close();
+          dismissDialog();
         },
       },
     ),

@@ -1,7 +1,7 @@
 /** Explains why the user can't reserve, in the cases that the page can detect without a request. */
 
 import { currentSuspensions } from '../../suspensions.js';
-import { clock, day, libraryNow, time } from '../../times.js';
+import { formatClock, formatDay, libraryNow, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { page } from '../page.js';
 import { splitList } from '../reservations/slots.js';
@@ -15,8 +15,8 @@ export function suspensionTexts(isRelevant = () => true) {
     .filter((each) => !each.branch || isRelevant(each))
     .map(({ branch, area, end_time: end }) =>
       branch
-        ? say('me.paused-here', { place: area || branch, day: day(time(end)) })
-        : say('me.paused', { day: day(time(end)), time: clock(time(end)) }),
+        ? say('me.paused-here', { place: area || branch, day: formatDay(parseTime(end)) })
+        : say('me.paused', { day: formatDay(parseTime(end)), time: formatClock(parseTime(end)) }),
     );
   return page.user?.blocked ? [say('me.blocked'), ...sentences] : sentences;
 }
@@ -49,7 +49,7 @@ export function reasonCannotReserve(rules) {
   const reservationsMax = rules.open_reservations_max;
   const isAtLimit =
     reservationsMax
-    && page.mine.filter((each) => isHere(each) && time(each.end_time) > libraryNow()).length >= reservationsMax;
+    && page.mine.filter((each) => isHere(each) && parseTime(each.end_time) > libraryNow()).length >= reservationsMax;
   return page.user?.role !== 'STUDENT'
     ? undefined
     : (exclusionReason(rules)

@@ -1,12 +1,12 @@
 /** Shows the booking rules of the coming week, and of periods that have not begun yet, such as exam weeks. */
 
-import { allRules, ask } from '../../api.js';
+import { fetchAllRules, ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { date, libraryNow, weekdayList, weekdayOf } from '../../times.js';
+import { isoDate, libraryNow, weekdayList, weekdayOf } from '../../times.js';
 import { say } from '../../words.js';
 import { page } from '../page.js';
-import { reader } from '../reads.js';
-import { daysAfter, firstOn } from '../reservations/slots.js';
+import { createReader } from '../reads.js';
+import { daysAfter, firstDateOn } from '../reservations/slots.js';
 import { rulesOn } from '../reservations/wish.js';
 import { ruleLists } from './rules.js';
 
@@ -15,27 +15,27 @@ import { ruleLists } from './rules.js';
 /** The maximum number of periods shown, nearest first. */
 const periodsMax = 10;
 
-const readPeriods = reader(async () => {
+const readPeriods = createReader(async () => {
   const { branch, area } = page;
   const group = page.user?.group ?? '';
-  const futurePeriods = (await allRules())
+  const futurePeriods = (await fetchAllRules())
     .filter(
       (each) => (each.branch || branch) === branch && (each.area || area) === area && (each.group || group) === group,
     )
     .map((each) => ({ day: each.first_day ?? '', weekdays: each.weekdays ?? [] }))
-    .filter(({ day }) => day > date(libraryNow()))
+    .filter(({ day }) => day > isoDate(libraryNow()))
     .sort((one, other) => one.day.localeCompare(other.day));
   const distinctPeriods = new Map(futurePeriods.map((each) => [`${each.day} ${each.weekdays}`, each]));
   const path = `/v1/branches/${encodeURIComponent(branch)}/bookingRules?area=${encodeURIComponent(area)}`;
   return Promise.all(
     [...distinctPeriods.values()]
       .slice(0, periodsMax)
-      .map(async (each) => ({ ...each, rules: await ask(`${path}&day=${firstOn(each.day, each.weekdays)}`) })),
+      .map(async (each) => ({ ...each, rules: await ask(`${path}&day=${firstDateOn(each.day, each.weekdays)}`) })),
   );
 });
 
 /** Loads the booking rules of future periods. They are reloaded whenever today's rules are. */
-export const periodsRead = () => readPeriods({ subject: [page.branch, page.area].join(), version: page.rules });
+export const laterRulesRead = () => readPeriods({ subject: [page.branch, page.area].join(), version: page.rules });
 
 /**
  * Returns the rules, omitting `limits_for_desk_staff` unless the user is desk staff.
@@ -52,8 +52,8 @@ function rulesForUser(rules) {
  * the days that have the same rules.
  * @param {string} group the user's group
  */
-export function currentRules(group) {
-  const week = Array.from({ length: 7 }, (_, days) => daysAfter(date(libraryNow()), days));
+export function currentRulesView(group) {
+  const week = Array.from({ length: 7 }, (_, days) => daysAfter(isoDate(libraryNow()), days));
   if (!week.some((day) => rulesOn(day).sources?.some((each) => each.weekdays?.length))) {
     return ruleLists(rulesForUser(page.rules), group);
   }
@@ -70,8 +70,8 @@ export function currentRules(group) {
 }
 
 /** @param {string} group the user's group */
-export function laterRules(group) {
-  const lists = (periodsRead().value ?? []).flatMap(({ day, weekdays, rules }) =>
+export function laterRulesView(group) {
+  const lists = (laterRulesRead().value ?? []).flatMap(({ day, weekdays, rules }) =>
     ruleLists(rulesForUser(rules), group, day, weekdays),
   );
   return lists.length ? html`<h3>${say('rule.upcoming')}</h3>${lists}` : nothing;

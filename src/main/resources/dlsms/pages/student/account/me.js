@@ -2,9 +2,9 @@
 
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyable } from '../../copy.js';
+import { copyableText } from '../../copy.js';
 import { addSecondFactor } from '../../credentials.js';
-import { brand, legalLinks, loadLibrary } from '../../library.js';
+import { nameAndLogo, legalLinks, loadLibrary } from '../../library.js';
 import {
   isFromUniversity,
   signOutOfUniversity,
@@ -12,29 +12,29 @@ import {
   signInMethods,
   staysSignedIn,
 } from '../../session.js';
-import { loaded } from '../../view-state.js';
-import { count, language, languages, say, speak } from '../../words.js';
-import { messages, settingsRead, setEmailLanguage } from '../messages/messages.js';
-import { areaOf, attempt, page, show, signedOut } from '../page.js';
+import { whenLoaded } from '../../view-state.js';
+import { sayCount, language, languages, say, switchLanguage } from '../../words.js';
+import { messageSettings, settingsRead, setEmailLanguage } from '../messages/messages.js';
+import { areaOf, attempt, page, show, clearSession } from '../page.js';
 import { turnOffPush, pushSettingsCard } from '../messages/phone.js';
-import { myData } from '../privacy/my-data.js';
-import { reader, stateOf } from '../reads.js';
+import { myDataView } from '../privacy/my-data.js';
+import { createReader, loadingStatus } from '../reads.js';
 import { suspensionTexts } from './barred.js';
-import { currentRules, laterRules, periodsRead } from './later-rules.js';
+import { currentRulesView, laterRulesView, laterRulesRead } from './later-rules.js';
 import { termsCard, termsRead } from './terms-card.js';
 
 const signOut = () =>
   attempt(async () => {
     await turnOffPush().catch(() => {}); // sign out even if this fails
     await ask('/v1/sessions/current', { verb: 'DELETE' });
-    signedOut();
+    clearSession();
     signOutOfUniversity();
   });
 
 const signOutEverywhere = () =>
   attempt(async () => {
     await ask('/v1/users/me:signOut', { verb: 'POST', body: {} });
-    signedOut();
+    clearSession();
     signOutOfUniversity();
   });
 
@@ -62,7 +62,7 @@ function setPassword(event) {
       error.message = `${say('me.password-set')} ${error.message}`;
       throw error;
     });
-    page.said = say('me.password-set');
+    page.statusMessage = say('me.password-set');
     form.reset();
   });
 }
@@ -71,14 +71,14 @@ const setUpSecondFactor = () =>
   attempt(async () => {
     if (await addSecondFactor(page.user?.student_id ?? '')) {
       page.user = (await ask('/v1/sessions/current')).user;
-      page.said = say('me.factor-on');
+      page.statusMessage = say('me.factor-on');
     }
   });
 
 const removeSecondFactor = () =>
   attempt(async () => {
     await ask('/v1/users/me:removeSecondFactor', { verb: 'POST', body: {} });
-    signedOut();
+    clearSession();
   });
 
 /**
@@ -88,7 +88,7 @@ const removeSecondFactor = () =>
 async function chooseLanguage(event) {
   const newLanguage = /** @type {HTMLSelectElement} */ (event.target).value;
   await setEmailLanguage(newLanguage).catch(() => {});
-  speak(newLanguage);
+  switchLanguage(newLanguage);
 }
 
 /**
@@ -113,7 +113,7 @@ function section(name, title, content) {
       }</details>`;
 }
 
-const readCalendar = reader(() => /** @type {Promise<{path: string}>} */ (ask('/v1/users/me/calendarAddress')));
+const readCalendar = createReader(() => /** @type {Promise<{path: string}>} */ (ask('/v1/users/me/calendarAddress')));
 
 /** @param {string} subject */
 function calendar(subject) {
@@ -121,26 +121,26 @@ function calendar(subject) {
   const renew = () =>
     attempt(async () => {
       read.value = await ask('/v1/users/me/calendarAddress:renew', { verb: 'POST', body: {} });
-      page.said = say('me.calendar-renewed');
+      page.statusMessage = say('me.calendar-renewed');
     });
-  return loaded(
+  return whenLoaded(
     read,
     ({ path }) => html`
     <p>${say('me.calendar-how')}</p>
-    ${copyable(`${location.origin}${path}?language=${language}`)}
+    ${copyableText(`${location.origin}${path}?language=${language}`)}
     <p><button @click=${renew}>${say('me.calendar-renew')}</button></p>`,
   );
 }
 
 let isLogoRequested = false;
 
-export function meTab() {
-  if (!isLogoRequested && !page.asOf) {
+export function accountTab() {
+  if (!isLogoRequested && !page.cachedAt) {
     isLogoRequested = true;
     loadLibrary(show);
   }
   const user = /** @type {Partial<import('dlsms/api').components['schemas']['User']>} */ (page.user ?? {});
-  const methods = page.asOf ? undefined : signInMethods(show);
+  const methods = page.cachedAt ? undefined : signInMethods(show);
   const password = newPasswordOptions(methods);
   const hasNoPassword = isFromUniversity() || (methods?.directory && user.linked_services?.length);
   const noShowCount = user.no_show_times?.length ?? 0;
@@ -148,7 +148,7 @@ export function meTab() {
   const area = areaOf();
   return html`
     <main class="reads me">
-      ${brand()}
+      ${nameAndLogo()}
       <h1>${say('me.title')}</h1>
       <section class="card">
         <h2>${user.name}</h2>
@@ -158,17 +158,17 @@ export function meTab() {
           ${user.group ? html`<dt>${say('me.group')}</dt><dd>${user.group}</dd>` : nothing}
         </dl>
         ${suspensionTexts().map((each) => html`<p class="alert">${each}</p>`)}
-        ${noShowCount ? html`<p>${count('me.missed', noShowCount)}</p>` : nothing}
+        ${noShowCount ? html`<p>${sayCount('me.missed', noShowCount)}</p>` : nothing}
       </section>
       <section class="card">
         <h2>${say('me.rules')}</h2>
         <p class="small">${[branch?.name, area?.name ?? page.area].filter(Boolean).join(' · ')}</p>
-        ${currentRules(user.group ?? '')}
-        ${laterRules(user.group ?? '')}
+        ${currentRulesView(user.group ?? '')}
+        ${laterRulesView(user.group ?? '')}
         ${branch?.contact ? html`<p>${say('me.contact', { contact: area?.contact || branch.contact })}</p>` : nothing}
       </section>
-      ${stateOf(periodsRead(), settingsRead(), termsRead())}
-      ${messages()}
+      ${loadingStatus(laterRulesRead(), settingsRead(), termsRead())}
+      ${messageSettings()}
       ${pushSettingsCard()}
       <section class="card">
         <label>${say('me.language')}
@@ -203,8 +203,8 @@ export function meTab() {
       }
       ${section('subscription', say('me.calendar'), calendar)}
       ${termsCard()}
-      ${section('my-data', say('me.data'), myData)}
-      ${page.said ? html`<p class="done">${page.said}</p>` : nothing}
+      ${section('my-data', say('me.data'), myDataView)}
+      ${page.statusMessage ? html`<p class="done">${page.statusMessage}</p>` : nothing}
       <button class="wide sign-out" @click=${signOut}>${say('sign-out')}</button>
       <button class="quiet" @click=${signOutEverywhere}>${say('me.everywhere')}</button>
       ${legalLinks()}

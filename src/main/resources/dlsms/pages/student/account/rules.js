@@ -1,8 +1,8 @@
 /** Describes each of the user's booking rules in a sentence, with the rule's start date and reason. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { date, formatMinutes, time, weekday, weekdayList } from '../../times.js';
-import { count, locale, say } from '../../words.js';
+import { isoDate, formatMinutes, parseTime, formatWeekday, weekdayList } from '../../times.js';
+import { sayCount, locale, say } from '../../words.js';
 import { isWalkInOnly, splitList } from '../reservations/slots.js';
 
 /** @typedef {import('../page.js').BookingRules} BookingRules */
@@ -47,10 +47,10 @@ const proofTextKeys = /** @type {const} */ ({
 const durationSentence = (text, minutes) => minutes && say(text, { span: formatMinutes(minutes) });
 
 /** @param {import('../../words.js').Text} text @param {number} [number] */
-const countSentence = (text, number) => number && count(text, number);
+const countSentence = (text, number) => number && sayCount(text, number);
 
 /** @param {import('../../words.js').Text} text @param {number} minutes */
-const inMinutes = (text, minutes) => count(text, minutes, { minutes });
+const inMinutes = (text, minutes) => sayCount(text, minutes, { minutes });
 
 /** @param {string} day such as `2026-12-24` @param {'numeric'} [year] */
 const formatDate = (day, year) =>
@@ -97,7 +97,7 @@ const startSentences = ({ ahead_days_max: days, ...rules }) =>
         ahead_days_max:
           days === 0
             ? say('rule.same-day')
-            : days && count('rule.days-ahead', days, { time: rules.ahead_from ?? '00:00' }),
+            : days && sayCount('rule.days-ahead', days, { time: rules.ahead_from ?? '00:00' }),
         daily_draw:
           rules.daily_draw && days !== undefined && say('rule.daily-draw', { time: rules.ahead_from ?? '00:00' }),
         ahead_hours_max: durationSentence('rule.hours-ahead', (rules.ahead_hours_max ?? 0) * 60),
@@ -129,7 +129,7 @@ function limitSentences(rules) {
     week_start:
       (rules.week_minutes_max || rules.week_reservations_max)
       && rules.week_start
-      && say('rule.week-start', { day: weekday(rules.week_start) }),
+      && say('rule.week-start', { day: formatWeekday(rules.week_start) }),
     term_starts:
       (rules.term_minutes_max || rules.term_reservations_max) && say('rule.term-starts', { days: terms.join(', ') }),
     sitting_down_is_free: rules.sitting_down_is_free && hasQuota && say('rule.sitting-is-free'),
@@ -174,13 +174,13 @@ function presenceSentences(rules) {
 const noShowSentences = (rules) =>
   rules.no_shows_max
     ? {
-        no_shows_max: count('rule.no-shows', rules.no_shows_max, {
-          period: count('span.days', rules.no_show_days ?? 30),
-          span: count('span.days', rules.pause_days ?? 7),
+        no_shows_max: sayCount('rule.no-shows', rules.no_shows_max, {
+          period: sayCount('span.days', rules.no_show_days ?? 30),
+          span: sayCount('span.days', rules.pause_days ?? 7),
         }),
         further_pause_days:
           rules.further_pause_days
-          && count('rule.further-pauses', Number(splitList(rules.further_pause_days).pop()), {
+          && sayCount('rule.further-pauses', Number(splitList(rules.further_pause_days).pop()), {
             days: splitList(rules.further_pause_days).join(say('rule.then')),
           }),
         late_return_counts: rules.late_return_counts && say('rule.late-return'),
@@ -205,7 +205,7 @@ function describeSource(source) {
   return [
     first && last
       ? say('rule.days', { first: formatDate(first, 'numeric'), last: formatDate(last, 'numeric') })
-      : setTime && say('rule.since', { day: formatDate(date(time(setTime)), 'numeric') }),
+      : setTime && say('rule.since', { day: formatDate(isoDate(parseTime(setTime)), 'numeric') }),
     weekdays?.length && say('rule.weekdays', { days: weekdayList(weekdays) }),
     explanation && say('news.reason', { reason: explanation }),
   ]

@@ -1,22 +1,22 @@
 /** The sign-in page. Users sign in with a password or a library-issued code, or register. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { brand, languageButtons, legalLinks } from '../../library.js';
-import { passwordReset } from '../../password-reset.js';
+import { nameAndLogo, languageButtons, legalLinks } from '../../library.js';
+import { createPasswordReset } from '../../password-reset.js';
 import {
   saveReturnFragment,
-  linkForm,
-  needsLink,
+  accountLinkForm,
+  needsAccountLink,
   newPasswordOptions,
-  sessionBegins,
+  markSignedIn,
   signInMethods,
   signInWith,
   universityLinks,
 } from '../../session.js';
 import { say } from '../../words.js';
-import { enterWithRetries } from '../data.js';
+import { loadFirstViewWithRetries } from '../data.js';
 import { attempt, clearOfflineData, page, show } from '../page.js';
-import { freeByArea, totalFreeText, title } from './welcome.js';
+import { freeByArea, totalFreeText, welcomeTitle } from './welcome.js';
 
 /** @typedef {'password' | 'code' | 'new'} Way */
 
@@ -56,8 +56,8 @@ function submit(event) {
 
 function enterAfterSignIn() {
   clearOfflineData(); // it may be another user's
-  sessionBegins();
-  return enterWithRetries();
+  markSignedIn();
+  return loadFirstViewWithRetries();
 }
 
 /** @param {Way} method @param {string} text */
@@ -71,7 +71,7 @@ const methodButton = (method, text) => html`
 /** @param {import('../../session.js').SignInWays} methods */
 const startPasswordReset = (methods) =>
   attempt(async () => {
-    renderPasswordReset = await passwordReset({
+    renderPasswordReset = await createPasswordReset({
       ways: methods,
       idLabel: say('me.student-id'),
       attempt,
@@ -97,15 +97,15 @@ const staySignedInBox = (methods) =>
     : nothing;
 
 /** @param {unknown} notice */
-export function signIn(notice) {
+export function signInPage(notice) {
   const methods = signInMethods(show);
   return html`
   <main class="sign-in">
-    ${brand()}
-    <h1>${title()}</h1>
+    ${nameAndLogo()}
+    <h1>${welcomeTitle()}</h1>
     <p class="free-now">${totalFreeText()}</p>
     ${notice}
-    ${needsLink() ? linkForm(submit) : nothing}
+    ${needsAccountLink() ? accountLinkForm(submit) : nothing}
     ${
       methods?.university
         ? html`

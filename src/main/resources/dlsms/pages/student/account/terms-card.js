@@ -2,17 +2,17 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { termsText, title } from '../../terms.js';
+import { termsText, termsTitle } from '../../terms.js';
 import { page } from '../page.js';
-import { reader } from '../reads.js';
+import { createReader } from '../reads.js';
 
-const readTerms = reader(() => /** @type {Promise<import('../../terms.js').Terms>} */ (ask('/v1/terms')));
+const readTerms = createReader(() => /** @type {Promise<import('../../terms.js').Terms>} */ (ask('/v1/terms')));
 
 export const termsRead = () => readTerms({ version: page.visit });
 
 export function termsCard() {
   const terms = termsRead().value;
   return terms?.version
-    ? html`<details class="card"><summary>${title}</summary>${termsText(terms)}</details>`
+    ? html`<details class="card"><summary>${termsTitle}</summary>${termsText(terms)}</details>`
     : nothing;
 }

@@ -2,7 +2,7 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { byName, count, say } from '../../words.js';
+import { byName, sayCount, say } from '../../words.js';
 import { page, show } from '../page.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['FreePlace']} Place */
@@ -31,7 +31,7 @@ function refreshFreeCounts() {
   }
 }
 
-export function title() {
+export function welcomeTitle() {
   const { desk } = page;
   if (desk !== cache.desk) {
     Object.assign(cache, { desk, label: '' });
@@ -56,7 +56,7 @@ export function totalFreeText() {
   return !cache.branches.length
     ? ''
     : cache.branches.some((each) => each.open)
-      ? count('welcome.free', free)
+      ? sayCount('welcome.free', free)
       : say('welcome.closed');
 }
 

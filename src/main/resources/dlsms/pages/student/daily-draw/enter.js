@@ -2,21 +2,21 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { clock, date, day, deadline, libraryNow, time } from '../../times.js';
-import { loaded } from '../../view-state.js';
-import { count, say } from '../../words.js';
+import { formatClock, isoDate, formatDay, shownDeadline, libraryNow, parseTime } from '../../times.js';
+import { whenLoaded } from '../../view-state.js';
+import { sayCount, say } from '../../words.js';
 import { act } from '../act.js';
-import { pathOf } from '../overview.js';
+import { branchPath } from '../overview.js';
 import { drawEntryOn, openingDay, page, show } from '../page.js';
-import { reader } from '../reads.js';
+import { createReader } from '../reads.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
 import { daysAfter } from '../reservations/slots.js';
 import { rulesAtRequestedStart } from '../reservations/wish.js';
 import { exclusionReason } from '../account/barred.js';
 import { refusalSlot } from '../refusal.js';
 import { timePicker } from '../seats/dock.js';
-import { cardFor } from './entries.js';
-import { editPreference, preferenceList, seatsOf, suggested } from './preferences.js';
+import { entryCardFor } from './entries.js';
+import { editPreference, preferenceList, seatsMatching, suggestedPreferences } from './preferences.js';
 
 /** @typedef {import('../../standing.js').Wish} Wish */
 /** @typedef {import('./preferences.js').Preference} Preference */
@@ -29,7 +29,7 @@ const mondayToFriday = [1, 2, 3, 4, 5];
  */
 let draft = {};
 
-const readDraw = reader(
+const readDraw = createReader(
   (path) =>
     /** @type {Promise<import('dlsms/api').components['schemas']['DailyDraw']>} */ (ask(path, { isLocal: true })),
 );
@@ -37,7 +37,7 @@ const readDraw = reader(
 /** Loads the requested day's draw. It is reloaded together with the overview. @param {Wish} wish */
 const drawOf = ({ from }) =>
   readDraw({
-    subject: `${pathOf(page.branch)}/draws/${openingDay(from)}?area=${encodeURIComponent(page.area)}`,
+    subject: `${branchPath(page.branch)}/draws/${openingDay(from)}?area=${encodeURIComponent(page.area)}`,
     version: page.overview,
   });
 
@@ -50,12 +50,12 @@ export const isDrawClosed = (wish) => ['NONE', 'DONE'].includes(drawOf(wish).val
 
 /** @param {Date} from @param {Date} drawTime */
 function title(from, drawTime) {
-  const today = date(libraryNow());
-  const entryDeadline = deadline(drawTime);
-  const values = { day: day(from), drawDay: day(entryDeadline), time: clock(entryDeadline) };
-  return date(entryDeadline) !== today
+  const today = isoDate(libraryNow());
+  const entryDeadline = shownDeadline(drawTime);
+  const values = { day: formatDay(from), drawDay: formatDay(entryDeadline), time: formatClock(entryDeadline) };
+  return isoDate(entryDeadline) !== today
     ? say('daily.title-later', values)
-    : date(from) === daysAfter(today, 1)
+    : isoDate(from) === daysAfter(today, 1)
       ? say('daily.title-tomorrow', values)
       : say('daily.title-today', values);
 }
@@ -70,7 +70,7 @@ function change(changes) {
 const submitEntry = (body) =>
   act(async () => {
     await ask('/v1/drawEntries', { verb: 'POST', body, isPersistent: true });
-    page.isAsking = false;
+    page.isPickingTime = false;
     editPreference(undefined);
     document.querySelector('.daily')?.scrollTo(0, 0);
     return say('daily.said-entered');
@@ -91,10 +91,10 @@ export function drawPage(wish, area, drawTime) {
     draft.preferences
     ?? (entry?.branch === page.branch
       ? entry.preferences
-      : suggested(area.filter((each) => each.fits).map((each) => each.seat)));
+      : suggestedPreferences(area.filter((each) => each.fits).map((each) => each.seat)));
   const weekdays = draft.weekdays ?? entry?.weekdays ?? [];
   const rules = rulesAtRequestedStart();
-  const firstChoiceSeats = seatsOf(preferences[0]);
+  const firstChoiceSeats = seatsMatching(preferences[0]);
   const isShared =
     (entry?.people ?? 1) > 1
     || (firstChoiceSeats.length > 0 && firstChoiceSeats.every((seat) => asksForPeople(seat, rules)));
@@ -107,9 +107,12 @@ export function drawPage(wish, area, drawTime) {
       <div class="reads">
         ${
           entry
-            ? cardFor(wish.from)
+            ? entryCardFor(wish.from)
             : html`
-          <section class="card about"><h2>${title(wish.from, draw?.draw_time ? time(draw.draw_time) : drawTime)}</h2>
+          <section class="card about"><h2>${title(
+            wish.from,
+            draw?.draw_time ? parseTime(draw.draw_time) : drawTime,
+          )}</h2>
             <p>${say('daily.no-hurry')} ${page.overview?.draw_losses ? say('daily.priority') : nothing}</p></section>`
         }
         ${preferenceList(preferences, (newPreferences) => change({ preferences: newPreferences }))}
@@ -125,12 +128,12 @@ export function drawPage(wish, area, drawTime) {
             ? html`<p class="barred">${exclusionReason(rules)}</p>`
             : isShared
               ? peopleForm({ seat: undefined, rules, known: initialParty }, button, send)
-              : html`<button class="main wide" ?disabled=${!!page.asOf} @click=${() => send()}>${button}</button>`
+              : html`<button class="main wide" ?disabled=${!!page.cachedAt} @click=${() => send()}>${button}</button>`
         }
         <div class="small entries">${
-          page.asOf
+          page.cachedAt
             ? say('offline.waits')
-            : loaded(read, ({ entries, seats }) => count('daily.entries', entries, { seats }))
+            : whenLoaded(read, ({ entries, seats }) => sayCount('daily.entries', entries, { seats }))
         }</div>
       </div>${refusalSlot('main')}</div>
     </main>`;

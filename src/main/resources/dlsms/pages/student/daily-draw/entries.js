@@ -2,11 +2,11 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatDeadline, libraryNow, period, time, weekday } from '../../times.js';
+import { formatDeadline, libraryNow, formatPeriod, parseTime, formatWeekday } from '../../times.js';
 import { say } from '../../words.js';
 import { act } from '../act.js';
-import { refreshMine, watchSeat } from '../data.js';
-import { drawEntryOn, go, openingDay, page, show, locationText } from '../page.js';
+import { refreshMine, showSeatOnPlan } from '../data.js';
+import { drawEntryOn, goToTab, openingDay, page, show, locationText } from '../page.js';
 import { refusalSlot } from '../refusal.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['DailyDrawEntry']} Entry */
@@ -17,7 +17,7 @@ const reloadMillis = 10_000;
 const drawEntries = () => page.overview?.draw_entries ?? [];
 
 /** @param {Entry} entry */
-const isDue = (entry) => time(entry.draw_time) <= libraryNow();
+const isDue = (entry) => parseTime(entry.draw_time) <= libraryNow();
 
 let isReloadScheduled = false;
 
@@ -26,7 +26,7 @@ let isReloadScheduled = false;
  * draw.
  */
 export function awaitResults() {
-  if (!isReloadScheduled && !page.asOf && drawEntries().some(isDue)) {
+  if (!isReloadScheduled && !page.cachedAt && drawEntries().some(isDue)) {
     isReloadScheduled = true;
     setTimeout(
       async () => {
@@ -48,8 +48,8 @@ const withdraw = (entry) =>
 
 /** @param {Entry} entry */
 function edit(entry) {
-  go('seats');
-  watchSeat({
+  goToTab('seats');
+  showSeatOnPlan({
     branch: entry.branch,
     area: entry.preferences.find((each) => each.area)?.area ?? '',
     start_time: entry.requested_start_time ?? entry.start_time,
@@ -58,12 +58,14 @@ function edit(entry) {
 }
 
 /** @param {number[]} weekdays */
-const dayNames = (weekdays) => weekdays.map((each) => weekday(each, 'short')).join(', ');
+const dayNames = (weekdays) => weekdays.map((each) => formatWeekday(each, 'short')).join(', ');
 
 /** @param {Entry} entry */
 const card = (entry) => html`
   <section class="card waits entered">
-    <div class="grow"><h2>${say('daily.entered', { when: period(time(entry.start_time), time(entry.end_time)) })}</h2>
+    <div class="grow"><h2>${say('daily.entered', {
+      when: formatPeriod(parseTime(entry.start_time), parseTime(entry.end_time)),
+    })}</h2>
       <p class="where detail">${locationText(entry)}</p>
       <small>${
         isDue(entry) ? say('daily.under-way') : say('daily.result-at', { time: formatDeadline(entry.draw_time) })
@@ -72,17 +74,19 @@ const card = (entry) => html`
     ${
       page.tab === 'mine' && !isDue(entry)
         ? html`
-      <button class="edit" ?disabled=${!!page.asOf} @click=${() => edit(entry)}>${say('daily.change')}</button>`
+      <button class="edit" ?disabled=${!!page.cachedAt} @click=${() => edit(entry)}>${say('daily.change')}</button>`
         : nothing
     }
-    <button class="withdraw" ?disabled=${!!page.asOf} @click=${() => withdraw(entry)}>${say('daily.withdraw')}</button>
+    <button class="withdraw" ?disabled=${!!page.cachedAt} @click=${() => withdraw(entry)}>${say(
+      'daily.withdraw',
+    )}</button>
     ${refusalSlot(`entry-${entry.id}`)}
   </section>`;
 
 export const entryCards = () => drawEntries().map(card);
 
 /** @param {Date} start */
-export function cardFor(start) {
+export function entryCardFor(start) {
   const entry = drawEntryOn(openingDay(start));
   return entry ? card(entry) : nothing;
 }

@@ -3,10 +3,10 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
 import { say } from '../../words.js';
-import { areaName, seatTextValues, lastSeat, page, show, value, locationText } from '../page.js';
+import { areaName, seatTextValues, lastSeat, page, show, selectValue, locationText } from '../page.js';
 import { isFavourite } from '../seats/choice.js';
-import { areas, featureName, featuresIn } from '../seats/header.js';
-import { titleOf } from '../seats/rooms.js';
+import { areasWithSeats, featureName, featuresIn } from '../seats/header.js';
+import { seatTitle } from '../seats/rooms.js';
 
 /** @typedef {{branch: string, area: string, features: string[], seat_id?: number}} Preference */
 
@@ -19,7 +19,7 @@ let editedIndex;
 const anySeatIn = (area, features = []) => ({ branch: page.branch, area, features });
 
 /** @param {Preference} preference */
-export const seatsOf = ({ seat_id: id, area, features }) =>
+export const seatsMatching = ({ seat_id: id, area, features }) =>
   [...(page.live?.seats.values() ?? [])].filter((seat) =>
     id ? seat.id === id : (!area || seat.area === area) && features.every((each) => seat.features.includes(each)),
   );
@@ -29,7 +29,7 @@ export const seatsOf = ({ seat_id: id, area, features }) =>
  * @param {import('../page.js').Seat[]} seats the seats of the area that match the filters
  * @returns {Preference[]}
  */
-export function suggested(seats) {
+export function suggestedPreferences(seats) {
   const usualSeat = seats.find(({ id }) => isFavourite(id)) ?? seats.find(({ id }) => id === lastSeat());
   const requiredFeatures = [
     seats.length && seats.every(isRoom) ? 'group_room' : [],
@@ -48,7 +48,7 @@ function describe({ seat_id: id, branch, area, features }) {
   if (id) {
     const seat = page.live?.seats.get(id);
     return [
-      seat ? titleOf(seat) : say('seats.seat', seatTextValues(id)),
+      seat ? seatTitle(seat) : say('seats.seat', seatTextValues(id)),
       isFavourite(id) ? say('daily.favourite') : areaName(area),
     ];
   }
@@ -60,13 +60,13 @@ function describe({ seat_id: id, branch, area, features }) {
 
 /** @param {Preference} preference @param {(next: Preference) => void} replace */
 function fields({ seat_id: id, area, features }, replace) {
-  const seats = seatsOf(anySeatIn(area));
+  const seats = seatsMatching(anySeatIn(area));
   const withFeatureToggled = (/** @type {string} */ feature) =>
     features.includes(feature) ? features.filter((each) => each !== feature) : [...features, feature];
   return html`
     <label>${say('seats.area')}
-      <select name="area" @change=${(/** @type {Event} */ event) => replace(anySeatIn(value(event), features))}>
-        ${[{ id: '', name: say('daily.any-area') }, ...areas()].map(
+      <select name="area" @change=${(/** @type {Event} */ event) => replace(anySeatIn(selectValue(event), features))}>
+        ${[{ id: '', name: say('daily.any-area') }, ...areasWithSeats()].map(
           (each) => html`
           <option value=${each.id} .selected=${each.id === area}>${each.name}</option>`,
         )}</select></label>
@@ -74,9 +74,10 @@ function fields({ seat_id: id, area, features }, replace) {
       area
         ? html`<label>${say('scan.seat')}
       <select name="seat"
-          @change=${(/** @type {Event} */ event) => replace({ ...anySeatIn(area), seat_id: Number(value(event)) })}>
+          @change=${(/** @type {Event} */ event) =>
+            replace({ ...anySeatIn(area), seat_id: Number(selectValue(event)) })}>
         <option value="0" .selected=${!id}>${say('daily.any-seat')}</option>
-        ${seats.map((seat) => html`<option value=${seat.id} .selected=${seat.id === id}>${titleOf(seat)}</option>`)}
+        ${seats.map((seat) => html`<option value=${seat.id} .selected=${seat.id === id}>${seatTitle(seat)}</option>`)}
       </select></label>`
         : nothing
     }

@@ -1,13 +1,13 @@
 /** An allocation's card: its terms, the user's ticket status and the available actions. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyable } from '../../copy.js';
+import { copyableText } from '../../copy.js';
 import { libraryNow } from '../../times.js';
 import { locale } from '../../words.js';
-import { confirmingButton, send } from './loan-actions.js';
+import { confirmingButton, submitChange } from './loan-actions.js';
 import { isForMyGroup } from './loan-hints.js';
 import { choosePreferences } from './loan-wishes.js';
-import { amount, daysOf, deadlineName, formatDateTime, placeName, loanText } from './loan-words.js';
+import { formatAmount, formatTerm, formatLoanDeadline, formatDateTime, placeName, loanText } from './loan-words.js';
 import { locationText } from '../page.js';
 
 /** @typedef {import('./loan-data.js').Allocation} Allocation */
@@ -19,12 +19,12 @@ import { locationText } from '../page.js';
  * @param {Allocation} allocation
  * @param {Application} [application]
  */
-export const drawLink = ({ id }, application) => `/draw/${id}${application ? `#${application.ticket}` : ''}`;
+export const drawUrl = ({ id }, application) => `/draw/${id}${application ? `#${application.ticket}` : ''}`;
 
 /** @param {Allocation} allocation @param {Application} [application] */
 export function allocationCard(allocation, application) {
   const { id, terms, stage } = allocation;
-  const verificationLink = html`<a class="proof" href=${drawLink(allocation, application)}>${loanText(
+  const verificationLink = html`<a class="proof" href=${drawUrl(allocation, application)}>${loanText(
     application ? 'check-ticket' : 'check',
   )}</a>`;
   return html`
@@ -33,7 +33,7 @@ export function allocationCard(allocation, application) {
     }>
       <div>
         <h3>${terms.title}</h3>
-        <small>${daysOf(terms)} · ${locationText(terms)}</small>
+        <small>${formatTerm(terms)} · ${locationText(terms)}</small>
       </div>
       <div class="standing">${applicationStatus(allocation, application)}</div>
       ${actions(allocation, application)}
@@ -58,7 +58,7 @@ const reasonText = (reason) => reason && loanText('reason', { reason });
 /** @param {Allocation} allocation @param {Application} [application] */
 function applicationStatus(allocation, application) {
   const { stage, terms, time_zone: zone } = allocation;
-  const until = { time: deadlineName(terms.apply_until_time, zone) };
+  const until = { time: formatLoanDeadline(terms.apply_until_time, zone) };
   const place = { place: placeName(application?.place) };
   if (!application) {
     return statusBlock(loanText('open', until), !isForMyGroup(terms) && loanText('not-my-group'));
@@ -89,7 +89,7 @@ function applicationStatus(allocation, application) {
         loanText('offered', place),
         locationText(application.place ?? {}),
         preferenceRankText(application),
-        loanText('offered-until', { time: deadlineName(application.answer_by_time, zone) }),
+        loanText('offered-until', { time: formatLoanDeadline(application.answer_by_time, zone) }),
       );
     case 'ACCEPTED':
       return statusBlock(loanText('accepted', place), preferenceRankText(application));
@@ -138,7 +138,7 @@ export const canMoveUp = ({ stage, terms, time_zone: timeZone }, { kept: keepsPl
  * @param {Application} application
  */
 const accept = (application, /** @type {boolean} */ keep) =>
-  send(
+  submitChange(
     `/v1/allocations/${application.allocation_id}:accept`,
     { place_id: application.place?.id, keep },
     (updatedApplication) =>
@@ -160,7 +160,7 @@ const leaveButton = (application, kind) =>
     `${kind}-${application.allocation_id}-${application.place?.id ?? 0}`,
     { text: loanText(kind), question: loanText(`${kind}-sure`), yes: loanText(`${kind}-yes`) },
     () =>
-      send(`/v1/allocations/${application.allocation_id}:withdraw`, {}, ({ status }) =>
+      submitChange(`/v1/allocations/${application.allocation_id}:withdraw`, {}, ({ status }) =>
         loanText(status === 'WITHDRAWN' ? 'said-withdrawn' : 'said-left'),
       ),
   );
@@ -206,7 +206,7 @@ const facts = (factList) => html`
 
 /** @param {Allocation} allocation @param {Application} application @returns {Fact[]} */
 const ticketFacts = (allocation, application) => [
-  ['ticket', copyable(application.ticket)],
+  ['ticket', copyableText(application.ticket)],
   [
     'weight',
     application.status === 'APPLIED' && allocation.terms.weights.length
@@ -230,8 +230,8 @@ const ticketFacts = (allocation, application) => [
         application.any_other ? html`<li>${loanText(application.wishes.length ? 'any-other' : 'any')}</li>` : nothing
       }</ol>`,
   ],
-  ['sha256', allocation.list_sha256 && copyable(allocation.list_sha256)],
-  [allocation.substituted ? 'drawn-substitute' : 'drawn-number', allocation.number && copyable(allocation.number)],
+  ['sha256', allocation.list_sha256 && copyableText(allocation.list_sha256)],
+  [allocation.substituted ? 'drawn-substitute' : 'drawn-number', allocation.number && copyableText(allocation.number)],
 ];
 
 /** @param {Allocation} allocation @returns {Fact[]} */
@@ -242,7 +242,7 @@ function termFacts({ terms, time_zone: zone, ...allocation }) {
   return [
     ['places', formatNumber(allocation.place_count - allocation.out_place_ids.length)],
     ['tickets', formatNumber(allocation.ticket_count)],
-    ['deadline', allocation.stage !== 'OPEN' && deadlineName(terms.apply_until_time, zone)],
+    ['deadline', allocation.stage !== 'OPEN' && formatLoanDeadline(terms.apply_until_time, zone)],
     [
       'who',
       html`${terms.groups.join(', ') || loanText('who-all')}
@@ -251,11 +251,11 @@ function termFacts({ terms, time_zone: zone, ...allocation }) {
     ['weights', weights ? html`${weights}<small>${loanText('weights-how')}</small>` : loanText('weights-none')],
     ['number', source(terms.number)],
     ['substitute', html`${source(terms.substitute)}<small>${loanText('substitute-how')}</small>`],
-    ['answer-time', amount(terms.answer_hours, 'hour')],
+    ['answer-time', formatAmount(terms.answer_hours, 'hour')],
     [
       'extension',
       terms.extension_days
-        ? loanText('extension-by', { time: amount(terms.extension_days, 'day') })
+        ? loanText('extension-by', { time: formatAmount(terms.extension_days, 'day') })
         : loanText('extension-none'),
     ],
   ];

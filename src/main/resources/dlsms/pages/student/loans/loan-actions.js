@@ -32,7 +32,7 @@ let lastConfirmation = '';
  * Returns the confirmation of the last change, if it is still the page's current message. Other messages, such as those
  * about selecting a place, are meant only for screen readers.
  */
-export const confirmationText = () => (page.said === lastConfirmation ? lastConfirmation : '');
+export const confirmationText = () => (page.statusMessage === lastConfirmation ? lastConfirmation : '');
 
 /** The action that is waiting for confirmation. Navigating to another page cancels it. */
 let actionToConfirm = { id: '', visit: 0 };
@@ -43,12 +43,12 @@ let actionToConfirm = { id: '', visit: 0 };
  * @param {object} body
  * @param {(answer: any) => string} getConfirmation returns the confirmation message
  */
-export const send = (path, body, getConfirmation) =>
+export const submitChange = (path, body, getConfirmation) =>
   attempt(async () => {
     try {
       const answer = await ask(path, { verb: 'POST', body });
       await refreshLoans();
-      page.said = lastConfirmation = getConfirmation(answer);
+      page.statusMessage = lastConfirmation = getConfirmation(answer);
     } catch (error) {
       refreshLoans();
       throw error;

@@ -1,11 +1,11 @@
 /** A loan's card: the key status, and buttons to extend the loan or give the place back. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { calendarDay, libraryNow, time, currentZone } from '../../times.js';
+import { formatDate, libraryNow, parseTime, currentZone } from '../../times.js';
 import { canMoveUp, keepButton } from './allocation-card.js';
-import { confirmingButton, send } from './loan-actions.js';
+import { confirmingButton, submitChange } from './loan-actions.js';
 import { hasKey } from './loan-hints.js';
-import { daysOf, formatDateTime, placeName, loanText } from './loan-words.js';
+import { formatTerm, formatDateTime, placeName, loanText } from './loan-words.js';
 import { locationText } from '../page.js';
 
 /** @typedef {import('./loan-data.js').Loan} Loan */
@@ -22,7 +22,7 @@ export function loanCard(loan, allocation, application) {
       <div>
         <h3>${placeName(loan.place)}</h3>
         <p class="where">${locationText(loan.place)}</p>
-        <p class="days">${daysOf(loan)}</p>
+        <p class="days">${formatTerm(loan)}</p>
         ${
           loan.ended_time
             ? html`
@@ -50,7 +50,7 @@ function keyState(loan) {
   const key = loan.key ? loanText('key-numbered', { key: loan.key }) : loanText('key-plain');
   return loan.is_code
     ? loanText('key-code')
-    : loanText(loan.overdue ? 'key-overdue' : 'key-out', { key, day: calendarDay(loan.last_day) });
+    : loanText(loan.overdue ? 'key-overdue' : 'key-out', { key, day: formatDate(loan.last_day) });
 }
 
 /** @param {Loan} loan @param {string | undefined} zone */
@@ -58,12 +58,12 @@ function extension(loan, zone) {
   if (!loan.extend_until_day) {
     return html`<small>${loanText(loan.extended ? 'extended' : 'no-extension')}</small>`;
   }
-  const day = calendarDay(loan.extend_until_day);
+  const day = formatDate(loan.extend_until_day);
   const extend = () =>
-    send(`/v1/loans/${loan.id}:extend`, {}, (extendedLoan) =>
-      loanText('said-extended', { place: placeName(extendedLoan.place), day: calendarDay(extendedLoan.last_day) }),
+    submitChange(`/v1/loans/${loan.id}:extend`, {}, (extendedLoan) =>
+      loanText('said-extended', { place: placeName(extendedLoan.place), day: formatDate(extendedLoan.last_day) }),
     );
-  return time(loan.extend_from_time) > libraryNow()
+  return parseTime(loan.extend_from_time) > libraryNow()
     ? html`<small>${loanText('extend-later', { day, time: formatDateTime(loan.extend_from_time, zone) })}</small>`
     : html`<button class="main extend" @click=${extend}>${loanText('extend', { day })}</button>`;
 }
@@ -79,7 +79,7 @@ function giveBackButton(loan) {
   return hasKey(loan)
     ? html`<small>${loanText('give-back-at-desk')}</small>`
     : confirmingButton(`end-${loan.id}-${loan.place.id}`, labels, () =>
-        send(`/v1/loans/${loan.id}:end`, {}, (endedLoan) =>
+        submitChange(`/v1/loans/${loan.id}:end`, {}, (endedLoan) =>
           loanText('said-given-back', { place: placeName(endedLoan.place) }),
         ),
       );
@@ -87,7 +87,7 @@ function giveBackButton(loan) {
 
 /** @param {Loan} loan a finished loan whose key the user no longer has */
 export const pastLoan = (loan) => html`
-  <li data-past-loan=${loan.id}><small>${daysOf(loan)}</small>
+  <li data-past-loan=${loan.id}><small>${formatTerm(loan)}</small>
     ${placeName(loan.place)}
     <small>${locationText(loan.place)}</small>
     ${loan.ended_time ? html`<small>${loanText('ended', { time: formatDateTime(loan.ended_time) })}</small>` : nothing}

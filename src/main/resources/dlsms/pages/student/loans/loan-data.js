@@ -2,7 +2,7 @@
 
 import { ask } from '../../api.js';
 import { page } from '../page.js';
-import { reader } from '../reads.js';
+import { createReader } from '../reads.js';
 import { attentionCount, hintCard } from './loan-hints.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Allocation']} Allocation */
@@ -20,7 +20,7 @@ let lastRequest = { user: 0, notice: '', refreshes: 0, at: 0, visit: 0 };
 /** @type {import('../../view-state.js').Read<Overview> | undefined} */
 let latestRead;
 
-const readLoans = reader(async () => {
+const readLoans = createReader(async () => {
   const [{ allocations }, { loans }] = await Promise.all([ask('/v1/allocations'), ask('/v1/users/me/loans')]);
   const { applications } = allocations.length ? await ask('/v1/users/me/applications') : { applications: [] };
   const lacksMail = allocations.length > 0 && page.tab === 'loans' && (await lacksEmailAddress());
@@ -38,7 +38,7 @@ function isStale() {
   const wasRefreshed = lastRequest.refreshes !== page.refreshes;
   return (
     lastRequest.user !== page.user?.id
-    || lastRequest.notice !== (page.told[0]?.id ?? '')
+    || lastRequest.notice !== (page.userNotices[0]?.id ?? '')
     || (knownLoans() && !['mine', 'loans'].includes(page.tab)
       ? wasRefreshed && Date.now() - lastRequest.at > hintRefreshMillis
       : wasRefreshed || lastRequest.visit !== page.visit)
@@ -47,8 +47,8 @@ function isStale() {
 
 /** Returns the request for the user's loans, and repeats it in the background if its data may be stale. */
 export function loansRead() {
-  if (isStale() && (lastRequest.user !== page.user?.id || (!page.asOf && !page.isBusy))) {
-    const { user, told: notices, refreshes, visit } = page;
+  if (isStale() && (lastRequest.user !== page.user?.id || (!page.cachedAt && !page.isBusy))) {
+    const { user, userNotices: notices, refreshes, visit } = page;
     lastRequest = { user: user?.id ?? 0, notice: notices[0]?.id ?? '', refreshes, at: Date.now(), visit };
   }
   latestRead = readLoans({ version: lastRequest });
@@ -62,14 +62,14 @@ export const knownLoans = () => (lastRequest.user === page.user?.id ? latestRead
 
 /** Counts the offers and overdue keys. */
 export function loanAttentionCount() {
-  const overview = page.overview?.loans_need_attention && !page.asOf && loansRead().value;
+  const overview = page.overview?.loans_need_attention && !page.cachedAt && loansRead().value;
   return overview ? attentionCount(overview) : 0;
 }
 
 /** Renders the card under "My seats" that links to the loans page. */
-export function loanEntry() {
+export function loansLinkCard() {
   const overview = loansRead().value;
-  return overview && !page.asOf && (overview.allocations.length || overview.loans.length)
+  return overview && !page.cachedAt && (overview.allocations.length || overview.loans.length)
     ? hintCard(overview)
     : undefined;
 }

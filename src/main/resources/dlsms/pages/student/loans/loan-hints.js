@@ -1,10 +1,10 @@
 /** Hints on other pages that link to the loans page and say what needs the user's attention there. */
 
 import { html } from '../../lib/lit-html.js';
-import { calendarDay } from '../../times.js';
+import { formatDate } from '../../times.js';
 import { comparisonKey, say } from '../../words.js';
-import { deadlineName, placeName, loanText } from './loan-words.js';
-import { go, page } from '../page.js';
+import { formatLoanDeadline, placeName, loanText } from './loan-words.js';
+import { goToTab, page } from '../page.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Allocation']} Allocation */
 /** @typedef {import('dlsms/api').components['schemas']['Application']} Application */
@@ -35,7 +35,10 @@ function hints({ allocations, applications, loans }) {
     .filter((each) => each.status === 'OFFERED')
     .map((each) => {
       const zone = allocations.find(({ id }) => id === each.allocation_id)?.time_zone;
-      return loanText('hint-offer', { place: placeName(each.place), time: deadlineName(each.answer_by_time, zone) });
+      return loanText('hint-offer', {
+        place: placeName(each.place),
+        time: formatLoanDeadline(each.answer_by_time, zone),
+      });
     });
   const overdueHints = loans
     .filter((each) => each.overdue && hasKey(each))
@@ -46,12 +49,12 @@ function hints({ allocations, applications, loans }) {
   );
   const loanHints = loans
     .filter((each) => each.state !== 'OVER')
-    .map((each) => loanText('hint-held', { place: placeName(each.place), day: calendarDay(each.last_day) }));
+    .map((each) => loanText('hint-held', { place: placeName(each.place), day: formatDate(each.last_day) }));
   return /** @type {Line[]} */ ([
     ...offers.map((text) => ({ text, kind: 'offer' })),
     ...overdueHints.map((text) => ({ text, kind: 'overdue' })),
     ...openAllocations.map(({ terms, time_zone: zone }) => ({
-      text: loanText('hint-open', { title: terms.title, time: deadlineName(terms.apply_until_time, zone) }),
+      text: loanText('hint-open', { title: terms.title, time: formatLoanDeadline(terms.apply_until_time, zone) }),
       kind: 'open',
     })),
     ...loanHints.map((text) => ({ text, kind: 'held' })),
@@ -61,7 +64,7 @@ function hints({ allocations, applications, loans }) {
 /** @param {Event} event */
 function openLoansPage(event) {
   event.preventDefault();
-  go('loans');
+  goToTab('loans');
 }
 
 /** @param {Overview} overview */

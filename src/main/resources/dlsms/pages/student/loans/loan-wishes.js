@@ -6,7 +6,7 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { byName, toSearchText } from '../../words.js';
-import { send, showAndFocus, showTop } from './loan-actions.js';
+import { submitChange, showAndFocus, showTop } from './loan-actions.js';
 import { placeName, loanText } from './loan-words.js';
 import { attempt, page, show } from '../page.js';
 
@@ -118,12 +118,12 @@ function toggle(place) {
   const values = { place: placeName(place), number: draft.wishes.length + 1 };
   if (rankOf(place)) {
     draft.wishes.splice(rankOf(place) - 1, 1);
-    page.said = loanText('said-removed', values);
+    page.statusMessage = loanText('said-removed', values);
   } else if (draft.wishes.length < preferencesMax) {
     draft.wishes.push(place);
-    page.said = loanText('said-wish', values);
+    page.statusMessage = loanText('said-wish', values);
   } else {
-    page.said = loanText('full', { max: preferencesMax, count: preferencesMax });
+    page.statusMessage = loanText('full', { max: preferencesMax, count: preferencesMax });
   }
   show();
 }
@@ -251,7 +251,7 @@ function move(at, direction) {
   const place = draft.wishes[at];
   if (draft.wishes[to]) {
     [draft.wishes[at], draft.wishes[to]] = [draft.wishes[to], place];
-    page.said = loanText('said-wish', { place: placeName(place), number: to + 1 });
+    page.statusMessage = loanText('said-wish', { place: placeName(place), number: to + 1 });
     showAndFocus(`.order li:nth-child(${to + 1}) .${direction}`);
   }
 }
@@ -286,7 +286,7 @@ function setAnyOther(event) {
 /** @param {boolean} hasApplied */
 function apply(hasApplied) {
   const body = { wishes: draft.wishes.map(({ id }) => id), any_other: draft.anyOther };
-  return send(`/v1/allocations/${draft.allocation}:apply`, body, ({ ticket }) => {
+  return submitChange(`/v1/allocations/${draft.allocation}:apply`, body, ({ ticket }) => {
     close();
     return loanText(hasApplied ? 'said-changed' : 'said-applied', { ticket });
   });

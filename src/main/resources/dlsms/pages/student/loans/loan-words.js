@@ -1,6 +1,6 @@
 /** Loads the UI strings for loans and allocations, and formats places, dates and times. */
 
-import { calendarDay, deadline, time, currentZone } from '../../times.js';
+import { formatDate, shownDeadline, parseTime, currentZone } from '../../times.js';
 import { loadTexts, locale } from '../../words.js';
 
 /** @typedef {import('../../words.js').TextOf<'loans'>} Text */
@@ -15,7 +15,7 @@ export const placeName = (place) =>
   place ? loanText(`place-${/** @type {'LOCKER'} */ (place.kind)}`, { label: place.label }) : '';
 
 /** @param {{first_day: string, last_day: string}} period */
-export const daysOf = (period) => `${calendarDay(period.first_day)} – ${calendarDay(period.last_day)}`;
+export const formatTerm = (period) => `${formatDate(period.first_day)} – ${formatDate(period.last_day)}`;
 
 /**
  * Formats a date and time, including the year.
@@ -26,7 +26,9 @@ export const formatDateTime = (text, timeZone = currentZone()) =>
   new Date(text ?? 0).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short', timeZone });
 
 /** @param {string | undefined} text @param {string} [timeZone] the branch's time zone */
-export const deadlineName = (text, timeZone) => formatDateTime(deadline(time(text), timeZone).toISOString(), timeZone);
+export const formatLoanDeadline = (text, timeZone) =>
+  formatDateTime(shownDeadline(parseTime(text), timeZone).toISOString(), timeZone);
 
 /** @param {number} number @param {'hour' | 'day'} unit */
-export const amount = (number, unit) => number.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' });
+export const formatAmount = (number, unit) =>
+  number.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' });

@@ -1,16 +1,16 @@
 /** The loans page: the user's offers and loans, and the allocations in which places are drawn. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { failed, loaded } from '../../view-state.js';
+import { failureView, whenLoaded } from '../../view-state.js';
 import { say } from '../../words.js';
-import { allocationCard, drawLink } from './allocation-card.js';
+import { allocationCard, drawUrl } from './allocation-card.js';
 import { offlineNotice } from '../reservations/card.js';
 import { confirmationText } from './loan-actions.js';
 import { loanCard, pastLoan } from './loan-card.js';
 import { loansRead } from './loan-data.js';
 import { hasKey } from './loan-hints.js';
 import { preferencesPage } from './loan-wishes.js';
-import { daysOf, loanText } from './loan-words.js';
+import { formatTerm, loanText } from './loan-words.js';
 import { page } from '../page.js';
 
 /** @typedef {import('./loan-data.js').Allocation} Allocation */
@@ -26,8 +26,8 @@ export function loansPage() {
       <h1 tabindex="-1">${say('nav.loans')}</h1>
       ${offlineNotice()}
       ${confirmationText() ? html`<p class="done">${confirmationText()}</p>` : nothing}
-      ${overview && read.problem && !page.asOf ? failed(read, loanText('old')) : nothing}
-      ${loaded(read, sections, isEmpty ? loanText('none') : '')}
+      ${overview && read.problem && !page.cachedAt ? failureView(read, loanText('old')) : nothing}
+      ${whenLoaded(read, sections, isEmpty ? loanText('none') : '')}
     </main>`
   );
 }
@@ -85,5 +85,7 @@ const list = (items) => (items.length ? [html`<ul class="plain">${items}</ul>`] 
 
 /** @param {Allocation} allocation an allocation for which the user has not applied */
 const otherAllocationItem = (allocation) => html`
-  <li><a href=${drawLink(allocation)}>${allocation.terms.title}</a>
-    <small>${daysOf(allocation.terms)} · ${loanText(`stage-${/** @type {'OPEN'} */ (allocation.stage)}`)}</small></li>`;
+  <li><a href=${drawUrl(allocation)}>${allocation.terms.title}</a>
+    <small>${formatTerm(allocation.terms)} · ${loanText(
+      `stage-${/** @type {'OPEN'} */ (allocation.stage)}`,
+    )}</small></li>`;

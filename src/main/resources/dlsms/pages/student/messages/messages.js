@@ -4,7 +4,7 @@ import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { language, say } from '../../words.js';
 import { attempt, page, show } from '../page.js';
-import { reader } from '../reads.js';
+import { createReader } from '../reads.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['MessageSettings']} MessageSettings */
 /** @typedef {import('dlsms/api').components['schemas']['MessageChoice']} MessageChoice */
@@ -27,7 +27,7 @@ const emailState = {
   isChanging: false,
 };
 
-const readSettings = reader(() => /** @type {Promise<MessageSettings>} */ (ask(path)));
+const readSettings = createReader(() => /** @type {Promise<MessageSettings>} */ (ask(path)));
 
 export const settingsRead = () => readSettings({ version: page.visit });
 
@@ -46,7 +46,7 @@ export const setEmailLanguage = (languageTag) => ask(path, { verb: 'PATCH', body
  * Makes emails and push notifications use the page's language, unless the user has chosen a language for them. Sets
  * `page_language`, or `language` if the cluster runs below level 4 and lacks that field.
  */
-export const keepLanguage = () =>
+export const syncMessageLanguage = () =>
   page.user?.language
   || change({ page_language: language }).catch(
     (error) => (error.needsUpgrade || error.status === 400) && change({ language }),
@@ -78,11 +78,11 @@ const confirmEmail = (email, proof) =>
     emailState.unconfirmed = '';
     emailState.isChanging = false;
     if (email) {
-      await keepLanguage();
+      await syncMessageLanguage();
     }
   });
 
-export function messages() {
+export function messageSettings() {
   const settings = settingsRead().value;
   const { unconfirmed, isChanging } = emailState;
   return settings?.sends_mail

@@ -3,7 +3,7 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { keepLanguage, topicSwitches } from './messages.js';
+import { syncMessageLanguage, topicSwitches } from './messages.js';
 import { startWorker } from '../kept.js';
 import { attempt, page, show } from '../page.js';
 
@@ -48,7 +48,7 @@ async function checkSubscription() {
 }
 
 /** Updates this browser's push subscription if the signed-in user has changed. */
-export function lookAfterPhone() {
+export function syncPushSubscription() {
   if (page.user && page.overview && pushState.user !== page.user.id) {
     checkSubscription().catch(() => {}); // the browser may refuse; the next visit retries
   }
@@ -101,8 +101,8 @@ const turnOn = () =>
       }
       throw error;
     }
-    await keepLanguage();
-    page.said = say('phone.is-on');
+    await syncMessageLanguage();
+    page.statusMessage = say('phone.is-on');
   });
 
 /** Turns off push notifications in this browser. */
@@ -116,12 +116,12 @@ export async function turnOffPush() {
 const sendTestNotification = () =>
   attempt(async () => {
     await ask('/v1/users/me:sendTestNotification', { verb: 'POST', body: {} });
-    page.said = say('phone.sent');
+    page.statusMessage = say('phone.sent');
   });
 
 /** Renders the button that enables push notifications on a waitlist card, where they are most useful. */
 export function enablePushButton() {
-  lookAfterPhone();
+  syncPushSubscription();
   if (!pushState.key || pushState.isOn) {
     return nothing;
   }
@@ -135,7 +135,7 @@ export function enablePushButton() {
 
 /** Renders the push notification settings on the account page. */
 export function pushSettingsCard() {
-  lookAfterPhone();
+  syncPushSubscription();
   return pushState.key && (supportsPush() || mustInstall())
     ? html`
     <section class="card phone"><h2>${say('phone.title')}</h2>${pushControls()}</section>`

@@ -2,34 +2,34 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { widthOf, seatStateText } from '../../room.js';
-import { isReported, isRoom, nameOf, overlaps, availability } from '../../standing.js';
+import { displayWidth, seatStateText } from '../../room.js';
+import { isReported, isRoom, seatLabel, overlaps, availability } from '../../standing.js';
 import { formatEnd, libraryNow } from '../../times.js';
-import { loaded } from '../../view-state.js';
+import { whenLoaded } from '../../view-state.js';
 import { say } from '../../words.js';
 import { reserve, sitDown } from '../act.js';
 import { reasonCannotReserve } from '../account/barred.js';
-import { offlineNotice, card, disabledOfflineNote, refusalMessage } from '../reservations/card.js';
-import { invitations } from '../reservations/invitations.js';
+import { offlineNotice, reservationCard, disabledOfflineNote, refusalMessage } from '../reservations/card.js';
+import { invitationList } from '../reservations/invitations.js';
 import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
 import { nearestTo } from '../seats/choice.js';
 import { rulesAt, watchBranch } from '../data.js';
 import { reportButton } from './empty.js';
-import { areaName, seatTextValues, go, rememberSeatName, page, locationText } from '../page.js';
+import { areaName, seatTextValues, goToTab, rememberSeatName, page, locationText } from '../page.js';
 import { validScanProof } from './proof.js';
-import { reader } from '../reads.js';
+import { createReader } from '../reads.js';
 import { refusalSlot } from '../refusal.js';
 import { reportNote, waitlistButton } from '../reservations/sheet.js';
 import { isWalkInOnly } from '../reservations/slots.js';
-import { lengthChips } from '../reservations/when.js';
-import { canReserve, endAt, latestPossibleEnd, requestedPeriod } from '../reservations/wish.js';
+import { durationChips } from '../reservations/when.js';
+import { canReserve, endForSeat, latestPossibleEnd, requestedPeriod } from '../reservations/wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
 /** @typedef {import('../../standing.js').Wish} Wish */
 /** @typedef {import('../reservations/card.js').SeatAction} SeatAction */
 
 /** Reads the scanned seat and its actions, and switches to its area. The result is undefined if it doesn't exist. */
-const readDesk = reader(async () => {
+const readDesk = createReader(async () => {
   const { desk: id = 0, visit } = page;
   page.start = undefined;
   /** @type {[Seat, {actions: SeatAction[]}] | undefined} */
@@ -48,14 +48,14 @@ const readDesk = reader(async () => {
   return { seat, actions };
 });
 
-export function deskPage() {
+export function scannedSeatPage() {
   const id = page.desk ?? 0;
   const read = readDesk({ subject: [id, page.visit].join() });
-  const seat = read.value || page.asOf ? (page.live?.seats.get(id) ?? read.value?.seat) : undefined;
+  const seat = read.value || page.cachedAt ? (page.live?.seats.get(id) ?? read.value?.seat) : undefined;
   if (!seat) {
     return html`<main class="reads"><h1>${say(read.isLoaded ? 'desk.unknown' : 'seats.title')}</h1>
-      ${loaded(read, () => nothing)}
-      <button class="main wide" @click=${() => go('seats')}>${say('desk.others')}</button></main>`;
+      ${whenLoaded(read, () => nothing)}
+      <button class="main wide" @click=${() => goToTab('seats')}>${say('desk.others')}</button></main>`;
   }
   const wish = requestedPeriod();
   const inOneHour = new Date(libraryNow().getTime() + 3.6e6);
@@ -65,21 +65,21 @@ export function deskPage() {
   return html`
     <main class="reads desk">
       <small>${locationText(seat)}</small>
-      <h1 class=${widthOf(nameOf(seat)) > 9 ? 'long' : ''}>${nameOf(seat)}</h1>
+      <h1 class=${displayWidth(seatLabel(seat)) > 9 ? 'long' : ''}>${seatLabel(seat)}</h1>
       ${offlineNotice()}
-      ${page.user && !ownReservation && seat.people > 1 ? invitations(isHere) : nothing}
+      ${page.user && !ownReservation && seat.people > 1 ? invitationList(isHere) : nothing}
       ${
         ownReservation
-          ? card(ownReservation)
+          ? reservationCard(ownReservation)
           : html`
-        <fieldset ?disabled=${!!page.asOf}>${seatOptions(
+        <fieldset ?disabled=${!!page.cachedAt}>${seatOptions(
           seat,
           wish,
           read.value?.actions ?? [],
         )}${disabledOfflineNote()}</fieldset>`
       }
       ${refusalSlot('main')}
-      <button class="quiet" @click=${() => go('seats')}>${say('desk.others')}</button>
+      <button class="quiet" @click=${() => goToTab('seats')}>${say('desk.others')}</button>
     </main>`;
 }
 
@@ -90,7 +90,7 @@ function seatOptions(seat, wish, actions) {
   const { until: end, old: reservationToMove } = resolveOverlap(
     seat,
     wish.from,
-    isFree ? endAt(wish, seatState) : wish.until,
+    isFree ? endForSeat(wish, seatState) : wish.until,
   );
   const restriction = reservationToMove ? undefined : reasonCannotReserve(rulesAt(seat));
   if (restriction) {
@@ -120,7 +120,7 @@ function seatOptions(seat, wish, actions) {
       reservationToMove
         ? moveOffer(reservationToMove, seat)
         : html`
-      ${lengthChips(wish, {
+      ${durationChips(wish, {
         ...seatState,
         until: resolveOverlap(seat, wish.from, latestPossibleEnd(wish, seatState)).until,
       })}
@@ -138,11 +138,11 @@ function seatOptions(seat, wish, actions) {
 function reserveFirstButton(seat, seatState, refusalText) {
   const choose = () => {
     page.chosen = seat.id;
-    go('seats');
+    goToTab('seats');
   };
   return html`
     <p class="state free">${seatStateText(seatState)}</p>
-    <button class="main wide" @click=${choose}>${say('desk.reserve', { seat: nameOf(seat) })}</button>
+    <button class="main wide" @click=${choose}>${say('desk.reserve', { seat: seatLabel(seat) })}</button>
     <p class="small">${refusalText}</p>`;
 }
 
@@ -174,7 +174,7 @@ function takenNotice(seat, seatState, wish, oldReservation) {
           ? say('desk.next', seatTextValues(nearestSeat.seat.id))
           : say('desk.next-area', { ...seatTextValues(nearestSeat.seat.id), area })
       }</p>
-      ${takeSeatButton(nearestSeat.seat, wish.from, endAt(wish, nearestSeat.now))}`
+      ${takeSeatButton(nearestSeat.seat, wish.from, endForSeat(wish, nearestSeat.now))}`
         : page.live?.isKnown
           ? html`<p>${say('desk.none')}</p>`
           : nothing

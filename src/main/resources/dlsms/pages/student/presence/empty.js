@@ -2,13 +2,13 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { clock, time } from '../../times.js';
-import { loaded } from '../../view-state.js';
+import { formatClock, parseTime } from '../../times.js';
+import { whenLoaded } from '../../view-state.js';
 import { say } from '../../words.js';
 import { actWithProof } from '../act.js';
 import { refusalMessage } from '../reservations/card.js';
 import { seatTextValues, page } from '../page.js';
-import { reader } from '../reads.js';
+import { createReader } from '../reads.js';
 
 /**
  * @typedef {object} Report
@@ -16,7 +16,7 @@ import { reader } from '../reads.js';
  * @property {string} [said] the confirmation of the user's report
  */
 
-const readReport = reader(async () => {
+const readReport = createReader(async () => {
   const { actions } = await ask(`/v1/seats/${page.desk}/actions`);
   const action = actions.find((/** @type {{kind: string}} */ each) => each.kind === 'REPORT_EMPTY');
   return /** @type {Report} */ ({ action });
@@ -26,13 +26,13 @@ const readReport = reader(async () => {
 const send = (seat, report) =>
   actWithProof(async (code) => {
     const answer = await ask(`/v1/seats/${seat}:reportEmpty`, { verb: 'POST', body: { code } });
-    report.said = say('empty.said', { ...seatTextValues(seat), time: clock(time(answer.release_time)) });
+    report.said = say('empty.said', { ...seatTextValues(seat), time: formatClock(parseTime(answer.release_time)) });
     return report.said;
   });
 
 /** Renders the button for reporting the scanned seat as empty, if it can be reported. */
 export const reportButton = () =>
-  loaded(readReport({ subject: [page.desk, page.visit].join() }), (report) => {
+  whenLoaded(readReport({ subject: [page.desk, page.visit].join() }), (report) => {
     const { action, said: confirmation } = report;
     if (confirmation) {
       return html`<p class="done">${confirmation}</p>`;

@@ -4,10 +4,10 @@ import { ask, Problem } from '../../api.js';
 import { digitsForm } from '../../digits.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
-import { cardsOf } from '../reservations/card.js';
-import { invitations } from '../reservations/invitations.js';
+import { reservationCards } from '../reservations/card.js';
+import { invitationList } from '../reservations/invitations.js';
 import { refreshMine, watchBranch, watchArea } from '../data.js';
-import { attempt, go, page, show } from '../page.js';
+import { attempt, goToTab, page, show } from '../page.js';
 import { endArrival, exchangeCode, proof } from './proof.js';
 
 /** @typedef {import('./proof.js').Scan} Scan */
@@ -23,15 +23,15 @@ const checkInDue = (scan) =>
       endArrival();
       await refreshMine().catch(() => {}); // the check-in has succeeded even if this fails
       scan.arrived = answer.reservations ?? [];
-      page.said = say(scan.arrived?.length ? 'here.arrived' : 'here.lost');
+      page.statusMessage = say(scan.arrived?.length ? 'here.arrived' : 'here.lost');
     } catch (error) {
       if (!(error instanceof Problem) || error.isSignedOut) {
         throw error; // the check-in is retried after sign-in
       }
       scan.problem = error;
       error.afterOutage(() => scan.problem === error && tryAgain(scan));
-      page.said = error.reason === 'NOTHING_DUE' ? say('here.nothing') : '';
-      if (!error.isPassing) {
+      page.statusMessage = error.reason === 'NOTHING_DUE' ? say('here.nothing') : '';
+      if (!error.isOutage) {
         endArrival();
       }
     }
@@ -57,10 +57,10 @@ function findSeat({ ticket }) {
     watchArea(ticket.area);
   }
   page.start = undefined;
-  go('seats');
+  goToTab('seats');
 }
 
-export function herePage() {
+export function arrivalPage() {
   const scan = proof.scan ?? {};
   if (scan.ticket && !scan.arrived && !scan.problem && !page.isBusy) {
     // if the page is busy, the next render starts the check-in
@@ -77,7 +77,7 @@ function result(scan) {
     const hasArrived = (/** @type {import('../page.js').Reservation} */ each) =>
       checkedInReservations.some(({ id }) => id === each.id);
     const isGuest = checkedInReservations.some((each) => each.user_id !== page.user?.id);
-    const cards = [...cardsOf(page.mine.filter(hasArrived)), ...(isGuest ? invitations(hasArrived) : [])];
+    const cards = [...reservationCards(page.mine.filter(hasArrived)), ...(isGuest ? invitationList(hasArrived) : [])];
     return cards.length
       ? html`<h1 class="done">${say('here.arrived')}</h1>${cards}`
       : html`<h1>${say('nav.here')}</h1>${mySeatsButton()}`;
@@ -95,7 +95,7 @@ function result(scan) {
         ? html`
       <p class="alert" role="alert">${problem.message}</p>
       ${
-        problem.isPassing
+        problem.isOutage
           ? html`
         <button class="main wide" @click=${() => tryAgain(scan)}>${say('here.again')}</button>`
           : nothing
@@ -105,7 +105,7 @@ function result(scan) {
     }`;
 }
 
-const mySeatsButton = () => html`<button class="wide" @click=${() => go('mine')}>${say('mine.title')}</button>`;
+const mySeatsButton = () => html`<button class="wide" @click=${() => goToTab('mine')}>${say('mine.title')}</button>`;
 
 export function digitsPage() {
   if (!document.querySelector('.digits')) {

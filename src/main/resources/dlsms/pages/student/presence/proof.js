@@ -2,7 +2,7 @@
 
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { libraryNow, time } from '../../times.js';
+import { libraryNow, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { page, show } from '../page.js';
 
@@ -34,7 +34,7 @@ export const proof = {
 };
 
 /** Removes a screen's code from the URL and exchanges it for a ticket, or resumes a scan after sign-in. */
-export function takeScan() {
+export function handleScanUrl() {
   const code = location.hash.match(/^#here\/(.+)$/)?.[1];
   const storedTicket = sessionStorage.getItem(pendingScanKey);
   if (code) {
@@ -85,7 +85,7 @@ export function scanNote() {
  */
 export function validScanProof() {
   const storedTicket = JSON.parse(localStorage.getItem(latestScanKey) ?? '{}');
-  return time(storedTicket.expire_time) > libraryNow() ? storedTicket.ticket : undefined;
+  return parseTime(storedTicket.expire_time) > libraryNow() ? storedTicket.ticket : undefined;
 }
 
 /** Whether the form for the screen's digits is shown. Navigating to another page closes it. */

@@ -4,10 +4,10 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { labelCharsMax, nameOf } from '../../standing.js';
+import { labelCharsMax, seatLabel } from '../../standing.js';
 import { comparisonKey, toSearchText, say } from '../../words.js';
 import { openFromUrl, attempt, page, show } from '../page.js';
-import { takeScan } from './proof.js';
+import { handleScanUrl } from './proof.js';
 
 /** @typedef {{detect: (image: HTMLVideoElement) => Promise<{rawValue: string}[]>}} Detector */
 
@@ -24,7 +24,7 @@ let isCameraRefused = false;
 function openScanned(path) {
   stopCamera();
   history.pushState(null, '', path);
-  takeScan();
+  handleScanUrl();
   openFromUrl();
 }
 
@@ -72,8 +72,8 @@ async function startCamera() {
  * @param {string} name
  */
 export const findByName = (seats, name) =>
-  seats.find((each) => comparisonKey(nameOf(each)) === comparisonKey(name))
-  ?? seats.find((each) => toSearchText(nameOf(each)) === toSearchText(name));
+  seats.find((each) => comparisonKey(seatLabel(each)) === comparisonKey(name))
+  ?? seats.find((each) => toSearchText(seatLabel(each)) === toSearchText(name));
 
 /** @param {SubmitEvent} event */
 function openTypedSeat(event) {

@@ -1,13 +1,13 @@
 /** Shows users the data that the library stores about them. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { sentence } from '../../notices.js';
-import { personalData, saveData } from '../../personal-file.js';
-import { clock, formatEnd, formatMinutes, time, currentZone } from '../../times.js';
-import { loaded } from '../../view-state.js';
+import { noticeText } from '../../notices.js';
+import { fetchPersonalData, savePersonalData } from '../../personal-file.js';
+import { formatClock, formatEnd, formatMinutes, parseTime, currentZone } from '../../times.js';
+import { whenLoaded } from '../../view-state.js';
 import { languageName, loadTexts, locale, say } from '../../words.js';
 import { seatTextValues, rememberSeatName, page } from '../page.js';
-import { reader } from '../reads.js';
+import { createReader } from '../reads.js';
 
 /** @typedef {import('../../personal-file.js').PersonalData} PersonalData */
 /** @typedef {import('../page.js').Reservation} Reservation */
@@ -19,14 +19,15 @@ const dataText = await loadTexts('data');
 /** The maximum number of entries shown per list. The rest are only in the downloaded file. */
 const rowsShownMax = 20;
 
-const readData = reader(async () => {
-  const data = await personalData('me');
+const readData = createReader(async () => {
+  const data = await fetchPersonalData('me');
   [...(data.reservations ?? []), ...(data.invitations ?? [])].forEach(rememberSeatName);
   return data;
 });
 
 /** @param {string} subject changes each time the section is opened */
-export const myData = (subject) => html`<div class="stored">${loaded(readData({ subject }), storedDataView)}</div>`;
+export const myDataView = (subject) =>
+  html`<div class="stored">${whenLoaded(readData({ subject }), storedDataView)}</div>`;
 
 /** @param {PersonalData} data */
 function storedDataView(data) {
@@ -35,7 +36,7 @@ function storedDataView(data) {
   return html`
     <p>${dataText('intro')}</p>
     ${data.incomplete?.length ? html`<p class="alert">${dataText('incomplete')}</p>` : nothing}
-    <button class="main save" @click=${() => saveData(data)}>${dataText('save')}</button>
+    <button class="main save" @click=${() => savePersonalData(data)}>${dataText('save')}</button>
     <h2>${dataText('account')}</h2>
     <dl>${facts(data)
       .filter(([, value]) => value)
@@ -74,14 +75,14 @@ const list = (title, rows) => html`
  * @param {string} [timeZone]
  */
 const formatDate = (text, timeZone = currentZone()) =>
-  text ? time(text).toLocaleDateString(locale, { dateStyle: 'medium', timeZone }) : '';
+  text ? parseTime(text).toLocaleDateString(locale, { dateStyle: 'medium', timeZone }) : '';
 
 /** @param {string} [text] */
-const formatDateTime = (text) => (text ? `${formatDate(text)}, ${clock(time(text))}` : '');
+const formatDateTime = (text) => (text ? `${formatDate(text)}, ${formatClock(parseTime(text))}` : '');
 
 /** @param {{start_time?: string, end_time?: string}} each */
 const periodOf = (each) =>
-  `${formatDateTime(each.start_time)} – ${formatEnd(time(each.end_time), time(each.start_time))}`;
+  `${formatDateTime(each.start_time)} – ${formatEnd(parseTime(each.end_time), parseTime(each.start_time))}`;
 
 /** @param {(string | undefined | false)[]} parts */
 const joinParts = (...parts) => parts.filter(Boolean).join(' · ');
@@ -266,7 +267,7 @@ const messageLists = (data) => [
     dataText('since', { time: formatDateTime(each.create_time) }),
   ]),
   listOf('notices', data.notices, (each) => [
-    sentence(each, seatTextValues(each.seat_id)),
+    noticeText(each, seatTextValues(each.seat_id)),
     formatDateTime(each.create_time),
   ]),
   listOf('messages', data.waiting_messages, (each) => [

@@ -4,22 +4,22 @@ import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { overlaps } from '../../standing.js';
 import {
-  clock,
+  formatClock,
   daysUntil,
-  deadline,
+  shownDeadline,
   formatEnd,
   formatTimeLeft,
   libraryNow,
-  period,
-  shortDay,
+  formatPeriod,
+  formatShortDay,
   formatMinutes,
-  time,
+  parseTime,
   formatTimeOrDate,
 } from '../../times.js';
-import { count, say } from '../../words.js';
-import { change, changeEnd, cancelOrCheckOut, reportProblem } from '../act.js';
-import { rulesAt, watchSeat } from '../data.js';
-import { groupTextValues, seatTextValues, go, isPending, page, show, locationText } from '../page.js';
+import { sayCount, say } from '../../words.js';
+import { changePresence, changeEnd, cancelOrCheckOut, reportProblem } from '../act.js';
+import { rulesAt, showSeatOnPlan } from '../data.js';
+import { groupTextValues, seatTextValues, goToTab, isPending, page, show, locationText } from '../page.js';
 import { refusalSlot } from '../refusal.js';
 import { partySection, pendingText } from './party.js';
 import { extensionMinutesFor } from './slots.js';
@@ -81,8 +81,8 @@ async function toggleOptions(reservation) {
 
 /** @param {Reservation} reservation */
 function timesOf(reservation) {
-  const start = time(reservation.start_time);
-  const end = time(reservation.end_time);
+  const start = parseTime(reservation.start_time);
+  const end = parseTime(reservation.end_time);
   const earlyCheckInMillis = (rulesAt(reservation).check_in_early_minutes ?? 0) * minute;
   return {
     start,
@@ -115,15 +115,15 @@ const groupOf = (reservation) =>
 /** @param {Reservation} reservation */
 function showOnPlan(reservation) {
   page.isList[reservation.group_room ? 'rooms' : 'desks'] = false;
-  go('seats');
-  watchSeat(reservation);
+  goToTab('seats');
+  showSeatOnPlan(reservation);
 }
 
 /** @param {Reservation} reservation */
 function beginChange(reservation) {
-  go('seats');
-  watchSeat(reservation);
-  Object.assign(page, { changing: reservation, chosen: undefined, isAsking: true });
+  goToTab('seats');
+  showSeatOnPlan(reservation);
+  Object.assign(page, { changing: reservation, chosen: undefined, isPickingTime: true });
 }
 
 /**
@@ -138,12 +138,12 @@ function availableActions(group) {
   const refusalFor = (/** @type {string} */ kind) =>
     refusalMessage(optionsMenu.actions.find((each) => each.kind === kind));
   const breakMinutes = rules.away_minutes ?? rules.meal_away_minutes;
-  const checkIn = { text: say('mine.check-in'), act: () => change(group, 'checkIn') };
+  const checkIn = { text: say('mine.check-in'), act: () => changePresence(group, 'checkIn') };
   const endBreak = { text: say(reservation.reported_empty ? 'empty.still-here' : 'mine.back'), act: checkIn.act };
   const takeBreak = {
     text: say('mine.away', { span: formatMinutes(breakMinutes ?? 0) }),
     why: refusalFor('STEP_AWAY'),
-    act: () => change(group, 'stepAway'),
+    act: () => changePresence(group, 'stepAway'),
     isPlain: true,
   };
   const addedMinutes = extensionMinutesFor(rules, end, extensionMinutes);
@@ -222,7 +222,7 @@ function reportActions(group) {
  * Whether the user can check in now, and loses the seat unless they do.
  * @param {Reservation} reservation
  */
-export const isDue = (reservation) =>
+export const isCheckInDue = (reservation) =>
   Boolean(reservation.check_in_deadline) && timesOf(reservation).canCheckIn && !isPending(reservation);
 
 /** @param {Reservation} reservation */
@@ -231,23 +231,23 @@ function status(reservation) {
   if (reservation.status === 'CONFIRMED' && !reservation.check_in_deadline) {
     return say('mine.no-check-in');
   }
-  const checkInBy = time(reservation.check_in_deadline);
+  const checkInBy = parseTime(reservation.check_in_deadline);
   const textValues = {
     ...seatTextValues(reservation.seat_id),
-    time: clock(deadline(checkInBy)),
+    time: formatClock(shownDeadline(checkInBy)),
     left: formatTimeLeft(checkInBy),
   };
   if (reservation.away) {
     return say(reservation.reported_empty ? 'empty.answer-by' : 'mine.back-by', textValues);
   }
   if (reservation.status === 'CHECKED_IN') {
-    return say('mine.there', { time: clock(time(reservation.check_in_time)), left: formatTimeLeft(end) });
+    return say('mine.there', { time: formatClock(parseTime(reservation.check_in_time)), left: formatTimeLeft(end) });
   }
   const days = daysUntil(start);
   const startText =
     days === 1
       ? say('mine.begins-tomorrow', textValues)
-      : say('mine.begins', { ...textValues, left: days ? count('span.days', days) : formatTimeLeft(start) });
+      : say('mine.begins', { ...textValues, left: days ? sayCount('span.days', days) : formatTimeLeft(start) });
   if (canCheckIn) {
     return say('mine.check-in-by', textValues);
   }
@@ -256,16 +256,16 @@ function status(reservation) {
 
 /** Renders an offline notice with the time of the last update, or nothing while online. */
 export function offlineNotice() {
-  const lastUpdateTime = page.live?.isOld() && page.live.isKnown ? new Date(page.live.lostAt ?? 0) : page.asOf;
+  const lastUpdateTime = page.live?.mayBeStale() && page.live.isKnown ? new Date(page.live.lostAt ?? 0) : page.cachedAt;
   return lastUpdateTime
     ? html`<p class="offline" role="status">
-    ${say('mine.as-of', { day: shortDay(lastUpdateTime), time: clock(lastUpdateTime) })}</p>`
+    ${say('mine.as-of', { day: formatShortDay(lastUpdateTime), time: formatClock(lastUpdateTime) })}</p>`
     : nothing;
 }
 
 /** Renders a note that a card's buttons are disabled because the page is offline. */
 export const disabledOfflineNote = () =>
-  page.asOf ? html`<small class="why">${say('offline.waits')}</small>` : nothing;
+  page.cachedAt ? html`<small class="why">${say('offline.waits')}</small>` : nothing;
 
 /**
  * Whether a reservation is listed on the card of an earlier reservation in its series, rather than on a card of its
@@ -276,10 +276,10 @@ const isLaterDate = (reservation) =>
   !timesOf(reservation).canCheckIn && sameBatch(reservation)[0].start_time !== reservation.start_time;
 
 /** Renders one card for each stay or series. @param {Reservation[]} reservations */
-export const cardsOf = (reservations) =>
+export const reservationCards = (reservations) =>
   reservations
     .filter((each) => groupOf(each)[0] === each && !isLaterDate(each))
-    .map((each) => card(each, sameBatch(each)[0] === each ? sameBatch(each).filter(isLaterDate) : []));
+    .map((each) => reservationCard(each, sameBatch(each)[0] === each ? sameBatch(each).filter(isLaterDate) : []));
 
 /**
  * Renders the further dates of a series. Each links to its own card.
@@ -289,10 +289,13 @@ export const cardsOf = (reservations) =>
 export const laterDates = (dates, describeDate) =>
   dates.length
     ? html`
-  <details class="dates"><summary>${count('several.more-dates', dates.length)}</summary>
+  <details class="dates"><summary>${sayCount('several.more-dates', dates.length)}</summary>
     <ul class="plain">${dates.map(
       (each) => html`
-      <li><a href="/#mine/${each.first_id || each.id}">${period(time(each.start_time), time(each.end_time))}</a>
+      <li><a href="/#mine/${each.first_id || each.id}">${formatPeriod(
+        parseTime(each.start_time),
+        parseTime(each.end_time),
+      )}</a>
         <small>${describeDate(each)}</small></li>`,
     )}</ul></details>`
     : nothing;
@@ -310,7 +313,7 @@ function dateSummary(date) {
  * @param {Reservation} reservation one of `page.mine`
  * @param {Reservation[]} restOfSeries the further reservations of its series
  */
-export function card(reservation, restOfSeries = []) {
+export function reservationCard(reservation, restOfSeries = []) {
   const group = groupOf(reservation);
   const { start, end, hasBegun } = timesOf(reservation);
   const { seat, context } = groupTextValues(group);
@@ -318,42 +321,44 @@ export function card(reservation, restOfSeries = []) {
   const isInView = reservation.branch === page.branch && reservation.area === page.area;
   const [mainAction, ...otherActions] = [...availableActions(group), ...reportActions(group)];
   const checkOut = otherActions.find((each) => each.isCheckOut);
-  const isOpen = optionsMenu.id === reservation.id && !page.asOf;
+  const isOpen = optionsMenu.id === reservation.id && !page.cachedAt;
   // If the card covers several seats and their reservations have not begun, the button that shows the plan appears
   // under "Options" rather than on the card itself.
   const hidesPlanButton = page.desk || (page.tab === 'seats' && isInView) || (group.length > 1 && !hasBegun);
   const elapsedMillis = libraryNow().getTime() - start.getTime();
   const progress = Math.min(Math.max(elapsedMillis / (end.getTime() - start.getTime()), 0), 1);
   return html`
-    <section class="card mine ${isDue(reservation) ? 'urgent' : ''} ${isOpen ? 'open' : ''}
+    <section class="card mine ${isCheckInDue(reservation) ? 'urgent' : ''} ${isOpen ? 'open' : ''}
         ${checkOut ? 'with-check-out' : ''}"
         aria-label=${say('mine.card', { context, seat: hasBegun ? seat : `${seat}, ${formatTimeOrDate(start)}` })}>
       <div class="grow">
         <h2>${
           hasBegun
             ? say(`${kind}.until`, { seat, time: formatEnd(end) })
-            : say(`${kind}.when`, { seat, when: period(start, end) })
+            : say(`${kind}.when`, { seat, when: formatPeriod(start, end) })
         }</h2>
         <p class="where ${isInView ? 'detail' : ''}">${locationText(reservation)}</p>
         ${reservation.reported_empty ? html`<p class="reported" role="alert">${say('empty.asks')}</p>` : nothing}
         ${pendingText(reservation).map((each) => html`<small>${each}</small>`)}
         <small class=${isPending(reservation) ? 'detail' : ''}>${status(reservation)}</small>
-        ${isDue(reservation) ? html`<small class="detail">${say('mine.released', { context })}</small>` : nothing}
-        ${page.asOf ? html`<p class="code detail">${say('mine.code')} <b>${reservation.id}</b></p>` : nothing}
+        ${
+          isCheckInDue(reservation) ? html`<small class="detail">${say('mine.released', { context })}</small>` : nothing
+        }
+        ${page.cachedAt ? html`<p class="code detail">${say('mine.code')} <b>${reservation.id}</b></p>` : nothing}
       </div>
       ${partySection(reservation)}
-      <button class=${mainAction.isPlain ? 'next' : 'main next'} ?disabled=${!!page.asOf} @click=${mainAction.act}>
+      <button class=${mainAction.isPlain ? 'next' : 'main next'} ?disabled=${!!page.cachedAt} @click=${mainAction.act}>
         ${mainAction.text}</button>
       ${
         checkOut
           ? html`
-        <button class="check-out" ?disabled=${!!page.asOf} @click=${checkOut.act}>${checkOut.text}</button>`
+        <button class="check-out" ?disabled=${!!page.cachedAt} @click=${checkOut.act}>${checkOut.text}</button>`
           : nothing
       }
       <button class="options" aria-label=${say('mine.options')} title=${say('mine.options')} aria-expanded=${isOpen}
-        ?disabled=${!!page.asOf} @click=${() => toggleOptions(reservation)}>···</button>
+        ?disabled=${!!page.cachedAt} @click=${() => toggleOptions(reservation)}>···</button>
       ${
-        page.asOf || hidesPlanButton
+        page.cachedAt || hidesPlanButton
           ? nothing
           : html`
         <button class="quiet locate detail" @click=${() => showOnPlan(reservation)}>${say('mine.on-plan')}</button>`

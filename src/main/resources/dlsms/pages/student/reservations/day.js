@@ -2,10 +2,10 @@
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { nextClosing, takenPeriods } from '../../standing.js';
-import { clock, date, hourOf, libraryNow, moment, time, timeOfDay } from '../../times.js';
+import { formatClock, isoDate, formatHour, libraryNow, toInstant, parseTime, isoTime } from '../../times.js';
 import { say } from '../../words.js';
 import { page, show } from '../page.js';
-import { canStartNow, fromNow, possibleStarts } from './wish.js';
+import { canStartNow, notBeforeNow, possibleStarts } from './wish.js';
 
 /** @typedef {{start: number, end: number}} Day */
 
@@ -20,23 +20,25 @@ const ticksMax = 5;
 const tapPixels = 6;
 
 /** @param {Date} at */
-const startOfHour = (at) => at.getTime() - ((at.getTime() - moment(date(at), '00:00').getTime()) % hour);
+const startOfHour = (at) => at.getTime() - ((at.getTime() - toInstant(isoDate(at), '00:00').getTime()) % hour);
 
 /**
  * Returns the period that the bar covers, normally from opening to closing. If that exceeds `hoursMax`, the bar covers
  * only a part that includes `from`.
  */
 function barPeriod(/** @type {Date} */ from) {
-  const period = (page.open ?? []).find((each) => time(each.start_time) <= from && time(each.end_time) > from);
-  const openingMillis = period ? time(period.start_time).getTime() : 0;
+  const period = (page.open ?? []).find(
+    (each) => parseTime(each.start_time) <= from && parseTime(each.end_time) > from,
+  );
+  const openingMillis = period ? parseTime(period.start_time).getTime() : 0;
   const end = period ? nextClosing(page.open, from).getTime() : Infinity;
   if (end - openingMillis <= hoursMax * hour) {
     return { start: openingMillis, end };
   }
   const first =
-    date(from) === date(libraryNow())
+    isoDate(from) === isoDate(libraryNow())
       ? startOfHour(libraryNow())
-      : moment(date(from), timeOfDay(from) < '07:00' ? '00:00' : '07:00').getTime();
+      : toInstant(isoDate(from), isoTime(from) < '07:00' ? '00:00' : '07:00').getTime();
   const start = Math.max(first, openingMillis, startOfHour(from) - (hoursMax - 4) * hour);
   return { start, end: Math.min(start + hoursMax * hour, end) };
 }
@@ -50,7 +52,7 @@ let currentDrag;
 /** @param {PointerEvent} event @param {Day} day */
 function startDrag(event, day) {
   const laterStarts = [...possibleStarts().values()].flat();
-  const starts = [...(canStartNow() ? [fromNow(undefined)] : []), ...laterStarts].filter(
+  const starts = [...(canStartNow() ? [notBeforeNow(undefined)] : []), ...laterStarts].filter(
     (each) => each.getTime() >= day.start && each.getTime() < day.end,
   );
   if (event.button === 0 && starts.length) {
@@ -109,7 +111,7 @@ const positionOf = ({ start, end }, at) => Math.min(Math.max((100 * (at - start)
 export function dayAxis(from) {
   const day = currentDrag?.day ?? barPeriod(from);
   return html`<svg class="axis" aria-hidden="true">${ticks(day).map(
-    (at) => svg`<text x=${`${positionOf(day, at)}%`} y="75%">${hourOf(new Date(at))}</text>`,
+    (at) => svg`<text x=${`${positionOf(day, at)}%`} y="75%">${formatHour(new Date(at))}</text>`,
   )}</svg>`;
 }
 
@@ -131,7 +133,10 @@ export function dayBar(seat, from, until) {
     svg`<rect class=${kind} height="100%" x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
   const takenSpans = (seat ? takenPeriods(seat) : []).filter((each) => each.start < end && each.end > start);
   const times = takenSpans
-    .map((each) => `${clock(new Date(Math.max(each.start, start)))} – ` + clock(new Date(Math.min(each.end, end))))
+    .map(
+      (each) =>
+        `${formatClock(new Date(Math.max(each.start, start)))} – ` + formatClock(new Date(Math.min(each.end, end))),
+    )
     .join(', ');
   return html`
     <svg class="day" role="img" aria-hidden=${!seat}

@@ -1,13 +1,13 @@
 /** Offers a time that would work after the requested time was refused. */
 
 import { ask, Problem } from '../../api.js';
-import { sentence } from '../../refusals.js';
+import { refusalText } from '../../refusals.js';
 import { overlaps } from '../../standing.js';
-import { dayMillis, time } from '../../times.js';
+import { dayMillis, parseTime } from '../../times.js';
 import { afterAction, page, show } from '../page.js';
 import { currentSelection } from '../refusal.js';
 import { elapsedMillisMax } from './slots.js';
-import { endsToChoose, laterStart, rulesFrom } from './wish.js';
+import { endChoices, laterStartAction, rulesForStart } from './wish.js';
 
 /** @typedef {import('../page.js').Wanted} Wanted */
 /** @typedef {{text: string, act: () => void}} WayOut */
@@ -59,10 +59,10 @@ async function offerAlternative(refusal, request, selection) {
   if (end) {
     const details = { ...refusal.details };
     delete details.possible_from_time; // the offered alternative starts before that time
-    page.wayOut = request.until(end);
-    page.notice = quotaRefusals.test(refusal.reason) ? sentence({ reason: refusal.reason, details }) : page.notice;
+    page.suggestion = request.until(end);
+    page.notice = quotaRefusals.test(refusal.reason) ? refusalText({ reason: refusal.reason, details }) : page.notice;
   } else {
-    page.wayOut ??= (request.otherwise ?? nextQuotaPeriodOffer)(refusal);
+    page.suggestion ??= (request.otherwise ?? nextQuotaPeriodOffer)(refusal);
   }
   show();
   // The offer replaces the button that has the focus.
@@ -72,7 +72,7 @@ async function offerAlternative(refusal, request, selection) {
 /** @param {Problem} refusal */
 const nextQuotaPeriodOffer = ({ reason, details }) =>
   quotaRefusals.test(reason) && page.tab === 'seats' && !page.desk
-    ? laterStart(time(details.possible_from_time))
+    ? laterStartAction(parseTime(details.possible_from_time))
     : undefined;
 
 /**
@@ -81,7 +81,7 @@ const nextQuotaPeriodOffer = ({ reason, details }) =>
  */
 async function findLatestEnd(refusal, { wanted: requestedStay, old: oldReservation, ends: candidateEnds }) {
   const { start_time: from, end_time: until } = requestedStay;
-  const ends = (candidateEnds ?? endsToChoose({ from, until, closing: until })).filter((end) => end < until);
+  const ends = (candidateEnds ?? endChoices({ from, until, closing: until })).filter((end) => end < until);
   let [lastAllowedIndex, firstRefusedIndex] = [-1, ends.length];
   while (firstRefusedIndex - lastAllowedIndex > 1) {
     const middle = Math.floor((lastAllowedIndex + firstRefusedIndex) / 2);
@@ -95,8 +95,8 @@ async function findLatestEnd(refusal, { wanted: requestedStay, old: oldReservati
   const isUnchanged =
     oldReservation
     && oldReservation.seat_id === requestedStay.seat_id
-    && +time(oldReservation.start_time) === +from
-    && +time(oldReservation.end_time) === +ends[lastAllowedIndex];
+    && +parseTime(oldReservation.start_time) === +from
+    && +parseTime(oldReservation.end_time) === +ends[lastAllowedIndex];
   return isUnchanged ? undefined : ends[lastAllowedIndex];
 }
 
@@ -112,18 +112,19 @@ function mayChange(oldReservation, requestedStay, { reason, details }) {
     return (
       end
       <= (details.start_time
-        ? +time(details.start_time) - Number(details.gap_minutes ?? 0) * minute
-        : start + elapsedMillisMax(rulesFrom(new Date(start)), new Date(start), Number(details.minutes_max ?? 0)))
+        ? +parseTime(details.start_time) - Number(details.gap_minutes ?? 0) * minute
+        : start + elapsedMillisMax(rulesForStart(new Date(start)), new Date(start), Number(details.minutes_max ?? 0)))
     );
   }
   // Estimate whether the old reservation starts within the quota's period, and so already counts towards the quota. The
   // refusal gives only the period's end, so assume that the period lasts one day for a daily quota and seven days for
   // any other.
-  const millisUntilRenewal = +time(details.possible_from_time) - +time(oldReservation.start_time);
+  const millisUntilRenewal = +parseTime(details.possible_from_time) - +parseTime(oldReservation.start_time);
   const isCounted = millisUntilRenewal > 0 && millisUntilRenewal <= (reason.startsWith('DAY') ? 1 : 7) * dayMillis;
-  const addedMillis = end - start - (isCounted ? +time(oldReservation.end_time) - +time(oldReservation.start_time) : 0);
+  const addedMillis =
+    end - start - (isCounted ? +parseTime(oldReservation.end_time) - +parseTime(oldReservation.start_time) : 0);
   const from = overlaps(oldReservation, new Date(start), new Date(start + addedMillis))
-    ? +time(oldReservation.end_time)
+    ? +parseTime(oldReservation.end_time)
     : start;
   return (
     addedMillis <= 0

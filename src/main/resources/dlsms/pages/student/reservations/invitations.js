@@ -2,9 +2,9 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatDeadline, libraryNow, period, time } from '../../times.js';
+import { formatDeadline, libraryNow, formatPeriod, parseTime } from '../../times.js';
 import { say } from '../../words.js';
-import { act, change } from '../act.js';
+import { act, changePresence } from '../act.js';
 import { loadAreaNames } from '../data.js';
 import { isUnanswered } from '../news.js';
 import { isPending, page, locationText } from '../page.js';
@@ -28,8 +28,8 @@ const sendAnswer = (invitation, accept, wholeSeries = false) =>
  * Returns one card for each invitation or series of invitations.
  * @param {(invitation: Reservation) => boolean} [isWanted]
  */
-export function invitations(isWanted = () => true) {
-  const visibleInvitations = page.asOf ? [] : page.invitations.filter(isWanted);
+export function invitationList(isWanted = () => true) {
+  const visibleInvitations = page.cachedAt ? [] : page.invitations.filter(isWanted);
   loadAreaNames(visibleInvitations);
   return visibleInvitations.flatMap((each) => {
     const series = visibleInvitations.filter((other) => (other.series_id || other.id) === (each.series_id || each.id));
@@ -41,7 +41,7 @@ export function invitations(isWanted = () => true) {
 const titleOf = (invitation) =>
   say('room.when', {
     seat: invitation.seat_label || String(invitation.seat_id),
-    when: period(time(invitation.start_time), time(invitation.end_time)),
+    when: formatPeriod(parseTime(invitation.start_time), parseTime(invitation.end_time)),
   });
 
 /** @param {Reservation} invitation */
@@ -71,7 +71,7 @@ function card(/** @type {Reservation[]} */ series) {
     ownAnswer === 'CONFIRMED'
     && !isPresent
     && !isPending(invitation)
-    && time(invitation.start_time).getTime() - libraryNow().getTime() <= checkInAheadMillis;
+    && parseTime(invitation.start_time).getTime() - libraryNow().getTime() <= checkInAheadMillis;
   return html`
     <section class="card invitation" aria-label=${`${hostText}: ${title}`}>
       <div class="grow"><h2>${title}</h2>
@@ -90,7 +90,7 @@ function card(/** @type {Reservation[]} */ series) {
       ${
         mayCheckIn
           ? html`
-        <button class="main" @click=${() => change([invitation], 'checkIn')}>
+        <button class="main" @click=${() => changePresence([invitation], 'checkIn')}>
           ${say('mine.check-in')}</button>`
           : nothing
       }

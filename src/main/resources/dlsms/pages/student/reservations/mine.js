@@ -2,18 +2,18 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { sentence } from '../../notices.js';
-import { clock, datedPeriod, daysUntil, shortDay, time } from '../../times.js';
+import { noticeText } from '../../notices.js';
+import { formatClock, formatDatedPeriod, daysUntil, formatShortDay, parseTime } from '../../times.js';
 import { say } from '../../words.js';
-import { offlineNotice, card, cardsOf } from './card.js';
+import { offlineNotice, reservationCard, reservationCards } from './card.js';
 import { noticeIdsWhileClosed } from '../closures.js';
 import { awaitResults, entryCards } from '../daily-draw/entries.js';
 import { loadAreaNames, noticesMax } from '../data.js';
-import { invitations } from './invitations.js';
-import { loanEntry, loansRead } from '../loans/loan-data.js';
-import { markRead, currentNotices, lastReadTime, unread } from '../news.js';
-import { seatTextValues, go, rememberSeatName, linkedStayId, page, seatAndArea, locationText } from '../page.js';
-import { reader, stateOf } from '../reads.js';
+import { invitationList } from './invitations.js';
+import { loansLinkCard, loansRead } from '../loans/loan-data.js';
+import { markRead, currentNotices, lastReadTime, noticesUnreadSince } from '../news.js';
+import { seatTextValues, goToTab, rememberSeatName, linkedStayId, page, seatAndArea, locationText } from '../page.js';
+import { createReader, loadingStatus } from '../reads.js';
 import { waitlistCards } from './waits.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
@@ -44,7 +44,7 @@ const causeTextKeys = {
  */
 let initialReadMarker = { visit: '', until: 0 };
 
-const readPastReservations = reader(async () => {
+const readPastReservations = createReader(async () => {
   const pastFilter = 'statuses=COMPLETED&statuses=CANCELLED&statuses=NO_SHOW';
   /** @type {{reservations: Reservation[]}} */
   const { reservations } = await ask(`/v1/users/me/reservations?page_size=20&${pastFilter}`);
@@ -63,7 +63,7 @@ const pastReservationsRequest = () =>
 /** Renders only the stay that the URL names. Returns undefined if the user has no such stay. */
 function linkedStayView() {
   const isLinked = (/** @type {Reservation} */ each) => (each.first_id || each.id) === linkedStayId();
-  const cards = [...page.mine.filter(isLinked).map((each) => card(each)), ...invitations(isLinked)];
+  const cards = [...page.mine.filter(isLinked).map((each) => reservationCard(each)), ...invitationList(isLinked)];
   const pastReservations = (pastReservationsRequest().value ?? []).filter(isLinked);
   return cards.length || pastReservations.length
     ? html`
@@ -71,21 +71,21 @@ function linkedStayView() {
       <h1>${say('mine.title')}</h1>
       ${offlineNotice()}
       ${cards.length ? cards : html`<ul class="plain">${pastReservations.map(pastReservation)}</ul>`}
-      <button class="wide" @click=${() => go('mine')}>${say('mine.all')}</button>
+      <button class="wide" @click=${() => goToTab('mine')}>${say('mine.all')}</button>
     </main>`
     : undefined;
 }
 
-export const mineTab = () => linkedStayView() ?? allStaysView();
+export const mySeatsTab = () => linkedStayView() ?? allStaysView();
 
 function allStaysView() {
   awaitResults();
   const drawEntryCards = entryCards();
-  const invitationCards = invitations();
+  const invitationCards = invitationList();
   const visit = [page.user?.id, page.visit].join();
   initialReadMarker = initialReadMarker.visit === visit ? initialReadMarker : { visit, until: lastReadTime() };
   markRead();
-  const unreadNotices = unread(initialReadMarker.until);
+  const unreadNotices = noticesUnreadSince(initialReadMarker.until);
   const relevantNotices = currentNotices();
   const olderNotices = relevantNotices.filter((each) => !unreadNotices.includes(each));
   const closureNoticeIds = noticeIdsWhileClosed(relevantNotices.slice(0, noticesMax));
@@ -106,9 +106,9 @@ function allStaysView() {
           : nothing
       }
       ${waitlistCards(page.waiting.filter((each) => each.held))}
-      ${cardsOf(page.mine.filter(isToday))}
+      ${reservationCards(page.mine.filter(isToday))}
       ${invitationCards}
-      ${cardsOf(page.mine.filter((each) => !isToday(each)))}
+      ${reservationCards(page.mine.filter((each) => !isToday(each)))}
       ${waitlistCards(page.waiting.filter((each) => !each.held))}
       ${drawEntryCards}
       ${
@@ -116,9 +116,9 @@ function allStaysView() {
           ? nothing
           : html`
         <p>${say('mine.none')}</p>
-        <button class="main" @click=${() => go('seats')}>${say('mine.find')}</button>`
+        <button class="main" @click=${() => goToTab('seats')}>${say('mine.find')}</button>`
       }
-      ${loanEntry()}
+      ${loansLinkCard()}
       ${
         olderNotices.length ? html`<h2>${say('news.title')}</h2>${noticeList(olderNotices, closureNoticeIds)}` : nothing
       }
@@ -127,12 +127,12 @@ function allStaysView() {
           ? html`<h2>${say('mine.past')}</h2><ul class="plain past">${pastReservations.map(pastReservation)}</ul>`
           : nothing
       }
-      ${stateOf(pastReservationsRequest(), loansRead())}
+      ${loadingStatus(pastReservationsRequest(), loansRead())}
     </main>`;
 }
 
 /** @param {Reservation} reservation */
-const isToday = (reservation) => daysUntil(time(reservation.start_time)) <= 0;
+const isToday = (reservation) => daysUntil(parseTime(reservation.start_time)) <= 0;
 
 /**
  * @param {import('../page.js').Notice[]} notices @param {string[]} closureNoticeIds see {@link noticeIdsWhileClosed}
@@ -140,17 +140,17 @@ const isToday = (reservation) => daysUntil(time(reservation.start_time)) <= 0;
 const noticeList = (notices, closureNoticeIds) => html`
   <ul class="plain news">${notices.slice(0, noticesMax).map(
     (each) => html`
-    <li><small>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</small>
-      ${sentence(each, seatAndArea(each.seat_id))}
+    <li><small>${formatShortDay(parseTime(each.create_time))}, ${formatClock(parseTime(each.create_time))}</small>
+      ${noticeText(each, seatAndArea(each.seat_id))}
       ${closureNoticeIds.includes(each.id) ? html`<p>${say('news.library-closed')}</p>` : nothing}</li>`,
   )}</ul>`;
 
 /** @param {Reservation} reservation */
 function pastReservation({ id, seat_id: seat, start_time: start, end_time: end, status, ...place }) {
-  const cause = page.told.find((each) => each.reservation_id === id && each.kind in causeTextKeys);
+  const cause = page.userNotices.find((each) => each.reservation_id === id && each.kind in causeTextKeys);
   const outcomeText = say(cause ? causeTextKeys[cause.kind] : statusTextKeys[/** @type {'COMPLETED'} */ (status)]);
   return html`
-    <li><small>${datedPeriod(start, end)}</small>
+    <li><small>${formatDatedPeriod(start, end)}</small>
       ${say('mine.was', { ...seatTextValues(seat), what: outcomeText })}
       ${cause?.reason ? html`<small>${say('news.reason', { reason: cause.reason })}</small>` : nothing}
       <small>${locationText(place)}</small></li>`;

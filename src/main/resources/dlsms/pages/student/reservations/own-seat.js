@@ -1,15 +1,15 @@
 /** Decides what taking a seat means for a user who already has a reservation at that time. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { sentence } from '../../refusals.js';
+import { refusalText } from '../../refusals.js';
 import { isRoom, overlaps, availability } from '../../standing.js';
-import { formatEnd, libraryNow, period, time } from '../../times.js';
+import { formatEnd, libraryNow, formatPeriod, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo } from '../act.js';
 import { seatTextValues, page } from '../page.js';
-import { isDue } from './card.js';
+import { isCheckInDue } from './card.js';
 import { approvalWarning, peopleMin } from './party.js';
-import { endsToChoose, fromNow, rulesAtRequestedStart } from './wish.js';
+import { endChoices, notBeforeNow, rulesAtRequestedStart } from './wish.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
 /** @typedef {import('../page.js').Seat} Seat */
@@ -19,7 +19,7 @@ export const hasSpace = (seat, ownReservation) => (ownReservation.party?.people 
 
 /** @param {Seat} seat */
 export const tooSmallNote = (seat) =>
-  html`<p>${sentence({ reason: 'TOO_MANY_PEOPLE', details: { people: String(seat.people) } })}</p>`;
+  html`<p>${refusalText({ reason: 'TOO_MANY_PEOPLE', details: { people: String(seat.people) } })}</p>`;
 
 /**
  * Whether a reservation can move to this kind of seat. A party needs enough space. A single user can't move from a desk
@@ -42,28 +42,29 @@ const canMoveToKind = (ownReservation, seat) =>
 export function resolveOverlap(seat, from, until) {
   const overlappingStays = page.changing ? [] : page.mine.filter((each) => overlaps(each, from, until));
   const currentStay = overlappingStays.find(
-    (each) => canMoveToKind(each, seat) && (time(each.start_time) <= libraryNow() || isDue(each)),
+    (each) => canMoveToKind(each, seat) && (parseTime(each.start_time) <= libraryNow() || isCheckInDue(each)),
   );
   if (currentStay && !page.start) {
     return { until, old: currentStay };
   }
   const seatsMax = (page.user?.role === 'STUDENT' && rulesAtRequestedStart().seats_at_a_time_max) || Infinity;
   const oldReservation = overlappingStays.find(({ start_time: start }) => {
-    const at = Math.max(+time(start), +from);
+    const at = Math.max(+parseTime(start), +from);
     return overlappingStays.filter((each) => overlaps(each, new Date(at), new Date(at + 1))).length >= seatsMax;
   });
-  const start = time(oldReservation?.start_time);
+  const start = parseTime(oldReservation?.start_time);
   const earlierEnds =
-    oldReservation && endsToChoose({ from, until: from, closing: start }).filter((end) => end > from && end <= start);
+    oldReservation && endChoices({ from, until: from, closing: start }).filter((end) => end > from && end <= start);
   return earlierEnds?.length ? { until: earlierEnds[earlierEnds.length - 1] } : { until, old: oldReservation };
 }
 
 /** Whether the seat is free for the rest of a reservation. @param {Reservation} oldReservation @param {Seat} seat */
 export function canMove(oldReservation, seat) {
-  const until = time(oldReservation.end_time);
+  const until = parseTime(oldReservation.end_time);
   return (
     canMoveToKind(oldReservation, seat)
-    && availability(seat, { from: fromNow(time(oldReservation.start_time)), until, closing: until }, []).kind === 'free'
+    && availability(seat, { from: notBeforeNow(parseTime(oldReservation.start_time)), until, closing: until }, []).kind
+      === 'free'
   );
 }
 
@@ -72,11 +73,11 @@ export function canMove(oldReservation, seat) {
  * @param {Reservation} oldReservation @param {Seat} seat @param {string} text
  */
 export function moveOffer(oldReservation, seat, text = say('seats.move', seatTextValues(seat.id))) {
-  const [start, end] = [time(oldReservation.start_time), time(oldReservation.end_time)];
+  const [start, end] = [parseTime(oldReservation.start_time), parseTime(oldReservation.end_time)];
   return html`
     <p class="has-other">${
       start > libraryNow()
-        ? say('seats.said-reserved', { ...seatTextValues(oldReservation.seat_id), when: period(start, end) })
+        ? say('seats.said-reserved', { ...seatTextValues(oldReservation.seat_id), when: formatPeriod(start, end) })
         : say('desk.has-other', { ...seatTextValues(oldReservation.seat_id), time: formatEnd(end) })
     }</p>
     ${

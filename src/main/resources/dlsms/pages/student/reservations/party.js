@@ -4,7 +4,7 @@ import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
 import { formatDeadline } from '../../times.js';
-import { count, say } from '../../words.js';
+import { sayCount, say } from '../../words.js';
 import { act } from '../act.js';
 import { rulesAt } from '../data.js';
 import { page, show } from '../page.js';
@@ -91,7 +91,7 @@ export function peopleForm({ seat, rules, known: initialParty }, button, send) {
         <textarea name="guests" rows="2" autocapitalize="off" spellcheck="false" ?required=${confirmationsNeeded > 0}
           @input=${updatePeopleCount} .defaultValue=${initialParty?.guests.join('\n') ?? ''}></textarea></label>
       <p class="small">${
-        confirmationsNeeded ? count('rule.confirm', confirmationsNeeded) : say('party.guests-optional')
+        confirmationsNeeded ? sayCount('rule.confirm', confirmationsNeeded) : say('party.guests-optional')
       }</p>
       ${
         rules.room_question
@@ -131,7 +131,7 @@ export function pendingText({ party }) {
   const confirmedCount = (party?.guests ?? []).filter((each) => each.answer === 'CONFIRMED').length;
   const missingCount = (party?.confirmations_needed ?? 0) - confirmedCount;
   return [
-    party?.confirm_deadline && count('party.waits', missingCount, { time: formatDeadline(party.confirm_deadline) }),
+    party?.confirm_deadline && sayCount('party.waits', missingCount, { time: formatDeadline(party.confirm_deadline) }),
     party?.approval_deadline && say('party.waits-approval', { time: formatDeadline(party.approval_deadline) }),
     party?.approved && say('party.approved'),
   ].filter(Boolean);
@@ -152,7 +152,7 @@ export function partySection(reservation) {
   if (!isShared && !reservation.party && !reservation.room_answer) {
     return nothing;
   }
-  const isOpen = editedReservationId === reservation.id && !page.asOf;
+  const isOpen = editedReservationId === reservation.id && !page.cachedAt;
   const initialParty = { people, guests: guests.map((each) => each.invited_as ?? '') };
   return html`
     <div class="party detail">
@@ -168,7 +168,7 @@ export function partySection(reservation) {
           ? html`<div class="row">
         <small class="grow">${say('party.count', { count: people })}</small>
         ${
-          page.asOf
+          page.cachedAt
             ? nothing
             : html`<button class="quiet" aria-expanded=${isOpen} @click=${() => toggle(reservation)}>
           ${say('party.change')}</button>`

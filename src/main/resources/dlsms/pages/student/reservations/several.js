@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
-import { date, endAfter, libraryNow, moment, timeOfDay } from '../../times.js';
+import { isoDate, endAfter, libraryNow, toInstant, isoTime } from '../../times.js';
 import { say } from '../../words.js';
 import { page, show } from '../page.js';
 import { daysAfter } from './slots.js';
@@ -30,14 +30,14 @@ function seatsMax(seats) {
 }
 
 /** @param {Seat[]} seats of the area */
-export const seatsWanted = (seats) => Math.max(Math.min(page.together, seatsMax(seats)), 1);
+export const requestedSeatCount = (seats) => Math.max(Math.min(page.together, seatsMax(seats)), 1);
 
 /** @param {Event} event */
 const selectedNumber = (event) => Number(/** @type {HTMLSelectElement} */ (event.target).value);
 
 /** @param {Seat[]} seats of the area */
-export function togetherFilter(seats) {
-  const [countMax, selectedCount] = [seatsMax(seats), seatsWanted(seats)];
+export function seatCountFilter(seats) {
+  const [countMax, selectedCount] = [seatsMax(seats), requestedSeatCount(seats)];
   const choose = (/** @type {Event} */ event) => {
     page.together = selectedNumber(event);
     page.chosen = undefined;
@@ -68,15 +68,15 @@ function possibleWeeks() {
       start
       && !page.changing
       && weeks * page.together <= (openReservationsMax ?? Infinity)
-      && daysAfter(date(start), 7 * (weeks - 1)) <= daysAfter(date(libraryNow()), days)
+      && daysAfter(isoDate(start), 7 * (weeks - 1)) <= daysAfter(isoDate(libraryNow()), days)
       && start.getTime() - libraryNow().getTime() + (weeks - 1) * 168 * 3.6e6 <= hours * 3.6e6,
   );
 }
 
-export const weeksWanted = () => (page.weeks > 1 && possibleWeeks().includes(page.weeks) ? page.weeks : 1);
+export const requestedWeeks = () => (page.weeks > 1 && possibleWeeks().includes(page.weeks) ? page.weeks : 1);
 
-export function weeksChoice() {
-  const [weekCounts, selectedCount] = [possibleWeeks(), weeksWanted()];
+export function weeksPicker() {
+  const [weekCounts, selectedCount] = [possibleWeeks(), requestedWeeks()];
   return weekCounts.length
     ? html`
     <select name="weeks" aria-label=${say('several.repeat')}
@@ -101,8 +101,8 @@ export function weeksChoice() {
  */
 export function weeklyReservations(seats, from, until) {
   const addWeeks = (/** @type {Date} */ at, /** @type {number} */ week) =>
-    week ? moment(daysAfter(date(at), 7 * week), timeOfDay(at)) : at;
-  return Array.from({ length: weeksWanted() }, (_, week) => {
+    week ? toInstant(daysAfter(isoDate(at), 7 * week), isoTime(at)) : at;
+  return Array.from({ length: requestedWeeks() }, (_, week) => {
     const start = addWeeks(from, week);
     const end = endAfter(start, addWeeks(until, week), +until - +from);
     return seats.map(({ id }) => ({ seat_id: id, start_time: start, end_time: end }));

@@ -2,23 +2,23 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { seatStateText } from '../../room.js';
-import { isReported, isRoom, nameOf, overlaps } from '../../standing.js';
-import { clock, deadline, formatEnd, period, time } from '../../times.js';
+import { isReported, isRoom, seatLabel, overlaps } from '../../standing.js';
+import { formatClock, shownDeadline, formatEnd, formatPeriod, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../act.js';
-import { isFavourite, preferences, toggleFavourite } from '../seats/choice.js';
+import { isFavourite, anySeatPreferences, toggleFavourite } from '../seats/choice.js';
 import { featureName, toggleTimePicker } from '../seats/header.js';
 import { seatTextValues, page, show } from '../page.js';
 import { dayAxis, dayBar } from './day.js';
 import { hasSpace, moveOffer, resolveOverlap, tooSmallNote } from './own-seat.js';
 import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from './party.js';
-import { aboutRoom } from '../seats/pictures.js';
-import { featuresOf, titleOf } from '../seats/rooms.js';
-import { weeklyReservations, weeksWanted } from './several.js';
+import { roomDetails } from '../seats/pictures.js';
+import { featuresOf, seatTitle } from '../seats/rooms.js';
+import { weeklyReservations, requestedWeeks } from './several.js';
 import { isWalkInOnly } from './slots.js';
 import { waitlistCards } from './waits.js';
 import { nearestSeatSuggestion } from './ways-out.js';
-import { canReserve, endAt, rulesAtRequestedStart } from './wish.js';
+import { canReserve, endForSeat, rulesAtRequestedStart } from './wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
 /** @typedef {import('../../room.js').Shown} Shown */
@@ -36,21 +36,21 @@ const freeUntil = ({ now: seatState }) => seatState.until?.getTime() ?? Infinity
  * @param {Shown[]} area all seats of the area
  * @param {string} [restriction] why the user can't make another reservation
  */
-export function sheet(group, wish, area, restriction) {
+export function seatSheet(group, wish, area, restriction) {
   const [shown] = group;
   const { seat } = shown;
   const isOpen = seat.id === page.chosen; // an open sheet shows all details
   const { now: seatState } = group.reduce((one, other) => (freeUntil(other) < freeUntil(one) ? other : one));
   const seats = group.map((each) => each.seat).sort((one, other) => one.id - other.id);
-  const title = group.length > 1 ? say('several.title', { seat: seats.map(nameOf).join(', ') }) : titleOf(seat);
+  const title = group.length > 1 ? say('several.title', { seat: seats.map(seatLabel).join(', ') }) : seatTitle(seat);
   const commonFeatures = featuresOf(seat).filter((feature) => seats.every((each) => each.features.includes(feature)));
   const details = [...commonFeatures.map(featureName), seatStateText(seatState)].join(' · ');
   const isFree = canReserve({ now: seatState }, wish);
   if (!isOpen && isFree && isRoom(seat) && !page.changing && peopleMin(rulesAtRequestedStart()) === 1) {
-    return roomBar(seat, wish.from, endAt(wish, seatState));
+    return roomBar(seat, wish.from, endForSeat(wish, seatState));
   }
-  const until = isFree ? endAt(wish, seatState) : wish.until;
-  const overlapResult = seats.length > 1 || weeksWanted() > 1 ? { until } : resolveOverlap(seat, wish.from, until);
+  const until = isFree ? endForSeat(wish, seatState) : wish.until;
+  const overlapResult = seats.length > 1 || requestedWeeks() > 1 ? { until } : resolveOverlap(seat, wish.from, until);
   const isBarred = seatState.kind !== 'yours' && Boolean(restriction) && !overlapResult.old;
   const needsAlternative = !isFree ? seatState.kind !== 'yours' : seatState.kind === 'short' && page.notice;
   return html`
@@ -69,7 +69,7 @@ export function sheet(group, wish, area, restriction) {
             : html`<button class="quiet more" @click=${() => openSheet(seat)}>${say('seats.more')}</button>`
         }
       </div>
-      ${isOpen ? aboutRoom(seat) : nothing}
+      ${isOpen ? roomDetails(seat) : nothing}
       ${
         isOpen
           ? html`<div class="row bar"><div class="grow">
@@ -115,18 +115,18 @@ export const reportNote = (seat, from) =>
     ? html`<p class="alert seat-report" role="status">
   ${say(`problem.reported-${/** @type {'BROKEN'} */ (seat.report?.kind)}`, {
     ...seatTextValues(seat.id),
-    time: clock(time(seat.report?.create_time)),
+    time: formatClock(parseTime(seat.report?.create_time)),
   })}</p>`
     : nothing;
 
 /** @param {Seat} seat */
 export function openSheet({ id }) {
-  Object.assign(page, { chosen: id, isAsking: false });
+  Object.assign(page, { chosen: id, isPickingTime: false });
   show();
 }
 
 const weeksNote = () =>
-  weeksWanted() > 1 ? html`<p class="weeks">${say('several.weeks', { count: weeksWanted() })}</p>` : nothing;
+  requestedWeeks() > 1 ? html`<p class="weeks">${say('several.weeks', { count: requestedWeeks() })}</p>` : nothing;
 
 /**
  * Renders the button that reserves the suggested room. It is used only if the rules require no guests. If the
@@ -134,12 +134,12 @@ const weeksNote = () =>
  * @param {Seat} seat @param {Date} from @param {Date} until
  */
 const roomBar = (seat, from, until) => html`
-  <section class="sheet suggested" aria-label=${titleOf(seat)}>
+  <section class="sheet suggested" aria-label=${seatTitle(seat)}>
     ${approvalHint(rulesAtRequestedStart())}${weeksNote()}
     <button class="main wide"
       @click=${() =>
         rulesAtRequestedStart().room_question ? openSheet(seat) : reserveAll(weeklyReservations([seat], from, until))}>
-      ${say('room.reserve', { seat: nameOf(seat), when: period(from, until) })}</button>
+      ${say('room.reserve', { seat: seatLabel(seat), when: formatPeriod(from, until) })}</button>
     <button class="quiet more" @click=${() => openSheet(seat)}>${say('party.begin')}</button>
   </section>`;
 
@@ -151,11 +151,11 @@ const roomBar = (seat, from, until) => html`
  */
 export function anySeatSheet(group, wish, freeSeats) {
   const { from } = wish;
-  const until = new Date(Math.min(...group.map(({ now: seatState }) => +endAt(wish, seatState))));
+  const until = new Date(Math.min(...group.map(({ now: seatState }) => +endForSeat(wish, seatState))));
   const count = group.length;
   const send = () =>
     reserveAny(
-      { start_time: from, end_time: until, preferences: preferences(freeSeats, count), together: count },
+      { start_time: from, end_time: until, preferences: anySeatPreferences(freeSeats, count), together: count },
       weeklyReservations(
         group.map((each) => each.seat),
         from,
@@ -168,7 +168,7 @@ export function anySeatSheet(group, wish, freeSeats) {
       ${approvalHint(rulesAtRequestedStart())}
       <button class="main wide" @click=${send}>${
         page.start
-          ? say(`any.${kind}`, { count, when: period(from, until) })
+          ? say(`any.${kind}`, { count, when: formatPeriod(from, until) })
           : say(`any.${kind}-now`, { count, time: formatEnd(until) })
       }</button>
       <p class="small">${say(
@@ -212,14 +212,14 @@ function changeButton(oldReservation, seat, from, until) {
   }
   const isSame =
     seat.id === oldReservation.seat_id
-    && +from === +time(oldReservation.start_time)
-    && +until === +time(oldReservation.end_time);
+    && +from === +parseTime(oldReservation.start_time)
+    && +until === +parseTime(oldReservation.end_time);
   return isSame
     ? html`<p>${say('change.how')}</p>`
     : html`
     ${approvalWarning(oldReservation)}
     <button class="main wide" @click=${() => moveTo(oldReservation, seat, { start_time: from, end_time: until })}>
-      ${say('change.to', { when: period(from, until) })}</button>`;
+      ${say('change.to', { when: formatPeriod(from, until) })}</button>`;
 }
 
 /**
@@ -252,7 +252,7 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
   }
   const checkInBy = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
   const text = page.start
-    ? say('seats.reserve', { when: period(from, until) })
+    ? say('seats.reserve', { when: formatPeriod(from, until) })
     : say('seats.reserve-now', { time: formatEnd(until) });
   const send = (/** @type {import('./party.js').People | undefined} */ people) =>
     reserveAll(weeklyReservations(seats, from, until), people);
@@ -264,5 +264,8 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
         ? peopleForm({ seat, rules }, text, send)
         : html`<button class="main wide" @click=${() => send(undefined)}>${text}</button>`
     }
-    <p class="small">${say('seats.check-in-by', { ...seatTextValues(seat.id), time: clock(deadline(checkInBy)) })}</p>`;
+    <p class="small">${say('seats.check-in-by', {
+      ...seatTextValues(seat.id),
+      time: formatClock(shownDeadline(checkInBy)),
+    })}</p>`;
 }

@@ -1,6 +1,6 @@
 /** Computes the end times that the rules `slots` and `length_step_minutes` allow. */
 
-import { date, moment, timeOfDay, weekdayOf } from '../../times.js';
+import { isoDate, toInstant, isoTime, weekdayOf } from '../../times.js';
 
 /** @typedef {import('../page.js').BookingRules} BookingRules */
 
@@ -26,8 +26,8 @@ export const daysAfter = (day, days) =>
  * @param {string} day @param {readonly string[]} [weekdays] empty for all
  * @returns {string}
  */
-export const firstOn = (day, weekdays) =>
-  !weekdays?.length || weekdays.includes(weekdayOf(day)) ? day : firstOn(daysAfter(day, 1), weekdays);
+export const firstDateOn = (day, weekdays) =>
+  !weekdays?.length || weekdays.includes(weekdayOf(day)) ? day : firstDateOn(daysAfter(day, 1), weekdays);
 
 /**
  * Whether the rules allow only walk-ins. `only_for_now` forbids reserving ahead and `reserve_before_minutes` requires
@@ -43,7 +43,7 @@ export const isWalkInOnly = (rules) => Boolean(rules.only_for_now && rules.reser
 export const slotsOn = (rules, day) =>
   splitList(rules.slots).map((each) => {
     const [from, until] = each.split('-');
-    return { start: moment(day, from), end: moment(until > from ? day : daysAfter(day, 1), until) };
+    return { start: toInstant(day, from), end: toInstant(until > from ? day : daysAfter(day, 1), until) };
   });
 
 /**
@@ -54,7 +54,7 @@ export const slotsOn = (rules, day) =>
 function slotEnds(rules, from) {
   /** @type {Set<number>} */
   const reachableEnds = new Set();
-  for (const { start, end } of [-1, 0, 1].flatMap((days) => slotsOn(rules, daysAfter(date(from), days)))) {
+  for (const { start, end } of [-1, 0, 1].flatMap((days) => slotsOn(rules, daysAfter(isoDate(from), days)))) {
     if ((start <= from && end > from) || reachableEnds.has(start.getTime())) {
       reachableEnds.add(end.getTime());
     }
@@ -79,7 +79,7 @@ export function possibleEnds(rules, from) {
 }
 
 /** Returns the UTC offset at a time, in milliseconds. @param {Date} at */
-const offsetMillis = (at) => Date.parse(`${date(at)}T${timeOfDay(at)}Z`) - Math.floor(+at / minute) * minute;
+const offsetMillis = (at) => Date.parse(`${isoDate(at)}T${isoTime(at)}Z`) - Math.floor(+at / minute) * minute;
 
 /**
  * Returns how far a daylight saving change moves the clocks forward in the `millis` after `from`; negative if they go

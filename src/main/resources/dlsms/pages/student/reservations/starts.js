@@ -1,6 +1,6 @@
 /** Computes a reservation's allowed start times. The rules set the interval, counted from local midnight. */
 
-import { date, moment, time, timeOfDay } from '../../times.js';
+import { isoDate, toInstant, parseTime, isoTime } from '../../times.js';
 import { daysAfter, slotsOn } from './slots.js';
 
 /** @typedef {import('../page.js').BookingRules} BookingRules */
@@ -12,7 +12,7 @@ const dayMinutes = 1440;
 const stepMinutesMin = 15;
 
 /** Starts are offered up to this many days ahead. */
-export const daysMax = 13;
+export const daysAheadMax = 13;
 
 /**
  * The last start time offered is at least this many minutes before closing. If start times are less far apart, for
@@ -21,7 +21,7 @@ export const daysMax = 13;
 const beforeClosingMinutesMin = 60;
 
 /** Returns the smallest multiple of a rule's interval that is at least `stepMinutesMin`. */
-export const stepOf = (step = stepMinutesMin) => Math.ceil(stepMinutesMin / step) * step;
+export const pickerStep = (step = stepMinutesMin) => Math.ceil(stepMinutesMin / step) * step;
 
 /**
  * Returns the times of a day at intervals of `step` minutes from midnight.
@@ -30,8 +30,8 @@ export const stepOf = (step = stepMinutesMin) => Math.ceil(stepMinutesMin / step
  * @returns {Date[]}
  */
 export function timesOfDay(day, step) {
-  const midnight = moment(day, '00:00').getTime();
-  const has24Hours = moment(day, '23:59').getTime() - midnight === (dayMinutes - 1) * minute;
+  const midnight = toInstant(day, '00:00').getTime();
+  const has24Hours = toInstant(day, '23:59').getTime() - midnight === (dayMinutes - 1) * minute;
   const minuteOffsets = Array.from({ length: Math.ceil(dayMinutes / step) }, (_, at) => at * step);
   if (has24Hours) {
     return minuteOffsets.map((minutes) => new Date(midnight + minutes * minute));
@@ -39,8 +39,8 @@ export function timesOfDay(day, step) {
   return minuteOffsets.flatMap((minutes) => {
     // skip times lost to a daylight saving change
     const text = new Date(minutes * minute).toISOString().slice(11, 16);
-    const start = moment(day, text);
-    return timeOfDay(start) === text ? [start] : [];
+    const start = toInstant(day, text);
+    return isoTime(start) === text ? [start] : [];
   });
 }
 
@@ -49,7 +49,7 @@ function slotStarts(day, rules, openings) {
   const slots = [daysAfter(day, -1), day].flatMap((each) => slotsOn(rules, each));
   const midSlotOpenings = openings.filter((opens) => slots.some(({ start, end }) => start < opens && opens < end));
   return [...slots.map((each) => each.start), ...midSlotOpenings]
-    .filter((start) => date(start) === day)
+    .filter((start) => isoDate(start) === day)
     .sort((one, other) => one.getTime() - other.getTime());
 }
 
@@ -62,8 +62,8 @@ function slotStarts(day, rules, openings) {
  */
 const isReservable = (openingDate, day, rules, now) =>
   !rules.only_for_now
-  && openingDate <= daysAfter(date(now), rules.ahead_days_max ?? 366)
-  && day >= daysAfter(date(now), rules.reserve_before_days ?? 0);
+  && openingDate <= daysAfter(isoDate(now), rules.ahead_days_max ?? 366)
+  && day >= daysAfter(isoDate(now), rules.reserve_before_days ?? 0);
 
 /**
  * Returns the start times that the rules allow on a day.
@@ -74,7 +74,7 @@ const isReservable = (openingDate, day, rules, now) =>
  */
 function allowedStartsOn(day, rules, now, openings) {
   const earliest = now.getTime() + (rules.reserve_before_minutes ?? 0) * minute;
-  const starts = rules.slots ? slotStarts(day, rules, openings) : timesOfDay(day, stepOf(rules.start_step_minutes));
+  const starts = rules.slots ? slotStarts(day, rules, openings) : timesOfDay(day, pickerStep(rules.start_step_minutes));
   return starts.filter((start, at) => start.getTime() > earliest && start.getTime() !== starts[at - 1]?.getTime());
 }
 
@@ -90,13 +90,13 @@ export function startsByDate(openPeriods, rules, now) {
   /** @type {Map<string, Date[]>} */
   const days = new Map();
   for (const period of openPeriods) {
-    const [opens, closes] = [time(period.start_time), time(period.end_time)];
+    const [opens, closes] = [parseTime(period.start_time), parseTime(period.end_time)];
     const openings = openPeriods.some((each) => each.end_time === period.start_time) ? [] : [opens];
-    const dayRules = typeof rules === 'function' ? rules(date(opens)) : rules; // also for the hours after midnight
-    const dates = new Set([date(opens), date(new Date(closes.getTime() - 1))]);
-    for (const day of [...dates].filter((each) => isReservable(date(opens), each, dayRules, now))) {
+    const dayRules = typeof rules === 'function' ? rules(isoDate(opens)) : rules; // also for the hours after midnight
+    const dates = new Set([isoDate(opens), isoDate(new Date(closes.getTime() - 1))]);
+    for (const day of [...dates].filter((each) => isReservable(isoDate(opens), each, dayRules, now))) {
       const startLimit =
-        closes.getTime() - Math.min(stepOf(dayRules.start_step_minutes), beforeClosingMinutesMin) * minute;
+        closes.getTime() - Math.min(pickerStep(dayRules.start_step_minutes), beforeClosingMinutesMin) * minute;
       const allowedStarts = allowedStartsOn(day, dayRules, now, openings).filter(
         (start) => start >= opens && start.getTime() < startLimit,
       );

@@ -2,17 +2,17 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { overlaps } from '../../standing.js';
-import { libraryNow, time } from '../../times.js';
+import { libraryNow, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { page, show } from '../page.js';
 
 /** @param {import('../page.js').Reservation} freed */
 const isOfferedToWaitlist = ({ seat_id: seat, start_time: start, end_time: end }) =>
-  page.live?.seats.get(seat)?.taken?.some((each) => each.offered && overlaps(each, time(start), time(end)));
+  page.live?.seats.get(seat)?.taken?.some((each) => each.offered && overlaps(each, parseTime(start), parseTime(end)));
 
 export function undoBar() {
   const { undo } = page;
-  if (!undo || undo.freed.some((each) => time(each.end_time) <= libraryNow())) {
+  if (!undo || undo.freed.some((each) => parseTime(each.end_time) <= libraryNow())) {
     return nothing;
   }
   const isSeatOffered = undo.freed.some(isOfferedToWaitlist);
@@ -22,7 +22,7 @@ export function undoBar() {
       ${
         isSeatOffered
           ? nothing
-          : html`<button class="quiet again" aria-describedby="undone" ?disabled=${!!page.asOf}
+          : html`<button class="quiet again" aria-describedby="undone" ?disabled=${!!page.cachedAt}
         @click=${undo.act}>${say('undo.act')}</button>`
       }
       <button class="quiet" aria-label=${say('seats.close')}

@@ -1,7 +1,7 @@
 /** Cards for the user's waitlist entries. */
 
 import { html } from '../../lib/lit-html.js';
-import { formatDeadline, formatEnd, formatTimeLeft, libraryNow, period, time } from '../../times.js';
+import { formatDeadline, formatEnd, formatTimeLeft, libraryNow, formatPeriod, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { reserve, leaveWaitlist } from '../act.js';
 import { disabledOfflineNote } from './card.js';
@@ -10,7 +10,7 @@ import { enablePushButton } from '../messages/phone.js';
 import { seatTextValues, page, locationText } from '../page.js';
 import { refusalSlot } from '../refusal.js';
 import { asksForPeople, peopleForm } from './party.js';
-import { fromNow, requestedPeriod } from './wish.js';
+import { notBeforeNow, requestedPeriod } from './wish.js';
 
 /** @typedef {import('../page.js').WaitlistEntry} WaitlistEntry */
 
@@ -21,7 +21,7 @@ export const waitlistCards = (entries = page.waiting) =>
 function waitingCard(entry) {
   const { seat_id: id, desired_time: from, desired_end_time: until } = entry;
   const title = id ? say('waiting.for-seat', seatTextValues(id)) : say('waiting.for-any');
-  const times = from && until ? period(time(from), time(until)) : '';
+  const times = from && until ? formatPeriod(parseTime(from), parseTime(until)) : '';
   return html`
     <section class="card waits" aria-label="${title} ${times}">
       <div class="grow"><h2>${title}</h2>
@@ -30,7 +30,7 @@ function waitingCard(entry) {
         <small>${say('waiting.place', { place: entry.place ?? 0 })}</small>
         <small class="detail">${say('waiting.then', seatTextValues(id))}</small></div>
       ${enablePushButton()}
-      <button ?disabled=${!!page.asOf} @click=${() => leaveWaitlist(entry)}>${say('waiting.stop')}</button>
+      <button ?disabled=${!!page.cachedAt} @click=${() => leaveWaitlist(entry)}>${say('waiting.stop')}</button>
       ${disabledOfflineNote()}
       ${refusalSlot(`wait-${entry.id}`)}
     </section>`;
@@ -46,12 +46,12 @@ function offerCard(entry) {
   const seat = seatTextValues(id);
   const room = page.live?.seats.get(id);
   const rules = rulesAt(room ?? entry);
-  const answerBy = time(entry.offer_end_time);
+  const answerBy = parseTime(entry.offer_end_time);
   return html`
     <section class="card offer urgent" aria-label=${say('waiting.offer-title', seat)}>
       <div class="grow"><h2>${
         from > libraryNow()
-          ? say('waiting.offer-later', { ...seat, when: period(from, until) })
+          ? say('waiting.offer-later', { ...seat, when: formatPeriod(from, until) })
           : say('waiting.offer', { ...seat, time: formatEnd(until) })
       }</h2>
         ${locationLine(entry)}
@@ -64,10 +64,10 @@ function offerCard(entry) {
           ? peopleForm({ seat: room, rules }, say('waiting.take', seat), (people) =>
               reserve({ id }, from, until, people),
             )
-          : html`<button class="main" ?disabled=${!!page.asOf} @click=${() => reserve({ id }, from, until)}>
+          : html`<button class="main" ?disabled=${!!page.cachedAt} @click=${() => reserve({ id }, from, until)}>
         ${say('waiting.take', seat)}</button>`
       }
-      <button ?disabled=${!!page.asOf} @click=${() => leaveWaitlist(entry)}>${say('waiting.refuse')}</button>
+      <button ?disabled=${!!page.cachedAt} @click=${() => leaveWaitlist(entry)}>${say('waiting.refuse')}</button>
       ${disabledOfflineNote()}
       ${refusalSlot(`wait-${entry.id}`)}
     </section>`;
@@ -86,14 +86,14 @@ function locationLine({ branch, area, offered_seat_id: offeredSeatId, seat_id: r
  * @param {WaitlistEntry} entry
  */
 function offeredTime(entry) {
-  const from = fromNow(entry.desired_time ? time(entry.desired_time) : undefined);
+  const from = notBeforeNow(entry.desired_time ? parseTime(entry.desired_time) : undefined);
   if (entry.desired_end_time) {
-    return { from, until: time(entry.desired_end_time) };
+    return { from, until: parseTime(entry.desired_end_time) };
   }
   const wish = requestedPeriod();
   const until = new Date(from.getTime() + wish.until.getTime() - wish.from.getTime());
   const heldPeriod = page.live?.seats
     .get(entry.offered_seat_id ?? 0)
-    ?.taken?.find((each) => each.offered && time(each.start_time) < until && time(each.end_time) > from);
-  return { from, until: heldPeriod && time(heldPeriod.end_time) < until ? time(heldPeriod.end_time) : until };
+    ?.taken?.find((each) => each.offered && parseTime(each.start_time) < until && parseTime(each.end_time) > from);
+  return { from, until: heldPeriod && parseTime(heldPeriod.end_time) < until ? parseTime(heldPeriod.end_time) : until };
 }

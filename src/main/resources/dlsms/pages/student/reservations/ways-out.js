@@ -1,9 +1,9 @@
 /** Suggests alternative seats and times when the selected seat is not available. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { contextOf, isReported, isRoom, availability } from '../../standing.js';
-import { clock, formatEnd } from '../../times.js';
-import { count, say } from '../../words.js';
+import { textContext, isReported, isRoom, availability } from '../../standing.js';
+import { formatClock, formatEnd } from '../../times.js';
+import { sayCount, say } from '../../words.js';
 import { reserve, joinWaitlist } from '../act.js';
 import { nearestTo, adjacencyTest } from '../seats/choice.js';
 import { watchArea } from '../data.js';
@@ -11,13 +11,13 @@ import { areaName, seatTextValues, page, show } from '../page.js';
 import { resolveOverlap, canMove, moveOffer } from './own-seat.js';
 import { asksForPeople } from './party.js';
 import { isWalkInOnly } from './slots.js';
-import { canReserve, endAt, laterStart, rulesAtRequestedStart } from './wish.js';
+import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from './wish.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../../standing.js').Wish} Wish */
 
 /** @param {Shown[]} seats */
-const textContextOf = (seats) => ({ context: contextOf(seats.every(({ seat }) => isRoom(seat))) });
+const textContextOf = (seats) => ({ context: textContext(seats.every(({ seat }) => isRoom(seat))) });
 
 /** @param {Shown} shown */
 function choose({ seat }) {
@@ -55,7 +55,7 @@ export function nearestSeatSuggestion({ seat }, wish, area) {
     adjacencyTest(area)(seat, nearestSeat.seat) ? 'out.beside' : 'out.nearest',
     seatTextValues(nearestSeat.seat.id),
   );
-  const { until } = resolveOverlap(nearestSeat.seat, wish.from, endAt(wish, nearestSeat.now));
+  const { until } = resolveOverlap(nearestSeat.seat, wish.from, endForSeat(wish, nearestSeat.now));
   const takeSeat = () =>
     asksForPeople(nearestSeat.seat, rulesAtRequestedStart())
     || page.changing
@@ -72,7 +72,7 @@ export function nearestSeatSuggestion({ seat }, wish, area) {
  * @param {Date} from
  */
 function laterStartButton(from) {
-  const start = laterStart(from);
+  const start = laterStartAction(from);
   return start ? html`<button class="main then" @click=${start.act}>${start.text}</button>` : nothing;
 }
 
@@ -90,12 +90,15 @@ function sameAreaSuggestion(wish, matchingSeats) {
     return html`<button class="main" @click=${() => choose(longestFreeSeat)}>
       ${say('out.shorter', {
         ...seatTextValues(longestFreeSeat.seat.id),
-        time: formatEnd(endAt(wish, longestFreeSeat.now), wish.from),
+        time: formatEnd(endForSeat(wish, longestFreeSeat.now), wish.from),
       })}</button>`;
   }
   const firstFreeTime = Math.min(...matchingSeats.filter((each) => each.now.kind === 'taken').map(end));
   return firstFreeTime < wish.closing.getTime()
-    ? html`<p>${say('out.first-free', { ...textContextOf(matchingSeats), time: clock(new Date(firstFreeTime)) })}</p>
+    ? html`<p>${say('out.first-free', {
+        ...textContextOf(matchingSeats),
+        time: formatClock(new Date(firstFreeTime)),
+      })}</p>
       ${laterStartButton(new Date(firstFreeTime))}`
     : laterStartButton(wish.closing);
 }
@@ -119,7 +122,7 @@ function otherAreaSuggestion(wish) {
   const [area, freeCount] = [...freeCountByArea].sort((one, other) => other[1] - one[1])[0] ?? [];
   return area && freeCount
     ? html`<button @click=${() => watchArea(area)}>
-    ${count('seats.there', freeCount, { area: areaName(area) })}</button>`
+    ${sayCount('seats.there', freeCount, { area: areaName(area) })}</button>`
     : nothing;
 }
 
@@ -129,7 +132,7 @@ function otherAreaSuggestion(wish) {
  * @param {Shown[]} seats of the area
  * @param {boolean} offersAreas false if the main button already looks in other areas
  */
-export const noneFree = (wish, seats, offersAreas) => html`
+export const noFreeSeatView = (wish, seats, offersAreas) => html`
   <div class="none">${
     wish.closing < wish.until
       ? laterStartButton(wish.closing)
@@ -153,7 +156,7 @@ export const noneFree = (wish, seats, offersAreas) => html`
  * @param {Wish} wish
  * @param {number} seatCount the requested number of adjacent seats, which is not available
  */
-export const noneTogether = (wish, seatCount) => html`
+export const noAdjacentSeatsView = (wish, seatCount) => html`
   <div class="none"><p>${say('several.none', { count: seatCount })}</p>
     <button class="main" @click=${() => {
       page.together = seatCount - 1;

@@ -1,23 +1,23 @@
 /** The time picker, a sheet with quick buttons, a draggable day bar and drop-down lists. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { clock, date, libraryNow, moment, shortDay, formatMinutes, timeOfDay } from '../../times.js';
+import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, formatMinutes, isoTime } from '../../times.js';
 import { say } from '../../words.js';
 import { daySlider } from './day.js';
-import { page, show, value } from '../page.js';
-import { weeksChoice } from './several.js';
+import { page, show, selectValue } from '../page.js';
+import { weeksPicker } from './several.js';
 import { daysAfter } from './slots.js';
 import {
   canReserve,
   canStartNow,
-  endAt,
-  endsToChoose,
-  lengthName,
+  endForSeat,
+  endChoices,
+  durationLabel,
   possibleDurations,
   possibleStarts,
   rulesAtRequestedStart,
   suggestedDurations,
-  startAt,
+  setStart,
 } from './wish.js';
 
 /** @typedef {import('../../standing.js').Wish} Wish */
@@ -28,30 +28,32 @@ const defaultStartTime = '08:00';
 
 /** @param {string} day @param {Days} days */
 function startOn(day, days) {
-  const isToday = day === date(libraryNow());
-  const preferredStart = moment(
+  const isToday = day === isoDate(libraryNow());
+  const preferredStart = toInstant(
     day,
-    page.start && date(page.start) !== date(libraryNow()) ? timeOfDay(page.start) : defaultStartTime,
+    page.start && isoDate(page.start) !== isoDate(libraryNow()) ? isoTime(page.start) : defaultStartTime,
   );
   const dayStarts = days.get(day) ?? [];
-  startAt((isToday ? undefined : dayStarts.find((each) => each >= preferredStart)) ?? dayStarts[0]);
+  setStart((isToday ? undefined : dayStarts.find((each) => each >= preferredStart)) ?? dayStarts[0]);
 }
 
 /**
  * @param {Wish} wish @param {() => void} close @param {import('../../room.js').Shown} [chosenSeat] the selected seat
  */
-export function timeChoice(wish, close, chosenSeat) {
+export function timeSheet(wish, close, chosenSeat) {
   if (!document.querySelector('.asks')) {
     // focus the sheet after this render has created it
     queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('.asks'))?.focus());
   }
   const seatState = chosenSeat && canReserve(chosenSeat, wish) ? chosenSeat.now : undefined;
-  const until = seatState ? endAt(wish, seatState) : wish.until;
+  const until = seatState ? endForSeat(wish, seatState) : wish.until;
   const days = possibleStarts();
   const quota = rulesAtRequestedStart().day_minutes_max;
-  const today = date(libraryNow());
+  const today = isoDate(libraryNow());
   const dayButton = (/** @type {'today' | 'tomorrow'} */ name, /** @type {string} */ day) => html`
-    <button class=${`chip ${name}`} aria-pressed=${!!page.start && date(page.start) === day} ?disabled=${!days.has(day)}
+    <button class=${`chip ${name}`} aria-pressed=${
+      !!page.start && isoDate(page.start) === day
+    } ?disabled=${!days.has(day)}
       @click=${() => startOn(day, days)}>${say(`when.${name}`)}</button>`;
   return html`
     <div class="asks" role="dialog" aria-labelledby="when-title" tabindex="-1">
@@ -59,37 +61,37 @@ export function timeChoice(wish, close, chosenSeat) {
         <button class="quiet finish" @click=${close}>${say('when.done')}</button></div>
       <div class="days-near">
         <button class="chip" aria-pressed=${!page.start} ?disabled=${!canStartNow()}
-          @click=${() => startAt(undefined)}>${say('when.now')}</button>
-        ${dayButton('today', today)}${dayButton('tomorrow', daysAfter(today, 1))}${laterDays(date(wish.from), days)}
+          @click=${() => setStart(undefined)}>${say('when.now')}</button>
+        ${dayButton('today', today)}${dayButton('tomorrow', daysAfter(today, 1))}${laterDays(isoDate(wish.from), days)}
       </div>
       ${timeSelects({ ...wish, until }, days)}
       ${wish.closing > wish.from ? daySlider(chosenSeat?.seat, wish.from, until) : nothing}
-      ${lengthChips(wish, seatState)}
+      ${durationChips(wish, seatState)}
       ${quota ? html`<p class="small">${say('rule.day-minutes', { span: formatMinutes(quota) })}</p>` : nothing}
-      ${weeksChoice()}
+      ${weeksPicker()}
     </div>`;
 }
 
 /** Renders the list of the days after tomorrow. @param {string} chosenDay @param {Days} days */
 function laterDays(chosenDay, days) {
-  const laterDates = [...days.keys()].filter((day) => day > daysAfter(date(libraryNow()), 1));
+  const laterDates = [...days.keys()].filter((day) => day > daysAfter(isoDate(libraryNow()), 1));
   const isChosen = laterDates.includes(chosenDay);
   return laterDates.length
     ? html`
     <select name="day" class="chip ${isChosen ? 'chosen' : ''}" aria-label=${say('when.day')}
-        @change=${(/** @type {Event} */ e) => startOn(value(e), days)}>
+        @change=${(/** @type {Event} */ e) => startOn(selectValue(e), days)}>
       <option value="" disabled .selected=${!isChosen}>${say('when.later')}</option>
       ${laterDates.map(
         (day) => html`
-        <option value=${day} .selected=${day === chosenDay}>${shortDay(moment(day, '12:00'))}</option>`,
+        <option value=${day} .selected=${day === chosenDay}>${formatShortDay(toInstant(day, '12:00'))}</option>`,
       )}
     </select>`
     : nothing;
 }
 
 /** @param {Wish} wish @param {import('../../standing.js').Standing} [seatState] the state of the selected seat */
-export function lengthChips(wish, seatState) {
-  const end = seatState ? endAt(wish, seatState) : wish.until;
+export function durationChips(wish, seatState) {
+  const end = seatState ? endForSeat(wish, seatState) : wish.until;
   return html`
     <div class="lengths" role="group" aria-label=${say('when.length')}>
       ${(seatState ? possibleDurations(wish, seatState) : suggestedDurations(wish, 4)).map(
@@ -98,14 +100,14 @@ export function lengthChips(wish, seatState) {
           @click=${() => {
             page.minutes = each.minutes;
             show();
-          }}>${lengthName(each)}</button>`,
+          }}>${durationLabel(each)}</button>`,
       )}
     </div>`;
 }
 
 /** @param {Date} at @param {Date | undefined} chosenTime */
 const option = (at, chosenTime) =>
-  html`<option value=${at.getTime()} .selected=${at.getTime() === chosenTime?.getTime()}>${clock(at)}</option>`;
+  html`<option value=${at.getTime()} .selected=${at.getTime() === chosenTime?.getTime()}>${formatClock(at)}</option>`;
 
 /**
  * Renders drop-down lists for the start and end, as an alternative to dragging.
@@ -113,11 +115,12 @@ const option = (at, chosenTime) =>
  * @param {Days} days
  */
 function timeSelects(wish, days) {
-  const [today, chosenDay] = [date(libraryNow()), date(wish.from)];
+  const [today, chosenDay] = [isoDate(libraryNow()), isoDate(wish.from)];
   const starts = new Set([...(days.get(chosenDay) ?? []), page.start ?? []].flat().map(Number)); // may be off-step
-  const chooseStart = (/** @type {Event} */ e) => startAt(value(e) ? new Date(Number(value(e))) : undefined);
+  const chooseStart = (/** @type {Event} */ e) =>
+    setStart(selectValue(e) ? new Date(Number(selectValue(e))) : undefined);
   const chooseEnd = (/** @type {Event} */ e) => {
-    page.minutes = (Number(value(e)) - wish.from.getTime()) / 60_000;
+    page.minutes = (Number(selectValue(e)) - wish.from.getTime()) / 60_000;
     show();
   };
   return html`
@@ -134,7 +137,7 @@ function timeSelects(wish, days) {
         </select></label>
       <label>${say('when.end')}
         <select name="end" @change=${chooseEnd}>
-          ${endsToChoose(wish).map((each) => option(each, wish.until))}
+          ${endChoices(wish).map((each) => option(each, wish.until))}
         </select></label>
     </div>`;
 }

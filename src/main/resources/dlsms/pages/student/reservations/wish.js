@@ -1,11 +1,20 @@
 /** Computes the user's requested period and the available durations. */
 
 import { nextClosing } from '../../standing.js';
-import { clock, date, formatEnd, libraryNow, moment, shortDay, formatMinutes, time } from '../../times.js';
+import {
+  formatClock,
+  isoDate,
+  formatEnd,
+  libraryNow,
+  toInstant,
+  formatShortDay,
+  formatMinutes,
+  parseTime,
+} from '../../times.js';
 import { say } from '../../words.js';
 import { drawEntryOn, openingDay, page, show } from '../page.js';
 import { clockShiftMillis, daysAfter, elapsedMillisMax, isWalkInOnly, possibleEnds } from './slots.js';
-import { daysMax, timesOfDay, startsByDate, stepOf } from './starts.js';
+import { daysAheadMax, timesOfDay, startsByDate, pickerStep } from './starts.js';
 
 /** @typedef {import('../../standing.js').Wish} Wish */
 /** @typedef {import('../../standing.js').Standing} Standing */
@@ -30,7 +39,7 @@ export function rulesOn(day) {
     page.laterRules[first].sources?.some((each) => each.weekdays?.length),
   );
   let lookupDay = day;
-  while (hasWeekdayRules && lookupDay > daysAfter(date(libraryNow()), daysMax)) {
+  while (hasWeekdayRules && lookupDay > daysAfter(isoDate(libraryNow()), daysAheadMax)) {
     lookupDay = daysAfter(lookupDay, -7);
   }
   const effectiveDate = changeDates
@@ -41,10 +50,10 @@ export function rulesOn(day) {
 }
 
 /** Returns the booking rules for a start. @param {Date} start */
-export const rulesFrom = (start) => rulesOn(openingDay(start));
+export const rulesForStart = (start) => rulesOn(openingDay(start));
 
 /** Returns the booking rules for the requested start. */
-export const rulesAtRequestedStart = () => (page.start ? rulesFrom(page.start) : page.rules);
+export const rulesAtRequestedStart = () => (page.start ? rulesForStart(page.start) : page.rules);
 
 /** A daily draw starts accepting entries this long before it takes place. */
 const drawOpenMillis = 7 * dayMinutes * minute;
@@ -55,7 +64,7 @@ const drawOpenMillis = 7 * dayMinutes * minute;
  */
 function openDrawTime(day) {
   const { daily_draw: isOn, ahead_days_max: days, ahead_from: from = '00:00' } = rulesOn(day);
-  const at = isOn && days !== undefined && !page.changing ? moment(daysAfter(day, -days), from) : undefined;
+  const at = isOn && days !== undefined && !page.changing ? toInstant(daysAfter(day, -days), from) : undefined;
   return at && at > libraryNow() && (drawEntryOn(day) || +at - +libraryNow() <= drawOpenMillis) ? at : undefined;
 }
 
@@ -78,7 +87,7 @@ function isLongEnough(/** @type {Date} */ from, /** @type {number} */ end, rules
 function longestMillis(/** @type {Date} */ from, rules = rulesAtRequestedStart()) {
   const dailyLimitMillis =
     (((page.start || !rules.sitting_down_is_free) && rules.day_minutes_max) || Infinity) * minute;
-  const millisToMidnight = dailyLimitMillis < Infinity ? +moment(daysAfter(date(from), 1), '00:00') - +from : 0;
+  const millisToMidnight = dailyLimitMillis < Infinity ? +toInstant(daysAfter(isoDate(from), 1), '00:00') - +from : 0;
   return Math.min(
     elapsedMillisMax(rules, from, rules.minutes_max ?? dayMinutes),
     millisToMidnight <= dailyLimitMillis ? millisToMidnight + dailyLimitMillis : dailyLimitMillis,
@@ -104,10 +113,10 @@ function allowedEnds(from, rules = rulesAtRequestedStart()) {
 function offeredEnds(from) {
   const { slots, length_step_minutes: step = 1 } = rulesAtRequestedStart();
   const isByClock = !slots && (step === 1 || from <= libraryNow());
-  const days = isByClock ? [date(from), daysAfter(date(from), 1)] : [];
+  const days = isByClock ? [isoDate(from), daysAfter(isoDate(from), 1)] : [];
   const [first, last] = [from.getTime() + shortestMillis(), from.getTime() + longestMillis(from)];
   const roundedEnds = days
-    .flatMap((day) => timesOfDay(day, stepOf(step)))
+    .flatMap((day) => timesOfDay(day, pickerStep(step)))
     .map((end) => end.getTime())
     .filter((end) => end >= first && end <= last);
   return roundedEnds.length ? roundedEnds : (allowedEnds(from) ?? []);
@@ -141,13 +150,13 @@ function nearestEnd(from, desiredEnd, limit) {
  * Returns the end times for the drop-down list.
  * @param {Wish} wish
  */
-export function endsToChoose({ from, until, closing }) {
+export function endChoices({ from, until, closing }) {
   const ends = new Set([...endsUpTo(from, closing.getTime()), until.getTime()]);
   return [...ends].sort((one, other) => one - other).map((end) => new Date(end));
 }
 
 /** @param {Date | undefined} start undefined for now */
-export function startAt(start) {
+export function setStart(start) {
   page.start = start;
   show();
 }
@@ -163,25 +172,25 @@ export function possibleStarts() {
  * Returns the action that selects the first allowed start at or after `from`, if there is one.
  * @param {Date} from
  */
-export function laterStart(from) {
+export function laterStartAction(from) {
   const start = [...possibleStarts().values()].flat().find((each) => each >= from);
   if (!start) {
     return undefined;
   }
-  const today = date(libraryNow());
+  const today = isoDate(libraryNow());
   const day =
-    date(start) === today
+    isoDate(start) === today
       ? say('when.today')
-      : date(start) === daysAfter(today, 1)
+      : isoDate(start) === daysAfter(today, 1)
         ? say('when.tomorrow')
-        : shortDay(start);
-  return { text: say('out.from', { day, time: clock(start) }), act: () => startAt(start) };
+        : formatShortDay(start);
+  return { text: say('out.from', { day, time: formatClock(start) }), act: () => setStart(start) };
 }
 
 /** Whether the rules allow a stay that starts now. */
 export const canStartNow = () =>
   (isWalkInOnly(page.rules) || (!page.rules.reserve_before_minutes && !page.rules.reserve_before_days))
-  && (!page.rules.slots || Boolean(allowedEnds(fromNow(undefined), page.rules)?.length));
+  && (!page.rules.slots || Boolean(allowedEnds(notBeforeNow(undefined), page.rules)?.length));
 
 /**
  * The start time that was selected automatically because starting now is not allowed.
@@ -193,10 +202,10 @@ let proposedStart;
 export const isPlanningAhead = () => Boolean(page.start) && page.start !== proposedStart;
 
 /** Whether the reservation being changed still has its original start time, which is never rounded. */
-const keepsStart = () => page.changing && page.start?.getTime() === time(page.changing.start_time).getTime();
+const keepsStart = () => page.changing && page.start?.getTime() === parseTime(page.changing.start_time).getTime();
 
 /** Moves the requested start to the next allowed time, or back to "now" once an immediate start is allowed again. */
-export function fitStart() {
+export function adjustStart() {
   if (keepsStart()) {
     return;
   }
@@ -220,7 +229,7 @@ const clockErrorMillis = 3_000;
  * Returns the start of the current minute, or `start` if that is later.
  * @param {Date | undefined} start
  */
-export function fromNow(start) {
+export function notBeforeNow(start) {
   const now = new Date(libraryNow().getTime() - clockErrorMillis);
   now.setSeconds(0, 0);
   return start && start > now ? start : now;
@@ -234,15 +243,15 @@ export function fromNow(start) {
  */
 function reservableUntil(from) {
   const aheadDays = rulesAtRequestedStart().ahead_days_max;
-  const last = requestedDayDrawTime() ? openingDay(from) : daysAfter(date(libraryNow()), aheadDays ?? 0);
-  const midnight = moment(daysAfter(last, 1), '00:00').getTime();
+  const last = requestedDayDrawTime() ? openingDay(from) : daysAfter(isoDate(libraryNow()), aheadDays ?? 0);
+  const midnight = toInstant(daysAfter(last, 1), '00:00').getTime();
   if (aheadDays === undefined || midnight - from.getTime() > dayMinutes * minute) {
     return Infinity;
   }
   const overnightPeriod = page.open?.find(
-    (each) => time(each.start_time).getTime() < midnight && time(each.end_time).getTime() > midnight,
+    (each) => parseTime(each.start_time).getTime() < midnight && parseTime(each.end_time).getTime() > midnight,
   );
-  return overnightPeriod ? time(overnightPeriod.end_time).getTime() : midnight;
+  return overnightPeriod ? parseTime(overnightPeriod.end_time).getTime() : midnight;
 }
 
 /**
@@ -250,9 +259,9 @@ function reservableUntil(from) {
  * @returns {Wish}
  */
 export function requestedPeriod() {
-  const from = fromNow(page.start);
+  const from = notBeforeNow(page.start);
   const closing = new Date(Math.min(nextClosing(page.open, from).getTime(), reservableUntil(from)));
-  const ownEnd = time(page.changing?.end_time);
+  const ownEnd = parseTime(page.changing?.end_time);
   if (keepsStart() && page.minutes === (ownEnd.getTime() - from.getTime()) / minute) {
     return { from, closing, until: ownEnd };
   }
@@ -283,7 +292,7 @@ export function latestPossibleEnd({ from, closing }, seatState) {
  * @param {Wish} wish
  * @param {Standing} seatState
  */
-export function endAt(wish, seatState) {
+export function endForSeat(wish, seatState) {
   const end = latestPossibleEnd(wish, seatState);
   return page.minutes && wish.until < end ? wish.until : end;
 }
@@ -321,7 +330,7 @@ function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {
  * Returns a duration's label: its length, or its end time if that is more informative.
  * @param {Length} length
  */
-export const lengthName = ({ minutes, end }) =>
+export const durationLabel = ({ minutes, end }) =>
   minutes && !rulesAtRequestedStart().slots && (page.start || minutes % 60 === 0)
     ? formatMinutes(minutes)
     : say('when.to', { time: formatEnd(end, page.start ?? undefined) });

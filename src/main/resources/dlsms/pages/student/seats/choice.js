@@ -1,6 +1,6 @@
 /** Selects the seats that the page suggests, and stores the user's favourites on this device. */
 
-import { extentOf, rescaled } from '../../plan-picture.js';
+import { planExtent, rescaled } from '../../plan-picture.js';
 import { seatPosition } from '../../room.js';
 import { isRoom } from '../../standing.js';
 import { areaOf, lastSeat, page } from '../page.js';
@@ -36,7 +36,7 @@ const favouritesMax = 3;
  * @param {Shown[]} freeSeats the free seats of the area that match the filters
  * @param {number} count the number of seats together
  */
-export function preferences(freeSeats, count) {
+export function anySeatPreferences(freeSeats, count) {
   const { branch, area } = page;
   const features = [...page.features];
   const favouriteIds = favourites().filter((id) => freeSeats.some(({ seat }) => seat.id === id && !isRoom(seat)));
@@ -65,7 +65,7 @@ function ordinarySeats(freeSeats) {
 
 /** @param {Seat} one @param {Seat} other */
 function distance(one, other) {
-  const extent = extentOf(areaOf(one.area)?.picture);
+  const extent = planExtent(areaOf(one.area)?.picture);
   const [from, to] = [rescaled(seatPosition(one), extent), rescaled(seatPosition(other), extent)];
   return (
     (other.area === one.area ? 0 : 1e6) + Math.hypot(from.x - to.x, from.y - to.y) + Math.abs(other.id - one.id) / 1e6

@@ -2,27 +2,28 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { overlaps } from '../../standing.js';
-import { period, time } from '../../times.js';
+import { formatPeriod, parseTime } from '../../times.js';
 import { say } from '../../words.js';
-import { cardFor } from '../daily-draw/entries.js';
-import { seatTextValues, drawEntryOn, go, openingDay, page, show } from '../page.js';
+import { entryCardFor } from '../daily-draw/entries.js';
+import { seatTextValues, drawEntryOn, goToTab, openingDay, page, show } from '../page.js';
 import { refusalSlot } from '../refusal.js';
-import { card, closeOptions, isDue } from '../reservations/card.js';
-import { seatsWanted } from '../reservations/several.js';
+import { reservationCard, closeOptions, isCheckInDue } from '../reservations/card.js';
+import { requestedSeatCount } from '../reservations/several.js';
 import { waitlistCards } from '../reservations/waits.js';
-import { timeChoice } from '../reservations/when.js';
+import { timeSheet } from '../reservations/when.js';
 import { isPlanningAhead } from '../reservations/wish.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../../standing.js').Wish} Wish */
 
 /** @param {Wish} wish @param {Shown} [chosenSeat] */
-export const timePicker = (wish, chosenSeat) => (page.isAsking ? timeChoice(wish, closeSheet, chosenSeat) : nothing);
+export const timePicker = (wish, chosenSeat) =>
+  page.isPickingTime ? timeSheet(wish, closeSheet, chosenSeat) : nothing;
 
 /** Closes the topmost sheet, and returns the focus to the control that opens it. */
 export function closeSheet() {
-  const opener = document.querySelector(page.isAsking ? '.when' : `[data-seat="${page.chosen}"] button`);
-  Object.assign(page, page.isAsking ? { isAsking: false } : { chosen: undefined });
+  const opener = document.querySelector(page.isPickingTime ? '.when' : `[data-seat="${page.chosen}"] button`);
+  Object.assign(page, page.isPickingTime ? { isPickingTime: false } : { chosen: undefined });
   closeOptions();
   /** @type {HTMLElement | null} */ (opener)?.focus();
   show();
@@ -34,7 +35,7 @@ export function closeSheet() {
  * @param {unknown} reserveControls the controls for reserving, which are shown unless something else comes first
  */
 export function dock(wish, area, reserveControls) {
-  const isOffline = page.asOf || page.live?.isOld(); // seat sheets are not shown offline
+  const isOffline = page.cachedAt || page.live?.mayBeStale(); // seat sheets are not shown offline
   const chosenSeat = isOffline ? undefined : area.find(({ seat }) => seat.id === page.chosen);
   const userCard = page.changing || chosenSeat ? undefined : ownCard(wish, area);
   const chosenReservation =
@@ -42,12 +43,12 @@ export function dock(wish, area, reserveControls) {
     && !page.changing
     && page.mine.find((each) => each.seat_id === page.chosen && overlaps(each, wish.from, wish.until));
   return html`
-    <div class="dock ${chosenSeat || page.isAsking ? 'raised' : ''}">
+    <div class="dock ${chosenSeat || page.isPickingTime ? 'raised' : ''}">
       ${page.changing ? changeBanner(page.changing) : nothing}
       ${timePicker(wish, chosenSeat)}
       ${page.outcome?.isTrue() && !chosenSeat ? html`<p class="outcome">${page.outcome.text}</p>` : nothing}
       ${userCard ?? reserveControls}
-      ${chosenReservation ? card(chosenReservation) : nothing}
+      ${chosenReservation ? reservationCard(chosenReservation) : nothing}
       ${refusalSlot('main')}
     </div>`;
 }
@@ -61,24 +62,24 @@ function ownCard(wish, area) {
   const reportedStay = page.mine.find((each) => each.reported_empty);
   const offer = page.waiting.find((each) => each.held);
   const stay =
-    page.mine.find((each) => isDue(each) && !isPlanningAhead())
+    page.mine.find((each) => isCheckInDue(each) && !isPlanningAhead())
     ?? page.mine.find((each) => overlaps(each, wish.from, wish.until));
   const entry = page.waiting.find((each) => isWaitingFor(each, wish));
   if (reportedStay) {
-    return card(reportedStay);
+    return reservationCard(reportedStay);
   }
   if (offer) {
     return waitlistCards([offer]);
   }
-  if (seatsWanted(area.map(({ seat }) => seat)) > 1) {
+  if (requestedSeatCount(area.map(({ seat }) => seat)) > 1) {
     // the user is looking for further seats
     return undefined;
   }
   if (stay) {
-    return card(stay);
+    return reservationCard(stay);
   }
   if (page.start && drawEntryOn(openingDay(wish.from))) {
-    return cardFor(wish.from);
+    return entryCardFor(wish.from);
   }
   return entry && waitlistCards([entry]);
 }
@@ -98,6 +99,9 @@ function isWaitingFor({ branch, area, seat_id: seat, desired_time: start, desire
 /** @param {import('../page.js').Reservation} old */
 const changeBanner = ({ seat_id: seat, start_time: start, end_time: end }) => html`
   <section class="row changing" aria-label=${say('change.act')}>
-    <p class="grow">${say('change.title', { ...seatTextValues(seat), when: period(time(start), time(end)) })}</p>
-    <button class="quiet" @click=${() => go('mine')}>${say('change.keep')}</button>
+    <p class="grow">${say('change.title', {
+      ...seatTextValues(seat),
+      when: formatPeriod(parseTime(start), parseTime(end)),
+    })}</p>
+    <button class="quiet" @click=${() => goToTab('mine')}>${say('change.keep')}</button>
   </section>`;

@@ -6,15 +6,15 @@ import { formatEnd, formatTimeOrDate } from '../../times.js';
 import { byName, say } from '../../words.js';
 import { watchBranch, watchArea } from '../data.js';
 import { favourites } from './choice.js';
-import { page, show, value } from '../page.js';
+import { page, show, selectValue } from '../page.js';
 import { areaDescription } from './pictures.js';
 import { sizeFilter } from './rooms.js';
-import { togetherFilter } from '../reservations/several.js';
+import { seatCountFilter } from '../reservations/several.js';
 
 const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', 'accessible', 'standing', 'group_room']);
 
 export function toggleTimePicker() {
-  page.isAsking = !page.isAsking;
+  page.isPickingTime = !page.isPickingTime;
   show();
 }
 
@@ -34,7 +34,7 @@ function toggle(feature) {
 }
 
 /** Returns the ids and names of the areas that have seats. */
-export function areas() {
+export function areasWithSeats() {
   const ids = new Set([...(page.live?.seats.values() ?? [])].map((seat) => seat.area ?? ''));
   const names = new Map(page.areas.map((each) => [each.id, each.name]));
   return [...ids].map((id) => ({ id, name: names.get(id) || id })).sort((one, other) => byName(one.name, other.name));
@@ -44,7 +44,7 @@ export function areas() {
  * @param {import('../../standing.js').Wish} wish
  * @param {'desks' | 'rooms'} kind what the page shows
  */
-export function header(wish, kind, showsSeats = true) {
+export function seatsHeader(wish, kind, showsSeats = true) {
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
   // A selected filter stays visible in an area without that feature, so that it can be turned off.
   const usefulFeatures = featuresIn(seats).filter((each) => each !== 'group_room' || !seats.every(isRoom));
@@ -58,7 +58,7 @@ export function header(wish, kind, showsSeats = true) {
         <div class="grow">
           <select class="branch" aria-label=${say('seats.branch')}
               @change=${(/** @type {Event} */ e) => {
-                watchBranch(value(e));
+                watchBranch(selectValue(e));
                 show();
               }}>
             ${page.branches.map(
@@ -67,8 +67,8 @@ export function header(wish, kind, showsSeats = true) {
             )}
           </select>
           <select class="area" aria-label=${say('seats.area')}
-              @change=${(/** @type {Event} */ e) => watchArea(value(e))}>
-            ${areas().map(
+              @change=${(/** @type {Event} */ e) => watchArea(selectValue(e))}>
+            ${areasWithSeats().map(
               ({ id, name }) => html`
               <option value=${id} .selected=${id === page.area}>${name}</option>`,
             )}
@@ -83,7 +83,7 @@ export function header(wish, kind, showsSeats = true) {
       </div>
       ${areaDescription()}
       <div class="filters" role="group" aria-label=${say('seats.filters')}>
-        <button class="chip when" aria-expanded=${page.isAsking} aria-haspopup="dialog" @click=${toggleTimePicker}>
+        <button class="chip when" aria-expanded=${page.isPickingTime} aria-haspopup="dialog" @click=${toggleTimePicker}>
           ${page.start ? formatTimeOrDate(wish.from) : say('when.now')} –
           ${formatEnd(wish.until, wish.from)}</button>
         ${sizeFilter(seats)}
@@ -92,7 +92,7 @@ export function header(wish, kind, showsSeats = true) {
           <button class="chip" aria-pressed=${page.features.has(each)} @click=${() => toggle(each)}>
             ${each === 'favourite' ? say('feature.favourite') : featureName(each)}</button>`,
         )}
-        ${togetherFilter(seats)}
+        ${seatCountFilter(seats)}
       </div>
     </header>`;
 }

@@ -2,14 +2,14 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { seatStateText } from '../../room.js';
-import { isRoom, nameOf } from '../../standing.js';
-import { byName, count, say } from '../../words.js';
+import { isRoom, seatLabel } from '../../standing.js';
+import { byName, sayCount, say } from '../../words.js';
 import { featureName } from './header.js';
 import { seatTextValues, show } from '../page.js';
 import { dayAxis, dayBar } from '../reservations/day.js';
 import { openSheet } from '../reservations/sheet.js';
-import { canReserve, endAt, rulesAtRequestedStart } from '../reservations/wish.js';
-import { description, photo } from './pictures.js';
+import { canReserve, endForSeat, rulesAtRequestedStart } from '../reservations/wish.js';
+import { pictureDescription, roomPhoto } from './pictures.js';
 import { featuresOf } from './rooms.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
@@ -22,10 +22,12 @@ let shownRowCount = rowsPerStep;
 const order = { yours: 0, free: 1, short: 2, offered: 3, taken: 4, lent: 5, closed: 6 };
 
 /** @param {Shown[]} seats @param {Shown[]} chosenSeats @param {Wish} wish */
-export function list(seats, chosenSeats, wish) {
+export function seatList(seats, chosenSeats, wish) {
   const matchingSeats = seats
     .filter((each) => each.fits)
-    .sort((one, other) => order[one.now.kind] - order[other.now.kind] || byName(nameOf(one.seat), nameOf(other.seat)));
+    .sort(
+      (one, other) => order[one.now.kind] - order[other.now.kind] || byName(seatLabel(one.seat), seatLabel(other.seat)),
+    );
   const hasAxis = wish.closing > wish.from && matchingSeats.some(({ seat }) => isRoom(seat));
   return html`
     <div class="list">${hasAxis ? html`<div class="hours">${dayAxis(wish.from)}</div>` : nothing}
@@ -55,23 +57,23 @@ export function list(seats, chosenSeats, wish) {
 /** @param {Shown} shown @param {boolean} isChosen */
 const row = ({ seat, now: seatState }, isChosen) => html`
   <li data-seat=${seat.id}><button aria-pressed=${isChosen} @click=${() => openSheet(seat)}>
-    <i class=${seatState.kind}></i><b>${nameOf(seat)}</b>
+    <i class=${seatState.kind}></i><b>${seatLabel(seat)}</b>
     <span class="grow">${seatStateText(seatState)}<small>${featuresOf(seat).map(featureName).join(' · ')}</small></span>
   </button></li>`;
 
 /** @param {Shown} shown @param {boolean} isChosen @param {Wish} wish */
 function roomRow({ seat, now: seatState }, isChosen, wish) {
   const details = [
-    count('room.up-to', seat.people),
+    sayCount('room.up-to', seat.people),
     ...featuresOf(seat).map(featureName),
     ...(rulesAtRequestedStart().approval_hours ? [say('room.needs-approval')] : []),
   ];
-  const until = isChosen && canReserve({ now: seatState }, wish) ? endAt(wish, seatState) : wish.from;
+  const until = isChosen && canReserve({ now: seatState }, wish) ? endForSeat(wish, seatState) : wish.from;
   return html`
     <li data-seat=${seat.id}><button class="group-room" aria-pressed=${isChosen} @click=${() => openSheet(seat)}>
-      ${photo(seat)}
+      ${roomPhoto(seat)}
       <span class="grow"><b>${say('seats.seat', seatTextValues(seat.id))}</b><small>${details.join(' · ')}</small>
-        ${description(seat.picture)}</span>
+        ${pictureDescription(seat.picture)}</span>
       <small class="state ${seatState.kind}">${
         seatState.kind === 'free' ? say('seats.free') : seatStateText(seatState)
       }</small>

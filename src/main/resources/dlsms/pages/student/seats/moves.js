@@ -20,18 +20,18 @@ const paddingPixels = 4;
 const initialZoomMax = 2.4;
 
 /** Pans and zooms one plan in its viewport. */
-export class Moves {
+export class PanZoom {
   /** @param {HTMLElement} viewport the viewport @param {() => boolean} isSheetOpen */
   constructor(viewport, isSheetOpen) {
-    this.hall = viewport;
+    this.scroller = viewport;
     this.zoom = 1;
     /** @type {import('../../room.js').PlanSize | undefined} */
     this.size = undefined;
-    viewport.addEventListener('wheel', (event) => this.wheel(event), { passive: false });
-    viewport.addEventListener('touchstart', (event) => this.pinch(event), { passive: true });
-    viewport.addEventListener('touchmove', (event) => this.pinch(event), { passive: false });
-    viewport.addEventListener('pointerdown', (event) => this.drag(event));
-    viewport.addEventListener('keydown', (event) => this.key(event));
+    viewport.addEventListener('wheel', (event) => this.onWheel(event), { passive: false });
+    viewport.addEventListener('touchstart', (event) => this.onPinch(event), { passive: true });
+    viewport.addEventListener('touchmove', (event) => this.onPinch(event), { passive: false });
+    viewport.addEventListener('pointerdown', (event) => this.onDrag(event));
+    viewport.addEventListener('keydown', (event) => this.onKey(event));
     // Refit the plan when its viewport is resized. Ignore a change of height alone while a sheet is open: tapping a
     // seat opens a sheet, and refitting would then move the seats under the user's finger.
     new ResizeObserver(
@@ -50,19 +50,19 @@ export class Moves {
   }
 
   fit() {
-    this.width = this.hall.offsetWidth;
+    this.width = this.scroller.offsetWidth;
     if (this.size && this.isFitted) {
-      const width = this.hall.clientWidth - 2 * paddingPixels;
+      const width = this.scroller.clientWidth - 2 * paddingPixels;
       // If the whole picture is too wide, try to fit only the part that contains the seats.
       const part = width / this.size.width < fitZoomMin ? (this.size.seats ?? this.size) : this.size;
       const widthZoom = width / part.width;
-      const heightZoom = (this.hall.clientHeight - 2 * paddingPixels) / part.height;
-      this.apply(
+      const heightZoom = (this.scroller.clientHeight - 2 * paddingPixels) / part.height;
+      this.applyZoom(
         widthZoom < fitZoomMin
           ? wideInitialZoom
           : Math.min(widthZoom, heightZoom >= fitZoomMin ? heightZoom : zoomStep, initialZoomMax),
       );
-      centreSeats(this.hall, this.size, this.zoom);
+      centreSeats(this.scroller, this.size, this.zoom);
     } else if (!this.size) {
       this.floor.removeAttribute('style');
       this.seats.style.transform = '';
@@ -74,25 +74,25 @@ export class Moves {
    * @param {Element | null} seat
    */
   reveal(seat) {
-    const [box, viewportBox] = [seat?.getBoundingClientRect(), this.hall.getBoundingClientRect()];
+    const [box, viewportBox] = [seat?.getBoundingClientRect(), this.scroller.getBoundingClientRect()];
     if (box && (box.left < viewportBox.left || box.right > viewportBox.right)) {
-      this.hall.scrollLeft += box.left + box.width / 2 - viewportBox.left - viewportBox.width / 2;
+      this.scroller.scrollLeft += box.left + box.width / 2 - viewportBox.left - viewportBox.width / 2;
     }
     if (box && (box.top < viewportBox.top || box.bottom > viewportBox.bottom)) {
-      this.hall.scrollTop += box.top + box.height / 2 - viewportBox.top - viewportBox.height / 2;
+      this.scroller.scrollTop += box.top + box.height / 2 - viewportBox.top - viewportBox.height / 2;
     }
   }
 
   get floor() {
-    return /** @type {HTMLElement} */ (this.hall.querySelector('.floor'));
+    return /** @type {HTMLElement} */ (this.scroller.querySelector('.floor'));
   }
 
   get seats() {
-    return /** @type {HTMLElement} */ (this.hall.querySelector('.room'));
+    return /** @type {HTMLElement} */ (this.scroller.querySelector('.room'));
   }
 
   /** @param {number} zoom */
-  apply(zoom) {
+  applyZoom(zoom) {
     const size = /** @type {{width: number, height: number}} */ (this.size);
     this.zoom = zoom;
     this.floor.style.width = `${size.width * zoom}px`;
@@ -106,65 +106,65 @@ export class Moves {
    * @param {number} [x] relative to the viewport
    * @param {number} [y]
    */
-  to(zoom, x = this.hall.clientWidth / 2, y = this.hall.clientHeight / 2) {
+  zoomTo(zoom, x = this.scroller.clientWidth / 2, y = this.scroller.clientHeight / 2) {
     if (!this.size) {
       return;
     }
-    const { clientWidth, clientHeight } = this.hall;
+    const { clientWidth, clientHeight } = this.scroller;
     const zoomMin = Math.min(fitZoomMin, clientWidth / this.size.width, clientHeight / this.size.height);
     const newZoom = Math.min(Math.max(zoom, zoomMin), zoomMax);
     const zoomRatio = newZoom / this.zoom;
-    const left = (this.hall.scrollLeft + x) * zoomRatio - x;
-    const top = (this.hall.scrollTop + y) * zoomRatio - y;
+    const left = (this.scroller.scrollLeft + x) * zoomRatio - x;
+    const top = (this.scroller.scrollTop + y) * zoomRatio - y;
     this.isFitted = false;
     this.useBitmapWhileZooming();
-    this.apply(newZoom);
-    this.hall.scrollTo({ left, top, behavior: 'instant' });
+    this.applyZoom(newZoom);
+    this.scroller.scrollTo({ left, top, behavior: 'instant' });
   }
 
   // Lets the browser scale a cached bitmap during zooming, and repaint it sharply afterwards.
   useBitmapWhileZooming() {
     this.seats.style.willChange = 'transform';
-    clearTimeout(this.sharpen);
-    this.sharpen = setTimeout(() => {
+    clearTimeout(this.bitmapTimer);
+    this.bitmapTimer = setTimeout(() => {
       this.seats.style.willChange = '';
     }, sharpenDelayMillis);
   }
 
-  closer() {
-    this.to(this.zoom * zoomStep);
+  zoomIn() {
+    this.zoomTo(this.zoom * zoomStep);
   }
 
-  further() {
-    this.to(this.zoom / zoomStep);
+  zoomOut() {
+    this.zoomTo(this.zoom / zoomStep);
   }
 
   /**
    * Browsers report a touchpad pinch as a wheel event with the control key.
    * @param {WheelEvent} event
    */
-  wheel(event) {
+  onWheel(event) {
     if (event.ctrlKey && this.size) {
       event.preventDefault();
-      const box = this.hall.getBoundingClientRect();
-      this.to(this.zoom * Math.exp(-event.deltaY / 100), event.clientX - box.left, event.clientY - box.top);
+      const box = this.scroller.getBoundingClientRect();
+      this.zoomTo(this.zoom * Math.exp(-event.deltaY / 100), event.clientX - box.left, event.clientY - box.top);
     }
   }
 
   /** @param {TouchEvent} event */
-  pinch(event) {
+  onPinch(event) {
     if (event.touches.length !== 2 || !this.size) {
       return;
     }
     const [one, other] = event.touches;
     const distance = Math.hypot(one.clientX - other.clientX, one.clientY - other.clientY);
     if (event.type === 'touchstart') {
-      this.pinched = { distance, zoom: this.zoom };
-    } else if (this.pinched) {
+      this.pinchStart = { distance, zoom: this.zoom };
+    } else if (this.pinchStart) {
       event.preventDefault();
-      const box = this.hall.getBoundingClientRect();
-      this.to(
-        (this.pinched.zoom * distance) / this.pinched.distance,
+      const box = this.scroller.getBoundingClientRect();
+      this.zoomTo(
+        (this.pinchStart.zoom * distance) / this.pinchStart.distance,
         (one.clientX + other.clientX) / 2 - box.left,
         (one.clientY + other.clientY) / 2 - box.top,
       );
@@ -175,28 +175,28 @@ export class Moves {
    * Pans with the mouse. The browser handles touch scrolling itself.
    * @param {PointerEvent} event
    */
-  drag(event) {
+  onDrag(event) {
     if (event.pointerType !== 'mouse' || event.button !== 0) {
       return;
     }
     const { clientX, clientY } = event;
-    const { scrollLeft, scrollTop } = this.hall;
+    const { scrollLeft, scrollTop } = this.scroller;
     const move = (/** @type {PointerEvent} */ moveEvent) => {
-      this.hall.scrollLeft = scrollLeft + clientX - moveEvent.clientX;
-      this.hall.scrollTop = scrollTop + clientY - moveEvent.clientY;
+      this.scroller.scrollLeft = scrollLeft + clientX - moveEvent.clientX;
+      this.scroller.scrollTop = scrollTop + clientY - moveEvent.clientY;
     };
     document.addEventListener('pointermove', move);
     document.addEventListener('pointerup', () => document.removeEventListener('pointermove', move), { once: true });
   }
 
   /** @param {KeyboardEvent} event */
-  key(event) {
+  onKey(event) {
     const directions = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
     if (event.key === '+' || event.key === '-') {
-      this.to(event.key === '+' ? this.zoom * zoomStep : this.zoom / zoomStep);
+      this.zoomTo(event.key === '+' ? this.zoom * zoomStep : this.zoom / zoomStep);
     } else if (event.key in directions) {
       const [x, y] = directions[/** @type {keyof typeof directions} */ (event.key)];
-      const nextSeat = this.next(x, y);
+      const nextSeat = this.seatTowards(x, y);
       nextSeat?.focus();
       event.preventDefault();
     }
@@ -207,16 +207,16 @@ export class Moves {
    * @param {number} x
    * @param {number} y
    */
-  next(x, y) {
+  seatTowards(x, y) {
     const centreOf = (/** @type {Element | null | undefined} */ each) => {
-      const box = (each?.closest('li') ?? this.hall).getBoundingClientRect();
+      const box = (each?.closest('li') ?? this.scroller).getBoundingClientRect();
       return [box.left + box.width / 2, box.top + box.height / 2];
     };
     const [fromX, fromY] = centreOf(document.activeElement);
     let bestDistance = Infinity;
     /** @type {HTMLElement | undefined} */
     let bestSeat;
-    for (const each of /** @type {NodeListOf<HTMLElement>} */ (this.hall.querySelectorAll('.seat'))) {
+    for (const each of /** @type {NodeListOf<HTMLElement>} */ (this.scroller.querySelectorAll('.seat'))) {
       const [atX, atY] = centreOf(each);
       const forwardOffset = (atX - fromX) * x + (atY - fromY) * y;
       const sideOffset = Math.abs((atX - fromX) * y) + Math.abs((atY - fromY) * x);

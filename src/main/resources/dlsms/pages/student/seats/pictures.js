@@ -1,9 +1,9 @@
 /** The photos and descriptions of rooms, and the description of an area. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { addressOf } from '../../plan-picture.js';
-import { widthOf } from '../../room.js';
-import { nameOf } from '../../standing.js';
+import { pictureUrl } from '../../plan-picture.js';
+import { displayWidth } from '../../room.js';
+import { seatLabel } from '../../standing.js';
 import { localName, say } from '../../words.js';
 import { areaOf, show } from '../page.js';
 
@@ -21,14 +21,14 @@ const failedPhotos = new Set();
 addEventListener('online', () => failedPhotos.clear());
 
 /** @param {Seat} seat */
-export function photo(seat) {
+export function roomPhoto(seat) {
   const { picture } = seat;
   // `loading` comes first, because some browsers start to load as soon as they see `src`.
   return !picture?.hash || failedPhotos.has(picture.hash)
     ? nothing
     : html`
-    <img class="photo" loading="lazy" src=${addressOf(picture)} width=${picture.width} height=${picture.height}
-      alt=${say('room.photo', { seat: nameOf(seat) })} @error=${() => {
+    <img class="photo" loading="lazy" src=${pictureUrl(picture)} width=${picture.width} height=${picture.height}
+      alt=${say('room.photo', { seat: seatLabel(seat) })} @error=${() => {
         failedPhotos.add(picture.hash);
         show();
       }}>`;
@@ -38,7 +38,7 @@ export function photo(seat) {
  * Renders a description in the page's language, falling back to its base language and then to any language.
  * @param {Seat['picture']} picture
  */
-export function description(picture) {
+export function pictureDescription(picture) {
   const [tag, text] = chosenDescription(picture);
   return text ? html`<small class="description" lang=${tag} dir="auto">${text}</small>` : nothing;
 }
@@ -51,15 +51,17 @@ function chosenDescription(picture) {
 }
 
 /** Renders the photo beside the description, so that the sheet's button stays in sight. @param {Seat} seat */
-export const aboutRoom = (seat) =>
-  seat.picture ? html`<div class="row about-room">${photo(seat)}${description(seat.picture)}</div>` : nothing;
+export const roomDetails = (seat) =>
+  seat.picture
+    ? html`<div class="row about-room">${roomPhoto(seat)}${pictureDescription(seat.picture)}</div>`
+    : nothing;
 
 export function areaDescription() {
   const picture = areaOf()?.picture;
   const [, text] = chosenDescription(picture);
   return !text
     ? nothing
-    : widthOf(text) > unfoldedCharsMax
-      ? html`<details class="about-area"><summary>${description(picture)}</summary></details>`
-      : html`<p class="about-area">${description(picture)}</p>`;
+    : displayWidth(text) > unfoldedCharsMax
+      ? html`<details class="about-area"><summary>${pictureDescription(picture)}</summary></details>`
+      : html`<p class="about-area">${pictureDescription(picture)}</p>`;
 }

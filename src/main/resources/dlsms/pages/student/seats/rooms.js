@@ -1,7 +1,7 @@
 /** Group room titles and the room size filter. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { isRoom, nameOf } from '../../standing.js';
+import { isRoom, seatLabel } from '../../standing.js';
 import { say } from '../../words.js';
 import { watchArea } from '../data.js';
 import { page, show } from '../page.js';
@@ -12,10 +12,10 @@ import { page, show } from '../page.js';
  * Returns a seat's title, such as “Seat 38” or “Room G3, for 8”.
  * @param {Seat} seat
  */
-export const titleOf = (seat) =>
+export const seatTitle = (seat) =>
   isRoom(seat)
-    ? say('room.title', { seat: nameOf(seat), people: seat.people ?? 1 })
-    : say('seats.seat', { seat: nameOf(seat) });
+    ? say('room.title', { seat: seatLabel(seat), people: seat.people ?? 1 })
+    : say('seats.seat', { seat: seatLabel(seat) });
 
 /**
  * Returns a seat's features other than `group_room`.
@@ -34,7 +34,7 @@ const sizesOf = (seats) =>
  * Returns the selected minimum room size, or 0 if this area's filter doesn't offer that size.
  * @param {Seat[]} seats of the area
  */
-export const sizeWanted = (seats) => (page.people && sizesOf(seats).includes(page.people) ? page.people : 0);
+export const requestedRoomSize = (seats) => (page.people && sizesOf(seats).includes(page.people) ? page.people : 0);
 
 /** @param {Event} event */
 function choose(event) {
@@ -46,7 +46,7 @@ function choose(event) {
 /** @param {Seat[]} seats of the area */
 export function sizeFilter(seats) {
   const sizes = sizesOf(seats);
-  const selectedSize = sizeWanted(seats);
+  const selectedSize = requestedRoomSize(seats);
   return sizes.length
     ? html`
     <select class="chip size" aria-label=${say('room.size')} @change=${choose}>

@@ -1,28 +1,28 @@
 /** The seat page, which opens first. It shows an area's seats as a plan or a list, and suggests the best match. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { arrange, room } from '../../room.js';
-import { isReported, isRoom, nameOf, nextOpening, overlaps, availability } from '../../standing.js';
-import { clock, day } from '../../times.js';
+import { positionSeats, planView } from '../../room.js';
+import { isReported, isRoom, seatLabel, nextOpening, overlaps, availability } from '../../standing.js';
+import { formatClock, formatDay } from '../../times.js';
 import { loading } from '../../view-state.js';
-import { count, say } from '../../words.js';
+import { sayCount, say } from '../../words.js';
 import { reasonCannotReserve } from '../account/barred.js';
 import { drawPage, isDrawClosed } from '../daily-draw/enter.js';
 import { awaitResults } from '../daily-draw/entries.js';
 import { offlineNotice } from '../reservations/card.js';
 import { bestSeat, favourites, nearestTo, adjacentFreeSeats } from './choice.js';
 import { dock } from './dock.js';
-import { header } from './header.js';
-import { list } from './list.js';
-import { Moves } from './moves.js';
+import { seatsHeader } from './header.js';
+import { seatList } from './list.js';
+import { PanZoom } from './moves.js';
 import { areaOf, drawEntryOn, openingDay, page, show } from '../page.js';
-import { sizeWanted } from './rooms.js';
+import { requestedRoomSize } from './rooms.js';
 import { asksForPeople } from '../reservations/party.js';
-import { seatsWanted, weeksWanted } from '../reservations/several.js';
-import { anySeatSheet, barredSheet, sheet, walkInOnlySheet, offlineSheet } from '../reservations/sheet.js';
+import { requestedSeatCount, requestedWeeks } from '../reservations/several.js';
+import { anySeatSheet, barredSheet, seatSheet, walkInOnlySheet, offlineSheet } from '../reservations/sheet.js';
 import { isWalkInOnly } from '../reservations/slots.js';
-import { noneFree, noneTogether } from '../reservations/ways-out.js';
-import { requestedDayDrawTime, fitStart, rulesAtRequestedStart, requestedPeriod } from '../reservations/wish.js';
+import { noFreeSeatView, noAdjacentSeatsView } from '../reservations/ways-out.js';
+import { requestedDayDrawTime, adjustStart, rulesAtRequestedStart, requestedPeriod } from '../reservations/wish.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../../standing.js').Wish} Wish */
@@ -54,7 +54,7 @@ function areaSeats(wish) {
   const features = [...page.features];
   const favouriteIds = features.includes('favourite') ? new Set(favourites()) : undefined;
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
-  const size = sizeWanted(seats);
+  const size = requestedRoomSize(seats);
   const mine = unchangedReservations();
   return seats
     .map(withoutChangedReservation)
@@ -76,7 +76,7 @@ function choose(event) {
   if (item?.dataset.seat) {
     const seat = Number(item.dataset.seat);
     page.chosen = page.chosen === seat ? undefined : seat;
-    page.isAsking = false; // make room for the sheet
+    page.isPickingTime = false; // make room for the sheet
     show();
   }
 }
@@ -90,7 +90,7 @@ function choose(event) {
  */
 function proposeSeats(wish, area, freeSeats) {
   const chosenSeat = area.find((each) => each.seat.id === page.chosen);
-  const seatCount = seatsWanted(area.map((each) => each.seat));
+  const seatCount = requestedSeatCount(area.map((each) => each.seat));
   if (seatCount > 1 && (chosenSeat ? freeSeats.includes(chosenSeat) && !isRoom(chosenSeat.seat) : freeSeats.length)) {
     return adjacentFreeSeats(seatCount, { area, free: freeSeats, chosen: chosenSeat });
   }
@@ -127,7 +127,7 @@ function anySeatCandidates(wish, area, proposedSeats) {
   if (
     page.chosen
     || page.changing
-    || weeksWanted() > 1
+    || requestedWeeks() > 1
     || page.features.has('favourite')
     || !area.some(({ seat, fits }) => fits && !asksForPeople(seat, rules))
   ) {
@@ -170,18 +170,20 @@ export function seatsTab() {
   }
   if (!page.live?.isKnown) {
     return html`<main class="reads"><h1>${say('seats.title')}</h1>
-      ${page.live?.isOld() || page.asOf ? html`<p role="status">${say('seats.unknown')}</p>` : loading()}</main>`;
+      ${
+        page.live?.mayBeStale() || page.cachedAt ? html`<p role="status">${say('seats.unknown')}</p>` : loading()
+      }</main>`;
   }
   page.changing = page.mine.find((each) => each.id === page.changing?.id);
-  fitStart();
+  adjustStart();
   const wish = requestedPeriod();
   const seats = areaSeats(wish);
   const drawTime = requestedDayDrawTime();
   awaitResults();
   const hasOpenDraw = drawTime && !isDrawClosed(wish);
   return html`
-    ${header(wish, kindOf(seats), !hasOpenDraw)}
-    ${hasOpenDraw ? drawPage(wish, seats, drawTime) : seatsPage(wish, seats, page.live.isOld())}`;
+    ${seatsHeader(wish, kindOf(seats), !hasOpenDraw)}
+    ${hasOpenDraw ? drawPage(wish, seats, drawTime) : seatsPage(wish, seats, page.live.mayBeStale())}`;
 }
 
 /**
@@ -214,9 +216,9 @@ function seatsPage(wish, seats, isStale) {
       : isWalkIn
         ? walkInOnlySheet()
         : !proposal
-          ? noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
+          ? noAdjacentSeatsView(wish, requestedSeatCount(seats.map((each) => each.seat)))
           : seats.length && !freeSeats.length && !hasOverlappingReservation(wish)
-            ? noneFree(wish, seats, !candidates.length)
+            ? noFreeSeatView(wish, seats, !candidates.length)
             : nothing;
   const isList = page.isList[kindOf(seats)];
   // Keep showing the previous sheet during a request. Otherwise the seat being reserved would briefly appear as taken,
@@ -230,15 +232,15 @@ function seatsPage(wish, seats, isStale) {
         : candidates.length
           ? anySeatSheet(candidates, wish, freeSeats)
           : group.length
-            ? sheet(group, wish, seats, restriction)
+            ? seatSheet(group, wish, seats, restriction)
             : nothing;
   return html`
     <main class=${isStale ? 'find old' : 'find'}>
       ${
         isList
-          ? list(seats, group, wish)
+          ? seatList(seats, group, wish)
           : html`
-        <div class="map"><div class="hall" @click=${choose}>${room(seats, group, areaOf())}</div></div>`
+        <div class="map"><div class="hall" @click=${choose}>${planView(seats, group, areaOf())}</div></div>`
       }
       <div class="under">
         ${
@@ -247,8 +249,8 @@ function seatsPage(wish, seats, isStale) {
             : legend(wish, allFree.length, isList ? [] : seats)
         }
         <div class="zoom">
-          <button aria-label=${say('seats.further')} @click=${() => panZoom?.further()}>−</button>
-          <button aria-label=${say('seats.closer')} @click=${() => panZoom?.closer()}>+</button>
+          <button aria-label=${say('seats.further')} @click=${() => panZoom?.zoomOut()}>−</button>
+          <button aria-label=${say('seats.closer')} @click=${() => panZoom?.zoomIn()}>+</button>
         </div>
       </div>
       ${dock(wish, seats, html`${alternatives}${lastSheet}`)}
@@ -263,7 +265,7 @@ function legend({ from, until, closing }, freeCount, seats) {
   const kinds = /** @type {const} */ (['short', 'taken', 'lent', 'closed']);
   const presentKinds = kinds.filter((kind) => seats.some((each) => each.fits && each.now.kind === kind));
   const isOpen = closing >= until;
-  const text = isOpen ? count('seats.free-count', freeCount) : closedUntil(from, closing);
+  const text = isOpen ? sayCount('seats.free-count', freeCount) : closedUntil(from, closing);
   const selectionKey = [page.area, page.start, page.minutes, page.people, isOpen, ...page.features].join();
   const shouldAnnounce =
     announcedCount.choice && (selectionKey !== announcedCount.choice || text === announcedCount.text);
@@ -287,13 +289,13 @@ function legend({ from, until, closing }, freeCount, seats) {
 function closedUntil(from, closing) {
   const opens = nextOpening(page.open ?? [], from);
   return closing > from
-    ? say('seats.closes-at', { time: clock(closing) })
+    ? say('seats.closes-at', { time: formatClock(closing) })
     : opens
-      ? say('seats.opens', { day: day(opens), time: clock(opens) })
+      ? say('seats.opens', { day: formatDay(opens), time: formatClock(opens) })
       : say('seats.closed-long');
 }
 
-/** @type {Moves | undefined} */
+/** @type {PanZoom | undefined} */
 let panZoom;
 let lastLayout = '';
 
@@ -321,20 +323,20 @@ export function updatePlan() {
 function layOutIfChanged(viewport) {
   const area = areaOf();
   const layoutKey = [page.branch, page.area, page.live?.layout, area?.plan?.shapes?.length, area?.picture?.hash].join();
-  if (panZoom?.hall === viewport && lastLayout === layoutKey) {
+  if (panZoom?.scroller === viewport && lastLayout === layoutKey) {
     return false;
   }
   panZoom =
-    panZoom?.hall === viewport
+    panZoom?.scroller === viewport
       ? panZoom
-      : new Moves(viewport, () => Boolean(document.querySelector('.raised, .dock .open')));
+      : new PanZoom(viewport, () => Boolean(document.querySelector('.raised, .dock .open')));
   lastLayout = layoutKey;
   const floor = /** @type {HTMLElement} */ (viewport.querySelector('.floor'));
   const seats = areaSeats(requestedPeriod()).map((each) => each.seat);
-  const size = arrange(floor, seats, area);
+  const size = positionSeats(floor, seats, area);
   viewport.classList.toggle(
     'short-names',
-    seats.every((seat) => /^[ -~]{1,3}$/.test(nameOf(seat))),
+    seats.every((seat) => /^[ -~]{1,3}$/.test(seatLabel(seat))),
   );
   viewport.parentElement?.classList.toggle('is-plan', size !== undefined);
   panZoom.show(size);
