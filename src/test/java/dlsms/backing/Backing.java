@@ -48,7 +48,7 @@ public final class Backing {
 
     List<String> beside(Stack stack) {
         try (var plain = RealCluster.start("plain", stack.cluster().nodes().size(), List.of("--sample-data"))) {
-            var sound = CorrectnessCheck.from(stack);
+            var correctness = CorrectnessCheck.from(stack);
             var without = side(plain, settings.rounds());
             var with = side(stack.cluster(), settings.rounds());
             without.warmUp(settings.warmup());
@@ -72,7 +72,7 @@ public final class Backing {
                     mean(plainRates),
                     mean(backedRates),
                     100 * mean(backedRates) / mean(plainRates));
-            var wrong = new ArrayList<>(sound.wrong(with.failures()));
+            var wrong = new ArrayList<>(correctness.wrong(with.failures()));
             wrong.addAll(CorrectnessCheck.failed(without.failures()));
             return wrong;
         }
@@ -110,7 +110,7 @@ public final class Backing {
     }
 
     List<String> lag(Stack stack) {
-        var sound = CorrectnessCheck.from(stack);
+        var correctness = CorrectnessCheck.from(stack);
         var side = side(stack.cluster(), 1);
         side.warmUp(settings.warmup());
         stack.awaitProjected();
@@ -129,13 +129,13 @@ public final class Backing {
         long begun = System.nanoTime();
         stack.awaitProjected();
         say("it had all %,d ms after the last answer", millisSince(begun));
-        return sound.wrong(side.failures());
+        return correctness.wrong(side.failures());
     }
 
     /** Measures how fast an idle cluster projects the backlog that built up while PostgreSQL was stopped. */
     public List<String> rate() {
         try (var stack = Stack.start("rate", NODES)) {
-            var sound = CorrectnessCheck.from(stack);
+            var correctness = CorrectnessCheck.from(stack);
             var side = side(stack.cluster(), 1);
             side.warmUp(settings.warmup());
             stack.awaitProjected();
@@ -156,7 +156,7 @@ public final class Backing {
             long has = events(stack);
             say("%,d events had gathered", has - before);
             say("%,d events in %,d ms: %,.0f events/s", has - had, took / 1_000_000, (has - had) * SECOND / took);
-            return sound.wrong(side.failures());
+            return correctness.wrong(side.failures());
         }
     }
 
@@ -168,7 +168,7 @@ public final class Backing {
     }
 
     List<String> outage(Stack stack) {
-        var sound = CorrectnessCheck.from(stack);
+        var correctness = CorrectnessCheck.from(stack);
         // Allow twice the outage for catching up; after that, the load runs out of free slots.
         var side = side(stack.cluster(), 4);
         side.warmUp(settings.warmup());
@@ -183,7 +183,7 @@ public final class Backing {
             catchUp(stack, load);
             say("after: %s", load.measure(calm));
         }
-        return sound.wrong(side.failures());
+        return correctness.wrong(side.failures());
     }
 
     private void catchUp(Stack stack, Load load) {

@@ -35,12 +35,12 @@ class BackingIT {
 
     /** Asserts that the soundness check reports injected problems. */
     private static void assertFound(Stack stack) {
-        var sound = CorrectnessCheck.from(stack);
+        var correctness = CorrectnessCheck.from(stack);
         var failures = new Failures();
-        assertThat(sound.wrong(failures)).isEmpty();
+        assertThat(correctness.wrong(failures)).isEmpty();
         failures.add(new IllegalStateException("refused"));
         stack.postgres().executeAsOwner(GAP);
-        assertThat(sound.wrong(failures))
+        assertThat(correctness.wrong(failures))
                 .containsExactly(
                         "failed reservations: 1, the last one: java.lang.IllegalStateException: refused",
                         "gaps in audit_log: 1");

@@ -6,10 +6,10 @@ import static dlsms.pages.GreekLibrary.ROOMS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
-import dlsms.browser.PseudoLocale;
 import dlsms.browser.PageCrawler;
 import dlsms.browser.PageCrawler.View;
 import dlsms.browser.PageFixture;
+import dlsms.browser.PseudoLocale;
 import dlsms.core.model.value.Role;
 import dlsms.feature.loans.AllocationFixture;
 import dlsms.http.JsonCalls;

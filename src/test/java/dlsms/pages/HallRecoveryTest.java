@@ -36,18 +36,18 @@ class HallRecoveryTest {
 
     @Test
     void hallScreenRecoversAfterOutages() throws Exception {
-        try (var cable = new BrowserProxy(node.uri("/").getPort())) {
-            browser.open(cable.uri("/hall?branch=Main%20Library"));
+        try (var proxy = new BrowserProxy(node.uri("/").getPort())) {
+            browser.open(proxy.uri("/hall?branch=Main%20Library"));
             browser.press("button.main");
             browser.await(".area strong", "15");
 
             browser.run(NEW_VERSION);
-            cable.pull();
-            cable.plug();
+            proxy.pull();
+            proxy.plug();
             browser.awaitNo("body[data-old]");
             browser.await(".area strong", "15");
 
-            cable.pull();
+            proxy.pull();
             browser.run(TIME_PASSES);
             browser.await("footer", "Offline");
             browser.await(".stale h1", "Free seats at");
@@ -55,15 +55,15 @@ class HallRecoveryTest {
             browser.picture(Path.of("target/pictures/hall-no-connection.png"));
             node.testNode.clock.advance(Duration.ofHours(25)); // the screen's token is valid for a day
             close(node, 1);
-            cable.plug();
+            proxy.plug();
             browser.await(".area strong", "14");
             browser.awaitNo(".stale");
 
             // tokens issued in the second of the erasure would stay valid
             node.testNode.clock.advance(Duration.ofSeconds(2));
             erase(node, "screen-");
-            cable.pull();
-            cable.plug();
+            proxy.pull();
+            proxy.plug();
             browser.press("button.main"); // set up the screen again
             browser.await(".area strong", "14");
         }

@@ -19,22 +19,22 @@ class StudentReconnectTest {
 
     @Test
     void buttonsAreEnabledAgainWhenTheNetworkReturns() throws Exception {
-        try (var cable = new BrowserProxy(alice.node.uri("/").getPort())) {
+        try (var proxy = new BrowserProxy(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
-            browser.open(cable.uri("/"));
+            browser.open(proxy.uri("/"));
             alice.signIn("S2021001", "password123");
             browser.press(".sheet .main");
             browser.await(".mine", "Check in by");
             browser.press("[data-seat='40'] button");
             browser.find(".sheet .close");
 
-            cable.pull();
+            proxy.pull();
             // browsers fire this event for any network, even a useless one
             browser.ask("dispatchEvent(new Event('online'))");
             browser.find(".mine .next:disabled");
             browser.await(".mine", "Available when you are back online.");
             alice.check("buttons-wait");
-            cable.plug();
+            proxy.plug();
             browser.press(".sheet .close");
             browser.find(".mine .next:enabled");
             browser.press(".mine .next");
@@ -46,18 +46,18 @@ class StudentReconnectTest {
     @Test
     @Tier.Release
     void staleSeatsAreMarkedAndRefreshOnReconnect() throws Exception {
-        try (var cable = new BrowserProxy(alice.node.uri("/").getPort())) {
+        try (var proxy = new BrowserProxy(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
-            browser.open(cable.uri("/"));
+            browser.open(proxy.uri("/"));
             alice.signIn("S2021001", "password123");
             browser.await(".legend", "free");
             browser.awaitThat("return navigator.serviceWorker.controller !== null");
 
-            cable.pull();
+            proxy.pull();
             browser.await(".legend [role=status]", "No connection. Last updated");
             browser.find(".sheet .main:disabled");
             alice.check("seats-old");
-            cable.plug();
+            proxy.plug();
             browser.find(".sheet .main:enabled");
             browser.awaitNo(".old");
         }
@@ -66,12 +66,12 @@ class StudentReconnectTest {
     @Test
     @Tier.Release
     void seatPageIsDisabledWhileOffline() throws Exception {
-        try (var cable = new BrowserProxy(alice.node.uri("/").getPort())) {
+        try (var proxy = new BrowserProxy(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
-            browser.open(cable.uri("/s/40"));
+            browser.open(proxy.uri("/s/40"));
             alice.signIn("S2021001", "password123");
             browser.find(".desk .main:enabled");
-            cable.pull();
+            proxy.pull();
             browser.ask("dispatchEvent(new Event('offline'))");
             browser.find(".desk .main:disabled");
             browser.await(".desk [role=status]", "No connection.");
@@ -98,24 +98,24 @@ class StudentReconnectTest {
     @Test
     @Tier.Release
     void pagesShowAnOfflineMessageIfTheServerHangs() throws Exception {
-        try (var cable = new BrowserProxy(alice.node.uri("/").getPort())) {
+        try (var proxy = new BrowserProxy(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
             alice.changeArea("Computer Lab", "{\"name\":\"Robot Lab\"}");
-            browser.open(cable.uri("/"));
+            browser.open(proxy.uri("/"));
             alice.signIn("S2021001", "password123");
             browser.find(".sheet .main");
             browser.awaitThat("return navigator.serviceWorker.controller !== null");
             browser.run(
                     "while (!await caches.match('/')) {" + " await new Promise(resolve => setTimeout(resolve, 50)); }");
 
-            cable.deafen();
-            browser.open(cable.uri("/"));
+            proxy.deafen();
+            browser.open(proxy.uri("/"));
             browser.await(".reads [role=status]", "No connection.");
             browser.press(".to-seats");
             browser.await(".reads [role=status]", "Free seats will appear once the connection is back");
             assertThat(browser.text()).doesNotContain("0 free");
             alice.check("seats-unknown");
-            cable.plug();
+            proxy.plug();
             browser.find(".sheet .main");
             browser.await(".legend", "free");
             browser.await("select.area", "Robot Lab"); // area details are reloaded too

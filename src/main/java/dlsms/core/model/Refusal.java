@@ -234,7 +234,7 @@ public enum Refusal {
             Kind.PRECONDITION, "Nobody may report more than %s seats a day: please ask at the desk", "reports_max"),
     /** Desk staff can close only a seat that has an open report. */
     NO_OPEN_REPORT(Kind.PRECONDITION, "This seat has no open report"),
-    /** The seat was reported as empty within the last hour. Reports when it can be reported again. */
+    /** The seat was reported as empty within the last hour. Includes the earliest time for another report. */
     REPORTED_RECENTLY(Kind.PRECONDITION, "This seat was reported as empty within the last hour"),
     /** A screen's or gate's key is wrong, expired, revoked, or for the wrong device type. */
     DEVICE_KEY_INVALID(Kind.PERMISSION, "This is no valid key for this kind of device"),

@@ -102,7 +102,7 @@ final class PartyRules {
         return withParty(context, withRoomAnswer(context, made, requestedParty), requestedParty);
     }
 
-    /** Adds the user's answer, but only where the library asks a question. */
+    /** Adds the user's answer to {@link BookingRule#ROOM_QUESTION}, if that rule is set. */
     static Reservation withRoomAnswer(RuleContext context, Reservation made, PartyRequest requestedParty) {
         boolean isAnswered = !requestedParty.roomAnswer().isEmpty()
                 && !context.forSlot(made.slot())

@@ -216,7 +216,10 @@ public final class RuleBook {
         return new EffectiveRules(firstEquivalentDay(day), merged, sources);
     }
 
-    /** Returns the record number of these rules, or an unused one for new rules. Empty if no number is left. */
+    /**
+     * Returns the number of the record with this scope and these terms. If there is no such record, returns an unused
+     * number, or empty if all numbers are in use.
+     */
     public Optional<Integer> recordNumberFor(Scope scope, RuleTerms terms) {
         return get(scope, terms).map(BookingRules::number).or(() -> PlaceTable.findUnusedNumber(byNumber.keySet()));
     }

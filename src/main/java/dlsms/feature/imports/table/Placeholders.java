@@ -28,7 +28,7 @@ public final class Placeholders {
         return LABEL_PLACEHOLDER.matcher(cell).matches();
     }
 
-    /** Returns whether any other cell, such as an address, a time or an ID, is empty or a placeholder. */
+    /** Returns whether a cell for a value such as an address, a time or an ID is empty or a placeholder. */
     public static boolean isMissingValue(String cell) {
         return VALUE_PLACEHOLDER.matcher(cell).matches();
     }

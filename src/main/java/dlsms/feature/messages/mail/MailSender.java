@@ -190,14 +190,14 @@ public final class MailSender implements MessageSender, AutoCloseable {
     private DeliveryResult sendWithinLimit(MessageContent content, String target) {
         Duration wait = hourlyLimit.tryAcquire(content.notice().priority());
         return wait.isZero()
-                ? startAndAwaitAttempt(content.id(), target, () -> write(content, target))
+                ? startAndAwaitAttempt(content.id(), target, () -> buildMessage(content, target))
                 : new TemporaryFailure(
                         "This node has sent " + settings.mailsPerHour()
                                 + " mails in an hour, as many as --mail-per-hour" + " allows",
                         wait);
     }
 
-    private MimeMessage write(MessageContent content, String target) throws MessagingException {
+    private MimeMessage buildMessage(MessageContent content, String target) throws MessagingException {
         MimeMessage mail = writer.write(content, target);
         if (bounceTokens.isPresent()) {
             mail.setHeader(

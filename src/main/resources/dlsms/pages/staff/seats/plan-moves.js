@@ -2,7 +2,7 @@
 
 import { show } from '../desk.js';
 
-/** @typedef {import('./draft.js').PlanDraft} Draft */
+/** @typedef {import('./draft.js').PlanDraft} PlanDraft */
 
 /** @param {Event} event @returns {SVGElement | null} */
 const itemAt = (event) => /** @type {Element} */ (event.target).closest('[data-key]');
@@ -10,7 +10,7 @@ const itemAt = (event) => /** @type {Element} */ (event.target).closest('[data-k
 /**
  * Moves or resizes the item under the pointer. Dragging on the background makes a rectangular selection.
  * @param {PointerEvent} event
- * @param {Draft} draft
+ * @param {PlanDraft} draft
  */
 export function onPointerDown(event, draft) {
   const item = itemAt(event);
@@ -54,14 +54,14 @@ export function onPointerDown(event, draft) {
   canvas.addEventListener('pointercancel', end);
 }
 
-/** @param {string} key @param {Draft} draft */
+/** @param {string} key @param {PlanDraft} draft */
 function toggle(key, draft) {
   if (key && !draft.selectedKeys.delete(key)) {
     draft.selectedKeys.add(key);
   }
 }
 
-/** @param {SVGSVGElement} canvas @param {PointerEvent} from @param {PointerEvent} to @param {Draft} draft */
+/** @param {SVGSVGElement} canvas @param {PointerEvent} from @param {PointerEvent} to @param {PlanDraft} draft */
 function selectWithin(canvas, from, to, draft) {
   const [left, right] = [from.clientX, to.clientX].sort((one, other) => one - other);
   const [top, bottom] = [from.clientY, to.clientY].sort((one, other) => one - other);
@@ -79,7 +79,7 @@ const arrows = /** @type {Record<string, [number, number]>} */ ({
   ArrowDown: [0, 1],
 });
 
-/** @param {KeyboardEvent} event @param {Draft} draft */
+/** @param {KeyboardEvent} event @param {PlanDraft} draft */
 export function onKeyDown(event, draft) {
   const focusedKey = itemAt(event)?.dataset.key ?? '';
   const arrow = arrows[event.key];

@@ -71,12 +71,12 @@ function openDrawTime(day) {
 /** Returns the time of the daily draw for the requested day, provided that the user can enter that draw now. */
 export const requestedDayDrawTime = () => page.start && openDrawTime(openingDay(page.start));
 
-const shortestMillis = (rules = rulesAtRequestedStart()) =>
+const stayMillisMin = (rules = rulesAtRequestedStart()) =>
   Math.max(rules.minutes_min ?? 0, durationMinutesMin) * minute;
 
 /** Whether a period has the minimum length, in elapsed time or, with fixed slots, in wall-clock time. */
 function isLongEnough(/** @type {Date} */ from, /** @type {number} */ end, rules = rulesAtRequestedStart()) {
-  const [millis, millisMin] = [end - from.getTime(), shortestMillis(rules)];
+  const [millis, millisMin] = [end - from.getTime(), stayMillisMin(rules)];
   return millis >= millisMin || millis + clockShiftMillis(rules, from, millis) >= millisMin;
 }
 
@@ -84,7 +84,7 @@ function isLongEnough(/** @type {Date} */ from, /** @type {number} */ end, rules
  * Returns the longest duration that the rules allow for a start at `from`. The daily limit applies to each calendar day
  * separately, so a stay that crosses midnight can be longer than that limit.
  */
-function longestMillis(/** @type {Date} */ from, rules = rulesAtRequestedStart()) {
+function stayMillisMax(/** @type {Date} */ from, rules = rulesAtRequestedStart()) {
   const dailyLimitMillis =
     (((page.start || !rules.sitting_down_is_free) && rules.day_minutes_max) || Infinity) * minute;
   const millisToMidnight = dailyLimitMillis < Infinity ? +toInstant(daysAfter(isoDate(from), 1), '00:00') - +from : 0;
@@ -99,7 +99,7 @@ function longestMillis(/** @type {Date} */ from, rules = rulesAtRequestedStart()
  * @param {Date} from
  */
 function allowedEnds(from, rules = rulesAtRequestedStart()) {
-  const last = from.getTime() + longestMillis(from, rules);
+  const last = from.getTime() + stayMillisMax(from, rules);
   // A slot ends early if the area closes during it.
   const closing = rules.slots && page.open ? nextClosing(page.open, from).getTime() : Infinity;
   const ends = possibleEnds(rules, from)?.map((end) => (closing > from.getTime() ? Math.min(end, closing) : end));
@@ -114,7 +114,7 @@ function offeredEnds(from) {
   const { slots, length_step_minutes: step = 1 } = rulesAtRequestedStart();
   const isByClock = !slots && (step === 1 || from <= libraryNow());
   const days = isByClock ? [isoDate(from), daysAfter(isoDate(from), 1)] : [];
-  const [first, last] = [from.getTime() + shortestMillis(), from.getTime() + longestMillis(from)];
+  const [first, last] = [from.getTime() + stayMillisMin(), from.getTime() + stayMillisMax(from)];
   const roundedEnds = days
     .flatMap((day) => timesOfDay(day, pickerStep(step)))
     .map((end) => end.getTime())
@@ -125,7 +125,7 @@ function offeredEnds(from) {
 /** Returns the end times to offer up to `limit`, including `limit` itself if the rules allow any end time. */
 function endsUpTo(/** @type {Date} */ from, /** @type {number} */ limit) {
   const canEndAtLimit =
-    limit >= from.getTime() + shortestMillis() && limit <= from.getTime() + longestMillis(from) && !allowedEnds(from);
+    limit >= from.getTime() + stayMillisMin() && limit <= from.getTime() + stayMillisMax(from) && !allowedEnds(from);
   return [
     ...offeredEnds(from).filter((end) => (canEndAtLimit ? end < limit : end <= limit)),
     ...(canEndAtLimit ? [limit] : []),
@@ -266,12 +266,11 @@ export function requestedPeriod() {
     return { from, closing, until: ownEnd };
   }
   const length = Math.min(
-    page.minutes ? page.minutes * minute : requestedDayDrawTime() ? longestMillis(from) : shortestMillis(),
-    longestMillis(from),
+    page.minutes ? page.minutes * minute : requestedDayDrawTime() ? stayMillisMax(from) : stayMillisMin(),
+    stayMillisMax(from),
   );
   const millisToClosing = closing.getTime() - from.getTime();
-  const desiredEnd =
-    from.getTime() + (millisToClosing >= shortestMillis() ? Math.min(length, millisToClosing) : length);
+  const desiredEnd = from.getTime() + (millisToClosing >= stayMillisMin() ? Math.min(length, millisToClosing) : length);
   return { from, closing, until: nearestEnd(from, desiredEnd, closing) };
 }
 
@@ -283,7 +282,7 @@ export function requestedPeriod() {
 export function latestPossibleEnd({ from, closing }, seatState) {
   const freeUntil = seatState.until ?? closing;
   const limit = Math.min(freeUntil.getTime(), closing.getTime());
-  const fallbackEnd = offeredEnds(from).length ? from : Math.min(limit, from.getTime() + longestMillis(from));
+  const fallbackEnd = offeredEnds(from).length ? from : Math.min(limit, from.getTime() + stayMillisMax(from));
   return new Date(endsUpTo(from, limit).pop() ?? fallbackEnd);
 }
 
@@ -310,7 +309,7 @@ export function suggestedDurations({ from, closing }, count) {
   const ends = rulesAtRequestedStart().slots
     ? (allowedEnds(from) ?? []).filter((end) => end <= closing.getTime()).slice(0, count)
     : hours.map((end) => nearestEnd(from, end, closing).getTime());
-  const last = from.getTime() + longestMillis(from);
+  const last = from.getTime() + stayMillisMax(from);
   return [...new Set(ends)].filter((end) => end <= last).map((end) => lengthUntil(from, end));
 }
 
