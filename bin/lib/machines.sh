@@ -43,10 +43,30 @@ start_machine() {
   mount -t overlay overlay -o "lowerdir=$work/base,upperdir=$folder/upper,workdir=$folder/work" "$folder/root"
   echo "$1" >"$folder/root/etc/hostname"
   printf '127.0.0.1 localhost\n127.0.1.1 %s.example.org %s\n' "$1" "$1" >"$folder/root/etc/hosts"
-  # Several nodes on one computer would spend much of their time in the C2 compiler. A single one keeps its defaults.
-  ((${#servers[@]} == 1)) || printf '[Manager]\nDefaultEnvironment=DLSMS_JAVA_OPTS=-XX:TieredStopAtLevel=1\n' \
-    >>"$folder/root/etc/systemd/system.conf"
+  ((${#servers[@]} == 1)) || save_processor_time "$folder/root"
   switch_on "$@"
+}
+
+# Adapts a machine of a cluster, because all machines share this computer. Its node runs without the C2 compiler, and
+# only the first machine that installs a package creates the AOT caches. The other machines copy them.
+save_processor_time() { # root folder
+  local train=/usr/lib/dlsms/bin/train
+  printf '[Manager]\nDefaultEnvironment=DLSMS_JAVA_OPTS=-XX:TieredStopAtLevel=1\n' >>"$1/etc/systemd/system.conf"
+  mkdir -p "$work/packages/aot" "$1/aot" "$1${train%/*}"
+  mount --bind "$work/packages/aot" "$1/aot"
+  chroot "$1" dpkg-divert --quiet --no-rename "$train"
+  cat >"$1$train" <<'END'
+#!/bin/sh -e
+cd /usr/lib/dlsms
+cache=/aot/$(cat VERSION)
+exec 9>"$cache.lock"
+flock 9
+[ ! -d "$cache" ] || exec cp --remove-destination "$cache"/*.aot .
+bin/train.distrib
+mkdir "$cache"
+cp ./*.aot "$cache"
+END
+  chmod +x "$1$train"
 }
 
 # switch_on NAME ADDRESS: boots a machine with the files that it has.
