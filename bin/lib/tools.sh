@@ -87,6 +87,7 @@ get_tools() {
 
 # Gets the additional programs that bin/check --release needs.
 get_release_tools() {
+  need "command -v chromium" "push notifications in a browser" --no-install-recommends chromium
   need "command -v firefox-esr" "the pages in Firefox" --no-install-recommends firefox-esr
   # The recommended package apache2 would start a service.
   need "ls /usr/lib/apache2/modules/mod_auth_{mellon,gssapi}.so" "signing in through Apache" \
