@@ -70,6 +70,12 @@ function show() {
   );
 }
 
+/** Waits for the images first, because an image keeps showing its previous QR code until the new one has loaded. */
+async function printCodes() {
+  await Promise.allSettled([...document.images].map((image) => image.decode()));
+  print();
+}
+
 /** @param {string | undefined} address */
 function optionsForm(address) {
   return html`
@@ -81,7 +87,7 @@ function optionsForm(address) {
           choose(page.branch, id),
         )}</label>
       ${baseUrlField(show)}
-      <button class="main" type="button" ?disabled=${!address || !page.seats.length} @click=${() => print()}>
+      <button class="main" type="button" ?disabled=${!address || !page.seats.length} @click=${printCodes}>
         ${say('codes-print')}</button>
     </form>`;
 }

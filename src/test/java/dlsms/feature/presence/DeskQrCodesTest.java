@@ -29,6 +29,14 @@ class DeskQrCodesTest {
             return answer.status;
             """;
 
+    private static final String CHANGE_ADDRESS_AND_PRINT = """
+            window.print = () => { window.wereImagesLoaded = [...document.images].every(image => image.complete); };
+            const input = document.querySelector('input[name=address]');
+            input.value = 'https://seats.example.org/';
+            input.dispatchEvent(new Event('change'));
+            document.querySelector('button.main').click();
+            """;
+
     private WebNode node;
     private Browser browser;
 
@@ -55,7 +63,8 @@ class DeskQrCodesTest {
         assertThat(URI.create(read)).isEqualTo(node.uri("/s/3"));
         assertThat(node.send(node.request("/s/3")).statusCode()).isEqualTo(200);
 
-        browser.fill("input[name=address]", "https://seats.example.org/\n");
+        browser.run(CHANGE_ADDRESS_AND_PRINT);
+        browser.awaitThat("return window.wereImagesLoaded");
         browser.awaitNo("[role=alert], .trial");
         code = browser.find(".codes li[data-seat='4'] img");
         assertThat(QrScanner.read(code.picture())).isEqualTo("https://seats.example.org/s/4");
