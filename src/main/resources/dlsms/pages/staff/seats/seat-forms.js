@@ -1,9 +1,9 @@
-/** The forms for adding and editing seats, areas and branches. */
+/** The forms for adding, editing, closing and retiring seats. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, parseTime, isoTime } from '../../times.js';
-import { sayCount, languages, say } from '../../words.js';
+import { sayCount, say } from '../../words.js';
 import { affectedCount, effectsView } from '../change-preview.js';
 import {
   areaName,
@@ -12,9 +12,7 @@ import {
   desk,
   refreshInBackground,
   showDialog,
-  branchPath,
   refreshAreas,
-  refreshBranches,
   sayOfSeat,
   seatCountText,
   seatName,
@@ -25,7 +23,6 @@ import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
 import { field, form, reasonField } from '../parts.js';
 import { isClosed, isRoom, labelCharsMax } from '../../standing.js';
-import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
 
 /** @typedef {import('../desk.js').Seat} Seat */
 /** @typedef {import('../desk.js').Schemas['SeatClosing']} Closure */
@@ -77,21 +74,10 @@ const areaId = (name) =>
  * Returns the default name of a branch or area, which is used for languages without a translation.
  * @param {{name?: string, usual_name?: string}} [place]
  */
-const defaultName = (place) => place?.usual_name ?? place?.name;
-
-/** @param {{names?: Record<string, string>}} [place] */
-const localNames = (place) => html`
-  <fieldset class="local-names"><legend>${say('local-names.title')}</legend>
-    <p class="small">${say('local-names.how')}</p>
-    ${Object.entries(languages).map(
-      ([code, title]) => html`
-      <label class="field" lang=${code}>${title}
-        <input name="name_${code}" dir="auto" maxlength="100" autocomplete="off"
-          .value=${place?.names?.[code] ?? ''}></label>`,
-    )}</fieldset>`;
+export const defaultName = (place) => place?.usual_name ?? place?.name;
 
 /** @param {string} area the area's name @param {string} label */
-const newSeatFields = (area, label, areRooms = false) => html`
+export const newSeatFields = (area, label, areRooms = false) => html`
   ${areaField(area)}
   ${area ? html`<p class="small">${say('staff.new-area-how')}</p>` : nothing}
   <div class="pair">
@@ -112,7 +98,7 @@ const newSeatFields = (area, label, areRooms = false) => html`
   )}`;
 
 /** @param {{branch: string, area: string}} place @param {Record<string, string>} values */
-async function create(place, values) {
+export async function createSeatsFromForm(place, values) {
   const labels = Array.from({ length: Number(values.count) }, (_, at) => labelAfter(values.label, at));
   await createSeats(place, labels, () => ({
     ...Object.fromEntries(features.filter((each) => values[each]).map((each) => [each, true])),
@@ -120,39 +106,6 @@ async function create(place, values) {
   }));
   desk.statusMessage = sayCount(values.people ? 'staff.said-rooms-added' : 'staff.said-added', labels.length);
 }
-
-export const addBranch = () =>
-  attempt(async () => {
-    const { page } = desk;
-    const zone = await proposedZone();
-    if (desk.page !== page) {
-      // the user has navigated to another page
-      return;
-    }
-    showDialog(() =>
-      form(
-        say('staff.add-branch'),
-        html`
-    ${field(say('staff.branch-name'), 'branch', '', { isNeeded: true, max: 100, focus: true })}
-    ${zoneField(zone)}
-    <p>${say('staff.first-area')}</p>
-    ${newSeatFields('', 'A1')}`,
-        {
-          text: say('staff.add'),
-          send: async (values) => {
-            await refreshBranches();
-            const names = desk.branches.flatMap((each) => [each.id, defaultName(each)]);
-            if (names.some((name) => name?.toLowerCase() === values.branch.toLowerCase())) {
-              desk.problem = say('staff.branch-exists');
-              return;
-            }
-            await create({ branch: values.branch, area: values.area }, values);
-            await setUpNewBranches(values.time_zone);
-          },
-        },
-      ),
-    );
-  });
 
 /**
  * Opens the form for new seats or group rooms. The form suggests the area of the last existing seat or room, and the
@@ -174,7 +127,7 @@ export function addSeats(areRooms) {
       {
         text: say('staff.add'),
         send: async (values) => {
-          await create({ branch: desk.branch, area: areaId(values.area) }, values);
+          await createSeatsFromForm({ branch: desk.branch, area: areaId(values.area) }, values);
           await refreshAreas();
           dismissDialog();
         },
@@ -509,64 +462,3 @@ export const retireSeats = (seatList, onDone) =>
       ),
     );
   });
-
-/**
- * Converts the form's values to a request. Translated names are included only if they have changed, because the cluster
- * refuses some translations during an upgrade.
- * @param {Record<string, string>} values
- * @param {{names?: Record<string, string>}} [place]
- */
-function withNewNames(values, place) {
-  const names = Object.keys(languages)
-    .map((tag) => [tag, values[`name_${tag}`]])
-    .filter(([tag, name]) => name !== (place?.names?.[tag] ?? ''));
-  return {
-    ...Object.fromEntries(Object.entries(values).filter(([name]) => !name.startsWith('name_'))),
-    names: names.length ? Object.fromEntries(names) : undefined,
-  };
-}
-
-/** @param {string} id */
-export function editArea(id) {
-  const area = desk.areas.find((each) => each.id === id);
-  showDialog(() =>
-    form(
-      say('staff.edit-area'),
-      html`
-    ${field(say('staff.area-name'), 'name', defaultName(area), { isNeeded: true, max: 100, focus: true })}
-    ${localNames(area)}
-    ${field(say('staff.floor'), 'floor', area?.floor, { max: 50 })}
-    ${field(say('staff.contact'), 'contact', area?.contact)}`,
-      {
-        text: say('staff.save'),
-        send: async (values) => {
-          const body = withNewNames(values, area);
-          await ask(`${branchPath(desk.branch)}/areas/${encodeURIComponent(id)}`, { verb: 'PATCH', body });
-          await refreshAreas();
-          dismissDialog();
-        },
-      },
-    ),
-  );
-}
-
-export function editBranch() {
-  const branch = desk.branches.find((each) => each.id === desk.branch);
-  showDialog(() =>
-    form(
-      say('staff.edit-branch'),
-      html`
-    ${field(say('staff.branch-name'), 'name', defaultName(branch), { isNeeded: true, max: 100, focus: true })}
-    ${localNames(branch)}
-    ${field(say('staff.contact'), 'contact', branch?.contact)}`,
-      {
-        text: say('staff.save'),
-        send: async (values) => {
-          await ask(branchPath(desk.branch), { verb: 'PATCH', body: withNewNames(values, branch) });
-          await refreshBranches();
-          dismissDialog();
-        },
-      },
-    ),
-  );
-}

@@ -5,20 +5,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { isClosed, isRoom, loanPeriodAt } from '../../standing.js';
 import { formatFullDate, formatLastDay, libraryNow, parseTime } from '../../times.js';
 import { sayCount, say } from '../../words.js';
-import {
-  addBranch,
-  addSeats,
-  canReopen,
-  closeSeats,
-  editArea,
-  editBranch,
-  editSeats,
-  seatNamesText,
-  reopenSeats,
-  retireSeats,
-} from './seat-forms.js';
+import { addSeats, canReopen, closeSeats, editSeats, seatNamesText, reopenSeats, retireSeats } from './seat-forms.js';
 import { areaName, desk, sayOfSeat, seatCountText, seatName, branchSeats, show, worksEverywhere } from '../desk.js';
 import { editRoomPhoto } from './picture-form.js';
+import { addBranch, editArea, editBranch } from './place-forms.js';
 import { openPlan, planEditor } from './plan.js';
 import { openSeatHistory } from '../audit/stays.js';
 import { importTable } from '../imports/tables.js';

@@ -1,0 +1,114 @@
+/** The forms for adding a branch, and for editing branches and areas. */
+
+import { html } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { languages, say } from '../../words.js';
+import { attempt, branchPath, desk, dismissDialog, refreshAreas, refreshBranches, showDialog } from '../desk.js';
+import { field, form } from '../parts.js';
+import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
+import { createSeatsFromForm, defaultName, newSeatFields } from './seat-forms.js';
+
+export const addBranch = () =>
+  attempt(async () => {
+    const { page } = desk;
+    const zone = await proposedZone();
+    if (desk.page !== page) {
+      // the user has navigated to another page
+      return;
+    }
+    showDialog(() =>
+      form(
+        say('staff.add-branch'),
+        html`
+    ${field(say('staff.branch-name'), 'branch', '', { isNeeded: true, max: 100, focus: true })}
+    ${zoneField(zone)}
+    <p>${say('staff.first-area')}</p>
+    ${newSeatFields('', 'A1')}`,
+        {
+          text: say('staff.add'),
+          send: async (values) => {
+            await refreshBranches();
+            const names = desk.branches.flatMap((each) => [each.id, defaultName(each)]);
+            if (names.some((name) => name?.toLowerCase() === values.branch.toLowerCase())) {
+              desk.problem = say('staff.branch-exists');
+              return;
+            }
+            await createSeatsFromForm({ branch: values.branch, area: values.area }, values);
+            await setUpNewBranches(values.time_zone);
+          },
+        },
+      ),
+    );
+  });
+
+/** @param {{names?: Record<string, string>}} [place] */
+const localNames = (place) => html`
+  <fieldset class="local-names"><legend>${say('local-names.title')}</legend>
+    <p class="small">${say('local-names.how')}</p>
+    ${Object.entries(languages).map(
+      ([code, title]) => html`
+      <label class="field" lang=${code}>${title}
+        <input name="name_${code}" dir="auto" maxlength="100" autocomplete="off"
+          .value=${place?.names?.[code] ?? ''}></label>`,
+    )}</fieldset>`;
+
+/**
+ * Converts the form's values to a request. Translated names are included only if they have changed, because the cluster
+ * refuses some translations during an upgrade.
+ * @param {Record<string, string>} values
+ * @param {{names?: Record<string, string>}} [place]
+ */
+function withNewNames(values, place) {
+  const names = Object.keys(languages)
+    .map((tag) => [tag, values[`name_${tag}`]])
+    .filter(([tag, name]) => name !== (place?.names?.[tag] ?? ''));
+  return {
+    ...Object.fromEntries(Object.entries(values).filter(([name]) => !name.startsWith('name_'))),
+    names: names.length ? Object.fromEntries(names) : undefined,
+  };
+}
+
+/** @param {string} id */
+export function editArea(id) {
+  const area = desk.areas.find((each) => each.id === id);
+  showDialog(() =>
+    form(
+      say('staff.edit-area'),
+      html`
+    ${field(say('staff.area-name'), 'name', defaultName(area), { isNeeded: true, max: 100, focus: true })}
+    ${localNames(area)}
+    ${field(say('staff.floor'), 'floor', area?.floor, { max: 50 })}
+    ${field(say('staff.contact'), 'contact', area?.contact)}`,
+      {
+        text: say('staff.save'),
+        send: async (values) => {
+          const body = withNewNames(values, area);
+          await ask(`${branchPath(desk.branch)}/areas/${encodeURIComponent(id)}`, { verb: 'PATCH', body });
+          await refreshAreas();
+          dismissDialog();
+        },
+      },
+    ),
+  );
+}
+
+export function editBranch() {
+  const branch = desk.branches.find((each) => each.id === desk.branch);
+  showDialog(() =>
+    form(
+      say('staff.edit-branch'),
+      html`
+    ${field(say('staff.branch-name'), 'name', defaultName(branch), { isNeeded: true, max: 100, focus: true })}
+    ${localNames(branch)}
+    ${field(say('staff.contact'), 'contact', branch?.contact)}`,
+      {
+        text: say('staff.save'),
+        send: async (values) => {
+          await ask(branchPath(desk.branch), { verb: 'PATCH', body: withNewNames(values, branch) });
+          await refreshBranches();
+          dismissDialog();
+        },
+      },
+    ),
+  );
+}
