@@ -19,10 +19,16 @@ test('allocations ignore the case of a group, but not its accents', () => {
   assert.equal(isForMyGroup({ groups: ['invite'] }), false);
 });
 
-test('a typed name finds the seat with the same accents first', () => {
+test('a typed name finds the seat with the same accents first, whichever seats are shown', async () => {
   const seats = ['A1', 'Ä1', 'Ö1'].map((label) => ({ label }));
-  assert.deepEqual(
-    ['a1', 'ä1', 'o1'].map((name) => findByName(seats, name)),
-    seats,
-  );
+  for (const shownSeats of [[], [seats[0]], [seats[1]], seats]) {
+    const found = ['a1', 'ä1', 'o1'].map((name) => findByName(name, shownSeats, async () => seats));
+    assert.deepEqual(await Promise.all(found), seats);
+  }
+});
+
+test('a typed name prefers the shown seat to others with the same label', async () => {
+  const [other, shown] = [1, 2].map((id) => ({ id, label: 'Ä1' }));
+  assert.equal(await findByName('ä1', [shown], assert.fail), shown);
+  assert.equal(await findByName('a1', [shown], async () => [other, shown]), shown);
 });

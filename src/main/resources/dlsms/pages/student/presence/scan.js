@@ -9,6 +9,7 @@ import { comparisonKey, toSearchText, say } from '../../words.js';
 import { openFromUrl, attempt, page, show } from '../page.js';
 import { handleScanUrl } from './proof.js';
 
+/** @typedef {import('../page.js').Seat} Seat */
 /** @typedef {{detect: (image: HTMLVideoElement) => Promise<{rawValue: string}[]>}} Detector */
 
 /** @type {{BarcodeDetector?: new (how: {formats: string[]}) => Detector}} */
@@ -68,21 +69,28 @@ async function startCamera() {
 
 /**
  * Finds a seat by its label, or by its id if it has no label. Accents are ignored only if no seat matches with them.
- * @param {import('../page.js').Seat[]} seats
  * @param {string} name
+ * @param {Seat[]} shownSeats preferred to other seats with the same label
+ * @param {() => Promise<Seat[]>} loadAllSeats
  */
-export const findByName = (seats, name) =>
-  seats.find((each) => comparisonKey(seatLabel(each)) === comparisonKey(name))
-  ?? seats.find((each) => toSearchText(seatLabel(each)) === toSearchText(name));
+export async function findByName(name, shownSeats, loadAllSeats) {
+  const find = (/** @type {Seat[]} */ seats, /** @type {(text: string) => string} */ normalize) =>
+    seats.find((each) => normalize(seatLabel(each)) === normalize(name));
+  const shownSeat = find(shownSeats, comparisonKey);
+  if (shownSeat) {
+    return shownSeat;
+  }
+  const seats = [...shownSeats, ...(await loadAllSeats())];
+  return find(seats, comparisonKey) ?? find(seats, toSearchText);
+}
 
 /** @param {SubmitEvent} event */
 function openTypedSeat(event) {
   event.preventDefault();
   const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('seat')).trim();
   attempt(async () => {
-    const seat =
-      findByName([...(page.live?.seats.values() ?? [])], name)
-      ?? findByName((await ask('/v1/branches/-/seats')).seats, name);
+    const shownSeats = [...(page.live?.seats.values() ?? [])];
+    const seat = await findByName(name, shownSeats, async () => (await ask('/v1/branches/-/seats')).seats);
     if (seat) {
       openScanned(`/s/${seat.id}`);
     } else {
