@@ -63,9 +63,10 @@ class DeskQrCodesTest {
         assertThat(URI.create(read)).isEqualTo(node.uri("/s/3"));
         assertThat(node.send(node.request("/s/3")).statusCode()).isEqualTo(200);
 
+        browser.fill("input[name=address]", "https://library.example.org/\n");
+        browser.awaitNo("[role=alert], .trial");
         browser.run(CHANGE_ADDRESS_AND_PRINT);
         browser.awaitThat("return window.wereImagesLoaded");
-        browser.awaitNo("[role=alert], .trial");
         code = browser.find(".codes li[data-seat='4'] img");
         assertThat(QrScanner.read(code.picture())).isEqualTo("https://seats.example.org/s/4");
         browser.print(PICTURES.resolve("codes.pdf"));
