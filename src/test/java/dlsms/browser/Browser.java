@@ -142,6 +142,13 @@ public final class Browser implements AutoCloseable {
                 "need(await (() => {" + script + "\n})() === true, () => `this is not true: ${arguments[0]}`)", script);
     }
 
+    /** Runs an action, and waits until the browser has loaded another page or reloaded this one. */
+    public void awaitNavigation(Runnable action) {
+        run("window.isOldPage = true");
+        action.run();
+        awaitThat("return !window.isOldPage");
+    }
+
     /** Waits until the page's GET requests have been answered. Ending the session earlier would make them fail. */
     public void awaitResponses() {
         page.until("testPresses.needResponses()");

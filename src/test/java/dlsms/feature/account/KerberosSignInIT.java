@@ -78,9 +78,7 @@ class KerberosSignInIT {
                 assertThat(account).contains("\"name\":\"Ada\"", "ldap:///dc");
 
                 browser.press("nav a.to-me");
-                browser.run("window.isOldPage = true");
-                browser.press("button.sign-out");
-                browser.awaitThat("return !window.isOldPage"); // the sign-out loads the page again
+                browser.awaitNavigation(() -> browser.press("button.sign-out"));
                 browser.pressText("Sign in with a password");
                 browser.fill("input[name=student_id]", "s77");
                 browser.fill("input[name=password]", "guessed");

@@ -198,11 +198,8 @@ class UniversitySignInIT {
     /** Waits until the browser is back from the provider. Pressing "Sign in" earlier would abort the sign-out there. */
     private void signOut(URI home) {
         browser.find("button.sign-out");
-        Object page = browser.ask("return performance.timeOrigin");
-        browser.press("button.sign-out");
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> !page.equals(browser.ask("return performance.timeOrigin"))
-                        && home.toString().equals(browser.ask("return location.href")));
+        browser.awaitNavigation(() -> browser.press("button.sign-out"));
+        browser.awaitThat("return location.href === '%s'".formatted(home));
     }
 
     private static JsonObject account(String studentId) {
