@@ -49,7 +49,7 @@ final class AccountHistoryCodec {
         record.setEndedByStaff(history.lifecycle().endedByStaff());
         history.localPenalties().forEach(each -> record.addLocalPenalties(encode(each)));
         write(history.drawPriority(), record);
-        history.problemReports().forEach(time -> record.addProblemReports(Micros.of(time)));
+        history.problemReportTimes().forEach(time -> record.addProblemReports(Micros.of(time)));
         history.missedMeetings()
                 .forEach(each -> record.addMissedMeetingsBuilder()
                         .setReservationId(each.id().value())

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param passage the most recent relevant passage through a gate
  * @param localPenalties the penalties that apply only to a branch or area, ordered by place
  * @param charges the no-shows and meetings that count towards the user's quotas, oldest first
- * @param problemReports when the user last reported seats as occupied or broken, oldest first; needs level 4
+ * @param problemReportTimes when the user last reported seats as occupied or broken, oldest first; needs level 4
  * @param missedMeetings the latest missed room reservations that the user had confirmed as a guest; needs level 4
  */
 public record AccountHistory(
@@ -36,7 +36,7 @@ public record AccountHistory(
         List<Penalties> localPenalties,
         List<QuotaCharge> charges,
         DrawPriority drawPriority,
-        List<Instant> problemReports,
+        List<Instant> problemReportTimes,
         List<MissedMeeting> missedMeetings) {
 
     public static final AccountHistory NONE = new AccountHistory(
@@ -71,7 +71,7 @@ public record AccountHistory(
         suspensionCauses = List.copyOf(suspensionCauses);
         localPenalties = List.copyOf(localPenalties);
         charges = List.copyOf(charges);
-        problemReports = List.copyOf(problemReports);
+        problemReportTimes = List.copyOf(problemReportTimes);
         missedMeetings = List.copyOf(missedMeetings);
     }
 
@@ -161,7 +161,7 @@ public record AccountHistory(
     }
 
     public AccountHistory withProblemReports(List<Instant> value) {
-        return copyWith(copy -> copy.problemReports = value);
+        return copyWith(copy -> copy.problemReportTimes = value);
     }
 
     /** Adds a missed meeting, and forgets the oldest one if there are too many. */
@@ -214,7 +214,7 @@ public record AccountHistory(
                 copy.localPenalties,
                 copy.charges,
                 copy.drawPriority,
-                copy.problemReports,
+                copy.problemReportTimes,
                 copy.missedMeetings);
     }
 
@@ -231,7 +231,7 @@ public record AccountHistory(
         List<Penalties> localPenalties = localPenalties();
         List<QuotaCharge> charges = charges();
         DrawPriority drawPriority = drawPriority();
-        List<Instant> problemReports = problemReports();
+        List<Instant> problemReportTimes = problemReportTimes();
         List<MissedMeeting> missedMeetings = missedMeetings();
     }
 
@@ -241,7 +241,7 @@ public record AccountHistory(
      */
     public void hashInto(StableHash hash) {
         drawPriority.hashInto(hash);
-        problemReports.forEach(time -> hash.add("problem").add(Micros.of(time)));
+        problemReportTimes.forEach(time -> hash.add("problem").add(Micros.of(time)));
         missedMeetings.forEach(each -> hash.add("missed").add(each.id().value()).add(Micros.of(each.end())));
         for (PeriodUsage use : uses) {
             if (use.period() != QuotaPeriod.WEEK) {

@@ -88,10 +88,10 @@ public sealed interface LibraryEvent
     /**
      * The retention period for past reservations changed.
      *
-     * @param daysBefore the old period; 0 means forever
+     * @param previousDays the old period; 0 means forever
      * @param days the new period; 0 means forever
      */
-    record RetentionSet(int daysBefore, int days) implements LibraryEvent {}
+    record RetentionSet(int previousDays, int days) implements LibraryEvent {}
 
     /**
      * These reservations were deleted from the history.

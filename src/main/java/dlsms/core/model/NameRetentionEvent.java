@@ -9,7 +9,7 @@ import java.util.List;
 public sealed interface NameRetentionEvent extends LibraryEvent {
 
     /** The setting {@code keep_names_days} changed. 0 means forever. */
-    record NamesKept(int daysBefore, int days) implements NameRetentionEvent {}
+    record NamesKept(int previousDays, int days) implements NameRetentionEvent {}
 
     /**
      * These reservations and waitlist entries are deleted.

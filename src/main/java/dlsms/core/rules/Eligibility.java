@@ -110,7 +110,7 @@ final class Eligibility {
             case ONE_ROOM -> GuestChecks.checkNoOtherMeeting(attempt);
             case SEATS_AT_A_TIME -> BookingRuleChecks.checkSimultaneousSeats(attempt, attempt.addedSlot());
             case OPEN_RESERVATIONS -> BookingRuleChecks.checkOpenReservations(attempt);
-            case GAP -> BookingRuleChecks.checkGap(attempt);
+            case MINIMUM_GAP -> BookingRuleChecks.checkGap(attempt);
             case OPENING_HOURS -> LocalDayRules.checkOpeningHours(attempt);
             case DAYS_AHEAD -> attempt.checkEachDay(LocalDayRules::checkDaysAhead);
             case DAILY_QUOTA -> QuotaExemptions.checkQuota(attempt, Eligibility::checkDailyQuotas);

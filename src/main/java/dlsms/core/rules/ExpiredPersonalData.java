@@ -84,7 +84,7 @@ public final class ExpiredPersonalData {
                         .filter(charge -> !charge.countsUntil().isBefore(cutoff))
                         .toList(),
                 history.drawPriority(),
-                history.problemReports().stream()
+                history.problemReportTimes().stream()
                         .filter(time -> !time.isBefore(cutoff))
                         .toList(),
                 history.missedMeetings().stream()

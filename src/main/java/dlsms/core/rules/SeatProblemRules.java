@@ -85,7 +85,7 @@ final class SeatProblemRules {
     }
 
     private static List<Instant> recentReports(RuleContext context, User user) {
-        return user.details().history().problemReports().stream()
+        return user.details().history().problemReportTimes().stream()
                 .filter(context.now().minus(REPORT_LIMIT_PERIOD)::isBefore)
                 .toList();
     }

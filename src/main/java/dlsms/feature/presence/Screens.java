@@ -143,7 +143,7 @@ public final class Screens {
                         .map(scan -> new Ticket(
                                 codes.issueTicket(scan, call.address()),
                                 scan.place(),
-                                scan.time().plus(PresenceCodes.TICKET_LIFETIME))));
+                                scan.seenAt().plus(PresenceCodes.TICKET_LIFETIME))));
     }
 
     /** Checks the caller in for the reservations that were due when they scanned the screen. */
@@ -152,9 +152,10 @@ public final class Screens {
         CompletableFuture<Result<List<Reservation>>> attempt = PresenceProofs.requireValid(
                         codes.checkTicket(ticket, call.address(), gateway.now()))
                 .then(scan -> gateway.read(call, state -> state.reservationsOf(user))
-                        .thenCompose(read -> read.then(liveReservations -> gateway.runAsync(() ->
-                                        PresenceProofs.recentReservations(gateway, user, liveReservations, scan.time()))
-                                .thenCompose(recentReservations -> arrive(call, scan, recentReservations)))));
+                        .thenCompose(read ->
+                                read.then(liveReservations -> gateway.runAsync(() -> PresenceProofs.recentReservations(
+                                                gateway, user, liveReservations, scan.seenAt()))
+                                        .thenCompose(recentReservations -> arrive(call, scan, recentReservations)))));
         return gateway.orOriginalOutcome(
                         call,
                         attempt,
@@ -173,7 +174,7 @@ public final class Screens {
         var command = new PresenceCommand.Arrive(
                 call.actor().user(),
                 scan.place(),
-                scan.time(),
+                scan.seenAt(),
                 recentReservations.stream().map(Reservation::id).toList());
         return gateway.propose(call, command, Outcome.ReservedSeveral.class, Outcome.ReservedSeveral::reservations);
     }

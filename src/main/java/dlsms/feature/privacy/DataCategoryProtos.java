@@ -229,7 +229,7 @@ final class DataCategoryProtos {
                     "until a later period replaces them" + nameRetentionClause("their period is over"));
         }
         if (inventory.anyUserMatches(
-                user -> !user.details().history().problemReports().isEmpty())) {
+                user -> !user.details().history().problemReportTimes().isEmpty())) {
             add(
                     "problem_reports",
                     "times of the person's latest reports of occupied or broken seats",

@@ -87,7 +87,7 @@ final class PersonalDataProtos {
     private static void addHistory(PersonalData.Builder data, AccountHistory history) {
         history.lifecycle().lastUsed().map(Convert::timestamp).ifPresent(data::setUseTime);
         addDrawPriority(data, history.drawPriority());
-        history.problemReports().stream().map(Convert::timestamp).forEach(data::addProblemReportTimes);
+        history.problemReportTimes().stream().map(Convert::timestamp).forEach(data::addProblemReportTimes);
         history.missedMeetings()
                 .forEach(meeting -> data.addMissedMeetingsBuilder()
                         .setReservationId(meeting.id().value())

@@ -99,7 +99,7 @@ public final class DeviceKeys {
                         key.expiresAt()));
     }
 
-    /** Like {@link #read}, for the kinds that belong to a room. */
+    /** Verifies the key of a room's device. Returns the device, or empty if the key is invalid. */
     public Optional<RoomDevice> readRoom(
             String input, Kind kind, Function<UserId, Optional<User>> accountLookup, Instant now) {
         return verify(input, kind, accountLookup, now)

@@ -52,9 +52,9 @@ public final class PresenceCodes {
         /**
          * The code is valid.
          *
-         * @param time when the user saw the screen
+         * @param seenAt when the user saw the screen
          */
-        record Valid(Scope place, Instant time) implements CheckResult {}
+        record Valid(Scope place, Instant seenAt) implements CheckResult {}
 
         record TooOld() implements CheckResult {}
 
@@ -133,7 +133,7 @@ public final class PresenceCodes {
      */
     public String issueTicket(CheckResult.Valid scan, CallerAddress callerAddress) {
         return ticketCodec.encode(
-                List.of(scan.place().branch(), scan.place().area(), Long.toString(Micros.of(scan.time()))),
+                List.of(scan.place().branch(), scan.place().area(), Long.toString(Micros.of(scan.seenAt()))),
                 callerAddress.toString());
     }
 

@@ -405,6 +405,6 @@ async function start() {
   show();
 }
 
-// Ignore navigation during startup. The page would be entered again when startup ends, and lose any input.
+// Ignore navigation during startup. Startup opens the requested page, and opening it twice would discard any input.
 addEventListener('hashchange', () => desk.isKnown && showRequestedPage());
 start();

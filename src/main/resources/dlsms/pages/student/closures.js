@@ -44,7 +44,7 @@ const readClosedNoticeIds = createReader(async (ids) => {
  * Returns the ids of the cancellation notices for times when the library is closed. Empty while they are loading.
  * @param {Notice[]} notices
  */
-export function noticeIdsWhileClosed(notices) {
+export function idsOfClosureNotices(notices) {
   const ids = notices.filter(({ kind }) => kind === 'CANCELLED' || kind === 'MEETING_CANCELLED').map(({ id }) => id);
   return (ids.length && readClosedNoticeIds({ subject: ids.join(), version: page.visit }).value) || [];
 }

@@ -176,7 +176,7 @@ class RuleReferenceTest {
                     case EXTENSIONS_MAX -> Requirement.NOTICE;
                     case NO_SHOWS_USE_QUOTA, LIMITS_FOR_GUESTS -> Requirement.DAILY_QUOTA;
                     case DAILY_DRAW -> Requirement.DRAW_OVER;
-                    case GAP_MINUTES -> Requirement.GAP;
+                    case GAP_MINUTES -> Requirement.MINIMUM_GAP;
                     case GROUPS_ONLY, GROUPS_EXCLUDED -> Requirement.GROUP;
                     case RESERVE_BEFORE_MINUTES, RESERVE_BEFORE_DAYS, RESERVATION_NEEDED, EXTEND_WITHIN_MINUTES ->
                         Requirement.NOTICE;

@@ -11,9 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Allows importing seats that were exported from another cluster. Seat numbers that don't exist in this cluster are
- * removed from the table, so that those rows add new seats. The new seats still get their original numbers, because
- * seats are numbered in the order in which they are added.
+ * Prepares the seat export of another cluster for import. Clears the seat numbers that do not exist here, so that those
+ * rows add new seats. New seats are numbered sequentially, so an export without gaps keeps its original numbers.
  */
 final class ExportedSeats {
 

@@ -84,7 +84,7 @@ export const chosenGroups = (term) =>
 /** @param {Term} term */
 export const placePicker = (term) =>
   state.groups.length
-    ? state.groups.map((group) => groupChoice(group, term))
+    ? state.groups.map((group) => placeGroupSelector(group, term))
     : html`<p>${say('lending.no-places')} <a href="#loans/places">${say('lending.add-places')}</a></p>`;
 
 /** @param {Place[]} places */
@@ -95,7 +95,7 @@ const selectionHandler = (places) => (/** @type {Event} */ event) => {
 };
 
 /** @param {Group} group @param {Term} term */
-function groupChoice(group, term) {
+function placeGroupSelector(group, term) {
   const freePlaces = group.places.filter((each) => isFree(each, term));
   const selectedCount = freePlaces.filter((each) => state.ticked.has(each.id)).length;
   const unavailableCount = group.places.length - freePlaces.length;

@@ -310,7 +310,7 @@ export class PlanDraft {
    * Rounds a length to whole steps.
    * @param {number} length
    */
-  snapped(length) {
+  snapToGrid(length) {
     return Math.round(length / this.step) * this.step;
   }
 

@@ -37,10 +37,10 @@ export function onPointerDown(event, draft) {
     const y = (moveEvent.clientY - event.clientY) * scale;
     if (!item) {
       selectWithin(canvas, event, moveEvent, draft);
-    } else if (draft.snapped(x) || draft.snapped(y) || draft.items !== items) {
+    } else if (draft.snapToGrid(x) || draft.snapToGrid(y) || draft.items !== items) {
       // Reset to the state before the drag, so that the whole drag is a single undo step.
       Object.assign(draft, { items, undoStack: undoHistory });
-      draft[isHandle ? 'resize' : 'move'](draft.snapped(x), draft.snapped(y));
+      draft[isHandle ? 'resize' : 'move'](draft.snapToGrid(x), draft.snapToGrid(y));
     }
     show();
   };

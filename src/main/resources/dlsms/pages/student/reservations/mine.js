@@ -6,7 +6,7 @@ import { noticeText } from '../../notices.js';
 import { formatClock, formatDatedPeriod, daysUntil, formatShortDay, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { offlineNotice, reservationCard, reservationCards } from './card.js';
-import { noticeIdsWhileClosed } from '../closures.js';
+import { idsOfClosureNotices } from '../closures.js';
 import { awaitResults, entryCards } from '../daily-draw/entries.js';
 import { loadAreaNames, noticesMax } from '../data.js';
 import { invitationList } from './invitations.js';
@@ -88,7 +88,7 @@ function allStaysView() {
   const unreadNotices = noticesUnreadSince(initialReadMarker.until);
   const relevantNotices = currentNotices();
   const olderNotices = relevantNotices.filter((each) => !unreadNotices.includes(each));
-  const closureNoticeIds = noticeIdsWhileClosed(relevantNotices.slice(0, noticesMax));
+  const closureNoticeIds = idsOfClosureNotices(relevantNotices.slice(0, noticesMax));
   const pastReservations = (pastReservationsRequest().value ?? []).filter(
     (each) => !each.continued || each.status === 'COMPLETED',
   );
@@ -135,7 +135,7 @@ function allStaysView() {
 const isToday = (reservation) => daysUntil(parseTime(reservation.start_time)) <= 0;
 
 /**
- * @param {import('../page.js').Notice[]} notices @param {string[]} closureNoticeIds see {@link noticeIdsWhileClosed}
+ * @param {import('../page.js').Notice[]} notices @param {string[]} closureNoticeIds see {@link idsOfClosureNotices}
  */
 const noticeList = (notices, closureNoticeIds) => html`
   <ul class="plain news">${notices.slice(0, noticesMax).map(

@@ -74,7 +74,7 @@ export const requestedDayDrawTime = () => page.start && openDrawTime(openingDay(
 const stayMillisMin = (rules = rulesAtRequestedStart()) =>
   Math.max(rules.minutes_min ?? 0, durationMinutesMin) * minute;
 
-/** Whether a period has the minimum length, in elapsed time or, with fixed slots, in wall-clock time. */
+/** Whether a period has the minimum length. A fixed slot counts in full even if a clock change shortens it. */
 function isLongEnough(/** @type {Date} */ from, /** @type {number} */ end, rules = rulesAtRequestedStart()) {
   const [millis, millisMin] = [end - from.getTime(), stayMillisMin(rules)];
   return millis >= millisMin || millis + clockShiftMillis(rules, from, millis) >= millisMin;
