@@ -160,7 +160,7 @@ public record AccountHistory(
         return with(new DrawPriority(value, 0, drawPriority.spent()));
     }
 
-    public AccountHistory withProblemReports(List<Instant> value) {
+    public AccountHistory withProblemReportTimes(List<Instant> value) {
         return copyWith(copy -> copy.problemReportTimes = value);
     }
 

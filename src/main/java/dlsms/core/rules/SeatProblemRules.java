@@ -121,7 +121,7 @@ final class SeatProblemRules {
             List<Instant> times = Stream.concat(recentReports(context, user).stream(), Stream.of(context.now()))
                     .toList();
             events.add(LibraryEvent.Changed.updated(
-                    Cause.USE_COUNTED, user, user.with(user.details().history().withProblemReports(times))));
+                    Cause.USE_COUNTED, user, user.with(user.details().history().withProblemReportTimes(times))));
         });
         return events;
     }

@@ -152,10 +152,7 @@ public final class Screens {
         CompletableFuture<Result<List<Reservation>>> attempt = PresenceProofs.requireValid(
                         codes.checkTicket(ticket, call.address(), gateway.now()))
                 .then(scan -> gateway.read(call, state -> state.reservationsOf(user))
-                        .thenCompose(read ->
-                                read.then(liveReservations -> gateway.runAsync(() -> PresenceProofs.recentReservations(
-                                                gateway, user, liveReservations, scan.seenAt()))
-                                        .thenCompose(recentReservations -> arrive(call, scan, recentReservations)))));
+                        .thenCompose(read -> read.then(liveReservations -> arrive(call, scan, liveReservations))));
         return gateway.orOriginalOutcome(
                         call,
                         attempt,
@@ -170,13 +167,18 @@ public final class Screens {
     }
 
     private CompletableFuture<Result<List<Reservation>>> arrive(
-            Call call, PresenceCodes.CheckResult.Valid scan, List<Reservation> recentReservations) {
-        var command = new PresenceCommand.Arrive(
-                call.actor().user(),
-                scan.place(),
-                scan.seenAt(),
-                recentReservations.stream().map(Reservation::id).toList());
-        return gateway.propose(call, command, Outcome.ReservedSeveral.class, Outcome.ReservedSeveral::reservations);
+            Call call, PresenceCodes.CheckResult.Valid scan, List<Reservation> liveReservations) {
+        UserId user = call.actor().user();
+        return gateway.runAsync(() -> PresenceProofs.recentReservations(gateway, user, liveReservations, scan.seenAt()))
+                .thenCompose(recentReservations -> {
+                    var command = new PresenceCommand.Arrive(
+                            user,
+                            scan.place(),
+                            scan.seenAt(),
+                            recentReservations.stream().map(Reservation::id).toList());
+                    return gateway.propose(
+                            call, command, Outcome.ReservedSeveral.class, Outcome.ReservedSeveral::reservations);
+                });
     }
 
     /** Returns the presence status of each area of a branch, ordered by area id. */
