@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { refusalText } from '/refusals.js';
 import { ruleLists } from '/student/account/rules.js';
 import { useZone } from '/times.js';
-import { byName, sayCount, localName, toSearchText, say } from '/words.js';
+import { byName, comparisonKey, sayCount, localName, toSearchText, say } from '/words.js';
 import { importIn, markupOf, setNow, simplified } from './environment.js';
 
 test('the count selects the plural form of the language', async () => {
@@ -81,4 +81,17 @@ test('a refusal says from when the request is possible, with the date unless tha
   assert.match(from('2026-03-04T16:00:00Z'), /16:00/);
   assert.doesNotMatch(from('2026-03-04T16:00:00Z'), /Mar/);
   assert.match(from('2026-03-05T16:00:00Z'), /5 Mar.*16:00/);
+});
+
+test('names are compared without case, extra spaces and invisible characters, but with accents', () => {
+  for (const name of [
+    'new library',
+    ' New \u00a0 Library ',
+    'New\tLibrary',
+    'New Li\u00adbrary\u200b',
+    'Ｎｅｗ Library',
+  ]) {
+    assert.equal(comparisonKey(name), comparisonKey('New Library'), name);
+  }
+  assert.notEqual(comparisonKey('Ä1'), comparisonKey('A1'));
 });

@@ -142,7 +142,15 @@ export const toSearchText = (text) =>
     .trim();
 
 /**
- * Returns a key for comparing names as the server does: case is ignored, but accents are not.
+ * Returns a key for comparing names as the server does. It ignores case, extra spaces and invisible characters, but not
+ * accents.
  * @param {string} name
  */
-export const comparisonKey = (name) => name.normalize('NFKC').toUpperCase().trim();
+export const comparisonKey = (name) =>
+  name
+    .normalize('NFKC')
+    .replace(/(?![\t-\r])[\p{Cf}\p{Cc}]|[\ufe00-\ufe0f]|\u034f/gu, '')
+    .replace(/\s+/g, ' ')
+    .trim()
+    .toUpperCase()
+    .normalize('NFKC');

@@ -44,6 +44,7 @@ class StaffMorningTest {
     void libraryCanBeSetUpEntirelyInTheBrowser() {
         time("sign in", () -> Librarian.signIn(node, browser));
         time("two areas", this::twoAreas);
+        duplicateLibraryIsRefused();
         time("60 seats on a plan", this::sixtySeatsOnAPlan);
         time("opening hours", this::openingHours);
         time(PEOPLE + " people from a file", this::people);
@@ -123,6 +124,17 @@ class StaffMorningTest {
         browser.pressText("Add");
         browser.await(".area-card h2", "4 rooms");
         browser.await(".seat-chip", "G4"); // the seats load after the heading and push later areas down
+    }
+
+    /** The server treats full-width letters as ordinary ones, and would add the seats to the existing library. */
+    private void duplicateLibraryIsRefused() {
+        browser.pressText("Add a library");
+        browser.fill("dialog [name=branch]", "Ｎｅｗ library");
+        browser.fill("dialog [name=area]", "Annex");
+        browser.pressText("Add");
+        browser.await("dialog", "A library with this name already exists");
+        browser.press("dialog .close");
+        browser.awaitNo("dialog");
     }
 
     private void sixtySeatsOnAPlan() {

@@ -2,7 +2,7 @@
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { languages, say } from '../../words.js';
+import { comparisonKey, languages, say } from '../../words.js';
 import { attempt, branchPath, desk, dismissDialog, refreshAreas, refreshBranches, showDialog } from '../desk.js';
 import { field, form } from '../parts.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
@@ -29,7 +29,7 @@ export const addBranch = () =>
           send: async (values) => {
             await refreshBranches();
             const names = desk.branches.flatMap((each) => [each.id, defaultName(each)]);
-            if (names.some((name) => name?.toLowerCase() === values.branch.toLowerCase())) {
+            if (names.some((name) => name && comparisonKey(name) === comparisonKey(values.branch))) {
               desk.problem = say('staff.branch-exists');
               return;
             }
