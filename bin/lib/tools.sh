@@ -97,7 +97,7 @@ get_release_tools() {
     xmltooling-schemas krb5-kdc krb5-admin-server krb5-user ||
     skip "signing in with Shibboleth and Kerberos" "shibd and krb5-kdc"
   if [ "$(id -u)" = 0 ]; then
-    # The checks of servers and containers run concurrently, so they can't both call apt-get.
+    # The checks of packages and containers run concurrently, so they can't both call apt-get.
     need "type debootstrap gpg lintian ip iptables curl age openssl faketime && /usr/bin/python3 -c 'import aiosmtpd'" \
       "installed packages" --no-install-recommends debootstrap gnupg lintian iproute2 iptables curl age openssl \
       faketime python3-aiosmtpd

@@ -73,7 +73,7 @@ public record LoanUpdate(Step step, Optional<Application> application, Optional<
                 case PLACE_OFFERED, PLACE_IMPROVED, PLACE_REPLACED -> MessagePriority.DEADLINE;
                 case APPLICATION_LISTED, APPLICATION_WAITS, ALLOCATION_CANCELLED, LOAN_ENDS_SOON ->
                     MessagePriority.BULK;
-                default -> MessagePriority.USUAL;
+                default -> MessagePriority.NORMAL;
             };
         }
     }

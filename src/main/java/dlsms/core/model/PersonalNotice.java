@@ -101,7 +101,7 @@ public record PersonalNotice(
 
     public MessagePriority priority() {
         return loan.map(update -> update.step().priority())
-                .orElse(kind.isUrgent() ? MessagePriority.URGENT : MessagePriority.USUAL);
+                .orElse(kind.isUrgent() ? MessagePriority.URGENT : MessagePriority.NORMAL);
     }
 
     /**

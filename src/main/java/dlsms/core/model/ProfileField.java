@@ -32,7 +32,7 @@ public enum ProfileField implements TextField {
             "language must be a code, such as en, de or zh-Hant"),
     /** The user's choice of message channels, in the format of {@link MessagePreferences}. */
     MESSAGES(
-            TextRule.MESSAGES,
+            TextRule.MESSAGE_PREFERENCES,
             Behaviour.MESSAGES,
             MessagePreferences.PATTERN,
             "messages must be choices such as 'offers:mail+phone reminders:none', each group once");

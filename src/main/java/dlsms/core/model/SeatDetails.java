@@ -111,7 +111,7 @@ public record SeatDetails(
             return Math.sqrt(dx * dx + dy * dy);
         }
 
-        /** Returns the distance on a plan without a picture. */
+        /** Returns the distance to {@code other} on a floor plan that has no picture. */
         public double distanceTo(Position other) {
             return distanceTo(other, Picture.File.NONE);
         }

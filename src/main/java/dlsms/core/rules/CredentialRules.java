@@ -146,7 +146,7 @@ final class CredentialRules {
         return isOwnUniversityAccount(context, user) ? Optional.of(Refusal.OWN_ACCOUNT.rejected()) : Optional.empty();
     }
 
-    static Decision setCode(RuleContext context, LibraryCommand.SetCode command) {
+    static Decision issueSignInCode(RuleContext context, LibraryCommand.SetCode command) {
         Optional<Outcome.Rejected> refusal =
                 context.state().user(command.user()).flatMap(user -> checkPasswordAllowed(context, user));
         if (refusal.isPresent()) {
@@ -210,7 +210,8 @@ final class CredentialRules {
                 || isByOwner && (credentialHash.isEmpty() || credentialHash.equals(user.passwordHash()))) {
             return security;
         }
-        // An administrator may know an emailed code, because administrators can change the email address.
+        // Administrators may know any code that full staff did not issue. That includes an emailed code, because they
+        // can change the email address.
         boolean isKnownToAdministrator = isByOwner
                 ? matchingCode(user, credentialHash)
                         .filter(OneTimeCode::byFullStaff)

@@ -97,7 +97,7 @@ public final class LibraryRules {
         var context = new RuleContext(state, withRights(state, actor, now, command), now);
         boolean lacksPermission =
                 command instanceof LibraryCommand.StaffOnly && !context.actor().isStaff()
-                        || command instanceof LibraryCommand.OperatorsOnly
+                        || command instanceof LibraryCommand.StaffOrOperatorOnly
                                 && !context.actor().mayOperate();
         if (lacksPermission) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
@@ -180,7 +180,7 @@ public final class LibraryRules {
             case LibraryCommand.LinkPerson link -> accountLinkRules.link(context, link);
 
             case LibraryCommand.SignOut signOut -> UserRules.signOut(context, signOut);
-            case LibraryCommand.SetCode code -> CredentialRules.setCode(context, code);
+            case LibraryCommand.SetCode code -> CredentialRules.issueSignInCode(context, code);
             case LibraryCommand.ImportUsers users -> importRules.importUsers(context, users);
             case LibraryCommand.ImportSeats seats -> importRules.importSeats(context, seats);
             case LibraryCommand.ChangeUser change -> UserRules.change(context, change);

@@ -99,7 +99,7 @@ final class TermsRules {
             case MessagingCommand _,
                     NameRetentionCommand _,
                     LibraryCommand.StaffOnly _,
-                    LibraryCommand.OperatorsOnly _ -> false;
+                    LibraryCommand.StaffOrOperatorOnly _ -> false;
         };
     }
 }

@@ -46,7 +46,7 @@ public final class SeatFeed implements AutoCloseable {
      * Each watcher lengthens the update interval by a millisecond, because every update must be written to each
      * watcher. Watchers beyond this number don't lengthen it further.
      */
-    private static final int WATCHERS_AT_LONGEST_INTERVAL = 400;
+    private static final int DELAYING_WATCHERS_MAX = 400;
 
     /**
      * For every full multiple of this many seats in an update, the next update is delayed by an extra millisecond per
@@ -293,7 +293,7 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     static long updateIntervalMillis(int recipientCount, int seats) {
-        long delay = Math.min(recipientCount, WATCHERS_AT_LONGEST_INTERVAL) * (1L + seats / SEATS_PER_DELAY_STEP);
+        long delay = Math.min(recipientCount, DELAYING_WATCHERS_MAX) * (1L + seats / SEATS_PER_DELAY_STEP);
         return Math.min(UPDATE_INTERVAL_MIN.toMillis() + delay, UPDATE_INTERVAL_MAX.toMillis());
     }
 

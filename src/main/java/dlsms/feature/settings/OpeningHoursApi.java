@@ -100,7 +100,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> OpeningHoursProtos.convertWeek(request)
+                incoming -> OpeningHoursProtos.parseWeek(request)
                         .then(week -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
                                 .then(specialDays -> settings.set(
                                         incoming.callWithInputHash(request).withReason(request.getReason()),
@@ -116,7 +116,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> OpeningHoursProtos.convertWeek(request)
+                incoming -> OpeningHoursProtos.parseWeek(request)
                         .then(week -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
                                 .then(specialDays -> settings.preview(
                                         incoming.read(),

@@ -81,7 +81,7 @@ public final class OpeningHoursProtos {
     private record WeeklySpan(OpenSpan open, List<Weekday> days) {}
 
     /** Reads the weekly hours from a message. Closed days are omitted from the result, unless all days are closed. */
-    static Result<SortedMap<DayOfWeek, List<OpenSpan>>> convertWeek(OpeningHours hours) {
+    static Result<SortedMap<DayOfWeek, List<OpenSpan>>> parseWeek(OpeningHours hours) {
         if (hours.getClosedAllWeek() && hours.getWeekCount() > 0) {
             return Convert.badValue(
                     "closed_all_week", "closed_all_week is for places without a time of opening: leave out week");

@@ -15,13 +15,14 @@ import java.time.Instant;
 public record ActionLink(Action action, UserId user, int target, Instant targetTime, Instant expiresAt) {
 
     /**
-     * Returns whether this link answers a whole series. The link in an invitation to a series targets the first
+     * Returns whether this link applies to a whole series. The link in an invitation to a series targets the first
      * reservation of a stay. The link in a message about one moved or restored date always targets a later one.
      *
-     * @param room any reservation of the target's stay
+     * @param reservation any reservation of the target's stay
      */
-    public boolean isForSeriesOf(Reservation room) {
-        return room.details().series().isPresent() && room.stayId().value() == target;
+    public boolean isForSeriesOf(Reservation reservation) {
+        return reservation.details().series().isPresent()
+                && reservation.stayId().value() == target;
     }
 
     /** The kinds of action. The constants' names are part of the API. */

@@ -67,7 +67,7 @@ public sealed interface LibraryCommand {
     interface StaffOnly {}
 
     /** A cluster administration command, which both operators and staff may issue. */
-    interface OperatorsOnly {}
+    interface StaffOrOperatorOnly {}
 
     /** A command about one reservation. */
     interface ReservationScoped {
@@ -480,14 +480,14 @@ public sealed interface LibraryCommand {
      *
      * @param days the retention period; 0 means forever
      */
-    record SetRetention(int days) implements LibraryCommand, OperatorsOnly {}
+    record SetRetention(int days) implements LibraryCommand, StaffOrOperatorOnly {}
 
     /** Deletes one batch of the reservations whose retention period has passed. */
     record DropHistory() implements LibraryCommand, StaffOnly {}
 
     /** Resets the state's time to {@code now}, after a wrong clock has moved it into the future. */
-    record SetTimeBack(Instant now) implements LibraryCommand, OperatorsOnly {}
+    record SetTimeBack(Instant now) implements LibraryCommand, StaffOrOperatorOnly {}
 
     /** An operator's test command. It changes nothing and returns its position in the log. */
-    record Operation(String text, String sourceId) implements LibraryCommand, OperatorsOnly {}
+    record Operation(String text, String sourceId) implements LibraryCommand, StaffOrOperatorOnly {}
 }

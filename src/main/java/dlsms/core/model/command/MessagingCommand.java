@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A command about the queue of outgoing messages, or about webhooks. */
-public sealed interface MessagingCommand extends LibraryCommand.FeatureCommand, LibraryCommand.OperatorsOnly {
+public sealed interface MessagingCommand extends LibraryCommand.FeatureCommand, LibraryCommand.StaffOrOperatorOnly {
 
     /**
      * Queues the messages for new notices, and advances the queue's position, which marks the last notice processed.

@@ -15,7 +15,7 @@ public sealed interface NameRetentionCommand extends LibraryCommand.FeatureComma
      *
      * @param days the retention period; 0 means forever
      */
-    record KeepNames(int days) implements NameRetentionCommand, LibraryCommand.OperatorsOnly {}
+    record KeepNames(int days) implements NameRetentionCommand, LibraryCommand.StaffOrOperatorOnly {}
 
     /**
      * Adds old reservations to the anonymous totals, then deletes these reservations and other old personal data. The

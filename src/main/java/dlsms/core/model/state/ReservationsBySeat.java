@@ -41,7 +41,7 @@ final class ReservationsBySeat {
         return quarterHourIndex;
     }
 
-    /** Records that the seat itself is new or has changed. */
+    /** Records a change that affects the seat but not its reservations, such as an edit or a waitlist offer. */
     void markChanged(SeatId seat) {
         entryForUpdate(seat);
     }

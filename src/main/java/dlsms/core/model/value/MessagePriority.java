@@ -6,7 +6,7 @@ public enum MessagePriority {
     URGENT,
     /** The recipient has to answer within hours or days. */
     DEADLINE,
-    USUAL,
+    NORMAL,
     /** A message that goes to thousands of recipients at once and needs no response. */
     BULK
 }

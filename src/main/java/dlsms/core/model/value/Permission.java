@@ -3,18 +3,18 @@ package dlsms.core.model.value;
 /** A right to see or change more than one's own records. Each API method names the permission that it needs. */
 public enum Permission {
     /**
-     * Serves users at the desk: views and changes their reservations, waitlist entries and loans, and looks up
-     * individual users.
+     * Allows the work at the desk: looking up individual users, and viewing and changing their reservations, waitlist
+     * entries and loans.
      */
     DESK,
-    /** Reads reports, which contain no names. */
+    /** Allows reading reports, which contain no names. */
     REPORTS,
-    /** Changes seats, rules, opening hours, approvals and allocations, and lists accounts. */
+    /** Allows changing seats, rules, opening hours, approvals and allocations, and listing accounts. */
     MANAGE,
-    /** Changes accounts and roles, and reads the audit log. */
+    /** Allows changing accounts and roles, and reading the audit log. */
     ADMINISTER,
-    /** Operates the cluster, which includes its log and backups. */
+    /** Allows operating the cluster, including access to its log and backups. */
     OPERATE,
-    /** Performs actions that are restricted to full staff, such as obtaining another user's secrets. */
+    /** Allows actions that are restricted to full staff, such as obtaining another user's secrets. */
     FULL
 }

@@ -34,7 +34,7 @@ public enum TextRule {
     GUEST("guests", 254),
     EMAIL("email", 254),
     LANGUAGE("language", 35),
-    MESSAGES("messages", 200),
+    MESSAGE_PREFERENCES("messages", 200),
     /** A browser's address at its push service. */
     ENDPOINT("endpoint", 1_000),
     /** A sign-in service of the university. */

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The days that already have totals. Totals don't identify individual reservations, so an import can't tell whether a
- * row for such a day has already been counted. Importing a file twice would count the row twice. Not thread-safe.
+ * Looks up whether an area already has totals for a day, so that an import doesn't count a reservation twice. The check
+ * is per day, because totals don't identify individual reservations. Not thread-safe.
  */
 final class DaysWithTotals {
 

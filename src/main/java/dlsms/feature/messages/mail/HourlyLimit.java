@@ -30,7 +30,7 @@ final class HourlyLimit {
                 / 10
                 * switch (priority) {
                     case URGENT -> 0;
-                    case DEADLINE, USUAL -> 1;
+                    case DEADLINE, NORMAL -> 1;
                     case BULK -> 3;
                 };
         if (sentCount >= sendTimesNanos.length - reservedPermits) {

@@ -184,7 +184,7 @@ public final class MailSender implements MessageSender, AutoCloseable {
      * unauthenticated callers can trigger.
      */
     boolean tryAcquirePermit() {
-        return hourlyLimit.tryAcquire(MessagePriority.USUAL).isZero();
+        return hourlyLimit.tryAcquire(MessagePriority.NORMAL).isZero();
     }
 
     private DeliveryResult sendWithinLimit(MessageContent content, String target) {
