@@ -62,8 +62,8 @@ final class MemberAddressUpdater {
     }
 
     /**
-     * Checks the addresses now and waits until any change is in the log, because other nodes may join as soon as this
-     * node is ready.
+     * Checks the addresses now, and waits up to {@link #TIMEOUT} for a change to reach the log, because other nodes may
+     * join as soon as this node is ready.
      */
     void recordAndWait() {
         recordMovedMember();

@@ -86,8 +86,9 @@ function translate(sectionTexts, key, values, untranslatedKeys = englishPlurals)
 }
 
 /**
- * Returns a text with its placeholders filled in. The value `count` selects the plural form. If `count` is a formatted
- * string, pass the number as `quantity`. `context` selects a variant such as `key_room`, if there is one.
+ * Returns the translated text with its placeholders filled in. `values.count` selects the plural form; if it is a
+ * formatted string, pass the number as `values.quantity`. `values.context` selects a variant if there is one: 'room'
+ * selects the text whose key ends in `_room`.
  * @param {Text} text
  * @param {Values} [values]
  */

@@ -35,7 +35,7 @@ public record ApplicationView(
         static final Rank NONE = new Rank(0, 0);
         static final Rank FIRST = new Rank(1, 0);
 
-        /** Returns the next ticket's rank. */
+        /** Returns the rank that follows this one, given the application that has this rank. */
         Rank nextRank(Application application) {
             return new Rank(rank + 1, waitingAhead + (application.hasLeft() || application.hasPlace() ? 0 : 1));
         }

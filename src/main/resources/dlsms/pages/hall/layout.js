@@ -164,7 +164,8 @@ function scaleToSvg(seats, { cell, points, shapes }, boxes) {
 }
 
 /**
- * Returns the largest size at which typical seats don't overlap each other, a table or a wall.
+ * Returns the size at which to draw seats, which is the typical distance between them. Nearby tables and walls can
+ * reduce it, but not below `cellMax`. On a plan with shapes, it is at least `cellMin`.
  * @param {Point[]} points
  * @param {Shape[]} shapes
  */

@@ -1,4 +1,4 @@
-/** The pages for checking in at a presence screen, by scanning it or by entering its digits. */
+/** The pages for checking in by scanning or typing the code on a check-in screen. */
 
 import { ask, Problem } from '../../api.js';
 import { digitsForm } from '../../digits.js';

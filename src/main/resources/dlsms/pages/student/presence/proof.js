@@ -9,7 +9,7 @@ import { page, show } from '../page.js';
 /** @typedef {import('dlsms/api').components['schemas']['ScanTicket']} Ticket */
 
 /**
- * A scan of a presence screen and its result.
+ * A scanned code of a check-in screen, and the result of the scan.
  * @typedef {object} Scan
  * @property {string} [code]
  * @property {Ticket} [ticket]

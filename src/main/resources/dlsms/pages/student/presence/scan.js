@@ -68,7 +68,7 @@ async function startCamera() {
 }
 
 /**
- * Finds a seat by its label, or by its id if it has no label. Accents are ignored only if there is no exact match.
+ * Finds a seat by its label, or by its id if it has no label. If no name matches, it tries again without accents.
  * @param {string} name
  * @param {Seat[]} shownSeats preferred to other seats with the same label
  * @param {() => Promise<Seat[]>} loadAllSeats

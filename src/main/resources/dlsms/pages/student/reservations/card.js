@@ -1,4 +1,4 @@
-/** A reservation's card. The most likely action and checking out are buttons, and the rest is under "Options". */
+/** A reservation's card. The most likely action and check-out are always visible; the others are under "Options". */
 
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';

@@ -28,7 +28,7 @@ import { requestedDayDrawTime, adjustStart, rulesAtRequestedStart, requestedPeri
 /** @typedef {import('../../standing.js').Wish} Wish */
 
 /** Returns the user's reservations, excluding the reservation being changed. */
-const unchangedReservations = () => page.mine.filter((each) => each !== page.changing);
+const otherReservations = () => page.mine.filter((each) => each !== page.changing);
 
 /**
  * Returns the seat without the reservation that is being changed, so that the reservation can't conflict with itself.
@@ -55,7 +55,7 @@ function areaSeats(wish) {
   const favouriteIds = features.includes('favourite') ? new Set(favourites()) : undefined;
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
   const size = requestedRoomSize(seats);
-  const mine = unchangedReservations();
+  const mine = otherReservations();
   return seats
     .map(withoutChangedReservation)
     .sort((one, other) => (one.id ?? 0) - (other.id ?? 0))
@@ -106,8 +106,7 @@ function proposeSeats(wish, area, freeSeats) {
 }
 
 /** @param {Wish} wish */
-const hasOverlappingReservation = (wish) =>
-  unchangedReservations().some((each) => overlaps(each, wish.from, wish.until));
+const hasOverlappingReservation = (wish) => otherReservations().some((each) => overlaps(each, wish.from, wish.until));
 
 /** @param {Wish} wish */
 const hasSeatOfferOrDrawEntry = (wish) =>
