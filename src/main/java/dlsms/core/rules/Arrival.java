@@ -21,7 +21,7 @@ record Arrival(UserId user, Proof proof, Instant time, List<Reservation> reserva
      */
     boolean provesPartyPresence(RuleContext context, Reservation room) {
         return proof == Proof.GATE
-                && PartyPresence.isTracked(context, room)
+                && KnownPresence.isTracked(context, room)
                 && time.plus(Passage.PRESENCE_DURATION_MAX).isAfter(room.slot().start());
     }
 

@@ -339,20 +339,10 @@ final class ArrivalRules {
                                 .details()
                                 .stay()
                                 .lastArrival()
-                                .or(() -> stayCheckInTime(context, completed))
+                                .or(() -> KnownPresence.stayCheckInTime(context, completed))
                                 .stream()
                                 .allMatch(arrival.time()::isAfter))
                 && arrival.time().isBefore(completed.slot().end());
-    }
-
-    /**
-     * Returns the time from which the user counts as checked in. This is normally the check-in time. After a move it is
-     * the start of the whole stay, because the user may still be on a break that began at the old seat.
-     */
-    static Optional<Instant> stayCheckInTime(RuleContext context, Reservation reservation) {
-        Instant start = reservation.staySlot().start();
-        boolean isMoved = start.isBefore(reservation.slot().start()) && context.has(Behaviour.PARTY_PRESENCE);
-        return reservation.checkedIn().map(time -> isMoved ? start : time);
     }
 
     private Optional<LibraryEvent> tryCheckIn(RuleContext context, Arrival arrival, Reservation due) {
@@ -383,8 +373,8 @@ final class ArrivalRules {
                 .orElseGet(() -> arrival.provesPartyPresence(context, away)
                         ? Instant.EPOCH
                         : Collections.min(List.of(
-                                presentSince(context, arrival.proof(), away),
-                                stayCheckInTime(context, away).orElseThrow())));
+                                KnownPresence.presentSince(context, arrival.proof(), away),
+                                KnownPresence.stayCheckInTime(context, away).orElseThrow())));
         boolean isInTime = deadlineExtensions
                 .extendDeadlines(context, away)
                 .checkInDeadline()
@@ -397,20 +387,6 @@ final class ArrivalRules {
                 Cause.CAME_BACK,
                 away,
                 arrival.markPresent(context, Stays.withArrival(context, away.withBreakEnded(), arrival.time()))));
-    }
-
-    /**
-     * Returns the time before which arrivals and departures of a checked-in user are ignored. This is normally the
-     * check-in time.
-     *
-     * <p>If a gate checked the user in, no passage is ignored. The gate may have been offline and reported the entry
-     * late, so further passages may predate the recorded check-in. Passages still apply in order, because each is
-     * compared with the account's latest passage.
-     */
-    static Instant presentSince(RuleContext context, Proof proof, Reservation reservation) {
-        return context.has(Behaviour.DELAYED_GATE_REPORTS) && proof == Proof.GATE && reservation.isCheckedInByGate()
-                ? Instant.EPOCH
-                : reservation.checkedIn().orElseThrow();
     }
 
     /**

@@ -107,11 +107,6 @@ record BookingAttempt(
                 otherReservations);
     }
 
-    /** Returns whether the daily, weekly, monthly and term quotas ignore the request. */
-    boolean isExemptFromQuotas() {
-        return QuotaExemptions.isExempt(context, seat, request, rules);
-    }
-
     BookingPath path() {
         return request.path();
     }

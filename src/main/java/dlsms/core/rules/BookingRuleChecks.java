@@ -213,7 +213,7 @@ public final class BookingRuleChecks {
      * Refuses a stay that is too close in time to another of the user's stays. Stays with the same start are exempt.
      */
     static Optional<Outcome.Rejected> checkGap(BookingAttempt attempt) {
-        if (!attempt.rules().isEnabled(BookingRule.GAP_MINUTES) || attempt.isExemptFromQuotas()) {
+        if (!attempt.rules().isEnabled(BookingRule.GAP_MINUTES) || QuotaExemptions.isExempt(attempt)) {
             return Optional.empty();
         }
         int minutes = attempt.rules().get(BookingRule.GAP_MINUTES);

@@ -83,7 +83,8 @@ final class DailyDraw {
     private static boolean isInProgress(BookingAttempt attempt) {
         DrawBook book = attempt.context().state().draws();
         String branch = attempt.seat().branch();
-        return book.isInProgress(branch, lastOpeningDay(attempt.calendar(), attempt.slot()), attempt.now())
+        return book.isInProgress(
+                        branch, OpeningPeriods.lastOpeningDay(attempt.calendar(), attempt.slot()), attempt.now())
                 || attempt.context().has(Behaviour.PER_DAY_RULE_CHECKS)
                         && book.isInProgress(
                                 branch,
@@ -99,17 +100,9 @@ final class DailyDraw {
         return attempt.context()
                 .state()
                 .draws()
-                .drawTime(Scope.of(attempt.seat()), lastOpeningDay(attempt.calendar(), attempt.slot()))
+                .drawTime(Scope.of(attempt.seat()), OpeningPeriods.lastOpeningDay(attempt.calendar(), attempt.slot()))
                 .map(attempt.context()::notAfterNow)
                 .orElse(attempt.now());
-    }
-
-    /**
-     * Returns the last opening day that the slot covers. The slot can be reserved only once that day is open for
-     * reservations.
-     */
-    static LocalDate lastOpeningDay(Calendar calendar, Slot slot) {
-        return calendar.openingDay(slot.end().minusNanos(1_000));
     }
 
     /** Returns the context in which an entry is decided. The rules apply to all participants, including staff. */

@@ -38,7 +38,7 @@ final class DepartureRules {
     static Optional<LibraryEvent> applyExit(RuleContext context, Reservation reservation, UserId member, Instant time) {
         if (reservation.status() != Reservation.Status.CHECKED_IN
                 || reservation.isAway()
-                || time.isBefore(ArrivalRules.presentSince(context, Proof.GATE, reservation))
+                || time.isBefore(KnownPresence.presentSince(context, Proof.GATE, reservation))
                 || !context.now().isBefore(reservation.slot().end())) {
             return Optional.empty();
         }
@@ -95,7 +95,7 @@ final class DepartureRules {
     private static Optional<Instant> returnDeadline(RuleContext context, Reservation reservation, Instant exitTime) {
         Optional<Instant> end = breakEnd(context, reservation, exitTime);
         Slot slot = reservation.slot();
-        if (!PartyPresence.isTracked(context, reservation) || !exitTime.isBefore(slot.start())) {
+        if (!KnownPresence.isTracked(context, reservation) || !exitTime.isBefore(slot.start())) {
             return end;
         }
         Reservation beforeCheckIn = reservation
@@ -139,7 +139,7 @@ final class DepartureRules {
         // If a gate entry was reported late, the recorded check-in can be later than this exit. Store the exit time as
         // the last arrival, so that any entry after the exit counts as a return.
         Reservation awayReservation =
-                exitTime.isBefore(ArrivalRules.stayCheckInTime(context, before).orElseThrow())
+                exitTime.isBefore(KnownPresence.stayCheckInTime(context, before).orElseThrow())
                         ? Stays.withArrival(context, after, exitTime)
                         : after;
         return LibraryEvent.Changed.updated(

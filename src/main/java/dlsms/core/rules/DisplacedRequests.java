@@ -124,8 +124,8 @@ public final class DisplacedRequests {
         boolean hasZoneChanged = Displacement.changesLocalTimes(oldCalendar, newCalendar, requestedSlot);
         boolean isChanged = !reservablePart.equals(before.longestOpenPart(entry.criteria(), requestedSlot))
                 || !reservablePart.equals(Optional.of(remainingSlot))
-                        && !OpeningHoursRules.openParts(oldCalendar, remainingSlot)
-                                .equals(OpeningHoursRules.openParts(newCalendar, remainingSlot))
+                        && !OpeningPeriods.openParts(oldCalendar, remainingSlot)
+                                .equals(OpeningPeriods.openParts(newCalendar, remainingSlot))
                 || hasZoneChanged;
         if (isChanged && entry.isActive()) {
             drawEntrySlots.put(entry.number(), reservablePart);
@@ -209,7 +209,7 @@ public final class DisplacedRequests {
                 hasZoneChanged ? LocalPeriod.of(requestedSlot, calendar.zone()) : entry.requestedTimes(calendar.zone());
         DrawEntry changed =
                 entry.withPeriod(reservablePart.orElse(entry.criteria().slot()), times, calendar.zone());
-        LocalDate day = DailyDraw.lastOpeningDay(calendar, reservablePart.orElse(requestedSlot));
+        LocalDate day = OpeningPeriods.lastOpeningDay(calendar, reservablePart.orElse(requestedSlot));
         if (context.state()
                 .draws()
                 .drawTime(entry.area(), day)
@@ -218,7 +218,7 @@ public final class DisplacedRequests {
             changed = changed.forDraw(changed.criteria(), changed.area(), day);
         } else if (hasZoneChanged) {
             changed = changed.forDraw(
-                    changed.criteria(), changed.area(), DailyDraw.lastOpeningDay(calendar, requestedSlot));
+                    changed.criteria(), changed.area(), OpeningPeriods.lastOpeningDay(calendar, requestedSlot));
         }
         if (reservablePart.isPresent()) {
             return List.of(LibraryEvent.Changed.updated(Cause.DRAW_CHANGED, entry, changed));

@@ -84,7 +84,7 @@ final class Displacement {
                         // Trim the reservation to the opening hours only if this change closes part of its time. Staff
                         // can reserve outside opening hours, and such time is otherwise kept.
                         List<Slot> openSlots =
-                                placeCloses ? OpeningHoursRules.openParts(hours, remainder) : List.of(remainder);
+                                placeCloses ? OpeningPeriods.openParts(hours, remainder) : List.of(remainder);
                         affectedReservations.add(new AffectedReservation(each, after, openParts(after, openSlots)));
                     } else if (context.has(Behaviour.DISPLACED_REQUESTS)
                             && changesLocalTimes(oldHours, hours, each.slot())) {
@@ -108,7 +108,7 @@ final class Displacement {
             return false;
         }
         return context.has(Behaviour.PARTIAL_DISPLACEMENT)
-                ? OpeningHoursRules.openParts(before, slot).stream()
+                ? OpeningPeriods.openParts(before, slot).stream()
                         .anyMatch(part -> !after.isOpen(part.start(), part.end()))
                 : before.isOpen(slot.start(), slot.end());
     }
@@ -147,7 +147,7 @@ final class Displacement {
             Optional<Reservation> movedReservation = isCheckedIn(from) && shortenedReservation.isPresent()
                     ? Optional.empty()
                     : relocation.relocate(from, List.copyOf(newReservations));
-            Reservation vacated = ReservationChangeRules.vacate(context, from);
+            Reservation vacated = Stays.vacate(context, from);
             if (movedReservation.isPresent()) {
                 newReservations.add(movedReservation.get());
                 events.add(LibraryEvent.Changed.updated(Cause.MOVED, from, Stays.markContinued(context, vacated)));

@@ -143,7 +143,7 @@ final class DrawEntryRules {
     private static List<OpenDraw> findOpenDraws(RuleContext context, SeatCriteria criteria, SeatPreference preference) {
         List<OpenDraw> openDraws = new ArrayList<>();
         SeatPreferences.oneSeatPerArea(context.state(), criteria, preference).forEach(seat -> {
-            LocalDate day = DailyDraw.lastOpeningDay(context.calendar(seat), criteria.slot());
+            LocalDate day = OpeningPeriods.lastOpeningDay(context.calendar(seat), criteria.slot());
             context.state()
                     .draws()
                     .drawTime(Scope.of(seat), day)

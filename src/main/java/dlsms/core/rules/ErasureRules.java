@@ -62,9 +62,7 @@ final class ErasureRules {
         for (Reservation reservation : openReservations) {
             Cause cause = reservation.status() == Reservation.Status.CHECKED_IN ? Cause.ENDED : Cause.CANCELLED;
             events.add(LibraryEvent.Changed.updated(
-                    cause,
-                    reservation,
-                    ReservationChangeRules.vacate(context, reservation).withoutRoomAnswer()));
+                    cause, reservation, Stays.vacate(context, reservation).withoutRoomAnswer()));
             events.addAll(OfferRules.offerFreedSeat(context, reservation, partial));
         }
         return events;

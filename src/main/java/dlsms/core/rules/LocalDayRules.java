@@ -32,17 +32,9 @@ final class LocalDayRules {
     static boolean countsElapsedTime(RuleContext context, Reservation reservation) {
         Reservation remainingPart = reservation.withSlot(context.remainingSlot(reservation.slot()));
         return reservation.status() == Reservation.Status.CHECKED_IN
-                && (hasUsageLimit(context.rules(reservation))
-                        || context.has(Behaviour.PER_DAY_RULE_CHECKS) && hasUsageLimit(context.rules(remainingPart)));
-    }
-
-    /** Returns whether a rule takes past use into account. */
-    static boolean hasUsageLimit(BookingRules rules) {
-        return hasDailyQuota(rules) || PeriodQuotaRules.hasQuota(rules) || rules.isEnabled(BookingRule.GAP_MINUTES);
-    }
-
-    static boolean hasDailyQuota(BookingRules rules) {
-        return rules.has(BookingRule.DAY_MINUTES_MAX) || rules.has(BookingRule.DAY_RESERVATIONS_MAX);
+                && (UsageLimits.hasUsageLimit(context.rules(reservation))
+                        || context.has(Behaviour.PER_DAY_RULE_CHECKS)
+                                && UsageLimits.hasUsageLimit(context.rules(remainingPart)));
     }
 
     static Optional<Outcome.Rejected> checkOpeningHours(BookingAttempt attempt) {
@@ -89,7 +81,7 @@ final class LocalDayRules {
     }
 
     static Optional<Outcome.Rejected> checkDailyQuota(BookingAttempt attempt) {
-        if (!hasDailyQuota(attempt.rules()) || attempt.isExemptFromQuotas()) {
+        if (!UsageLimits.hasDailyQuota(attempt.rules()) || QuotaExemptions.isExempt(attempt)) {
             return Optional.empty();
         }
         LocalDate date = attempt.calendar().day(attempt.slot().start());

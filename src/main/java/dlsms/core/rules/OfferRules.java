@@ -228,7 +228,7 @@ final class OfferRules {
         LibraryState state = context.state();
         boolean hasDailyDraw = state.rules().isSet(BookingRule.DAILY_DRAW)
                 && state.draws()
-                        .drawTime(Scope.of(seat), DailyDraw.lastOpeningDay(context.calendar(seat), freeSlot))
+                        .drawTime(Scope.of(seat), OpeningPeriods.lastOpeningDay(context.calendar(seat), freeSlot))
                         .isPresent();
         if (!hasDailyDraw && !(seat.isAccessible() && context.has(Behaviour.ACCESSIBLE_DESKS_FIRST))) {
             return Optional.empty();

@@ -112,6 +112,6 @@ final class OpenTimes {
     private List<Slot> openHours(Seat seat, UserId user, Slot slot) {
         boolean isAdmitted = BookingRuleChecks.checkGroup(context.forSlot(slot).rules(seat, user))
                 .isEmpty();
-        return isAdmitted ? OpeningHoursRules.openParts(calendars.at(seat), slot) : List.of();
+        return isAdmitted ? OpeningPeriods.openParts(calendars.at(seat), slot) : List.of();
     }
 }

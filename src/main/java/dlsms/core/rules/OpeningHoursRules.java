@@ -1,6 +1,5 @@
 package dlsms.core.rules;
 
-import dlsms.core.hours.Calendar;
 import dlsms.core.hours.Hours;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Cause;
@@ -12,8 +11,6 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Calendars;
-import dlsms.core.model.value.Slot;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -120,19 +117,5 @@ final class OpeningHoursRules {
                                 each,
                                 new OpeningHours(each.number(), each.scope(), Optional.of(newOffsets), each.hours())))
                         .toList());
-    }
-
-    /** Returns the parts of the slot that lie within opening hours, in order. */
-    static List<Slot> openParts(Calendar hours, Slot slot) {
-        List<Slot> parts = new ArrayList<>();
-        Instant from = slot.start();
-        while (from.isBefore(slot.end())) {
-            Instant until = hours.openUntil(from, slot.end());
-            if (until.isAfter(from)) {
-                parts.add(new Slot(from, until));
-            }
-            from = until.isBefore(slot.end()) ? hours.nextOpening(until).orElse(slot.end()) : slot.end();
-        }
-        return parts;
     }
 }

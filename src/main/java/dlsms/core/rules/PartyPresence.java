@@ -4,7 +4,6 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.Behaviour;
-import dlsms.core.model.value.Passage;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
@@ -21,12 +20,6 @@ final class PartyPresence {
 
     private PartyPresence() {}
 
-    static boolean isTracked(RuleContext context, Reservation room) {
-        return !room.party().guests().isEmpty()
-                && context.has(Behaviour.PARTY_PRESENCE)
-                && !room.party().confirmedGuests().isEmpty();
-    }
-
     /** Returns the party member who is marked as present when the actor checks in. */
     static UserId memberCheckingIn(RuleContext context, Reservation room) {
         return PartyRules.isByGuest(context, room) ? context.actor().user() : room.user();
@@ -34,7 +27,7 @@ final class PartyPresence {
 
     /** Returns the reservation after a member has checked in or left. */
     static Reservation withPresence(RuleContext context, Reservation room, UserId member, boolean isPresent) {
-        return isTracked(context, room)
+        return KnownPresence.isTracked(context, room)
                 ? room.with(room.details().with(room.party().withPresence(member, isPresent)))
                 : room;
     }
@@ -79,8 +72,8 @@ final class PartyPresence {
                     ? Optional.of(LibraryEvent.Changed.updated(Cause.CAME_BACK, room, room.withBreakEnded()))
                     : Optional.empty();
         }
-        if (!hasLeft(context, room, room.user())) {
-            return isTracked(context, before) || isCheckedInWithoutArrival(room)
+        if (!KnownPresence.hasLeft(context, room, room.user())) {
+            return KnownPresence.isTracked(context, before) || isCheckedInWithoutArrival(room)
                     ? Optional.empty()
                     : updatePresence(context, room, room.user(), true);
         }
@@ -107,13 +100,14 @@ final class PartyPresence {
      * gate no earlier than the host's exit.
      */
     static boolean hostLeftBeforeGuests(RuleContext context, Reservation room) {
-        if (!isTracked(context, room) || !hasLeft(context, room, room.user())) {
+        if (!KnownPresence.isTracked(context, room) || !KnownPresence.hasLeft(context, room, room.user())) {
             return false;
         }
-        Instant exitTime = lastPassage(context, room.user()).orElseThrow().time();
+        Instant exitTime =
+                KnownPresence.lastPassage(context, room.user()).orElseThrow().time();
         return room.party().confirmedGuests().stream()
-                .anyMatch(guest -> hasProofOfPresence(context, room, guest)
-                        || lastPassage(context, guest)
+                .anyMatch(guest -> KnownPresence.hasProofOfPresence(context, room, guest)
+                        || KnownPresence.lastPassage(context, guest)
                                 .filter(latest -> !latest.time().isBefore(exitTime))
                                 .isPresent());
     }
@@ -125,8 +119,8 @@ final class PartyPresence {
     static Optional<LibraryEvent> onExitBeforeReport(
             RuleContext context, Reservation room, UserId member, Instant exitTime, PartialDecision partial) {
         boolean wasLeftToGuests = member.equals(room.user())
-                && isTracked(context, room)
-                && ArrivalRules.stayCheckInTime(context, room)
+                && KnownPresence.isTracked(context, room)
+                && KnownPresence.stayCheckInTime(context, room)
                         .filter(exitTime::isAfter)
                         .isPresent()
                 && room.details()
@@ -143,7 +137,7 @@ final class PartyPresence {
 
     /** Returns whether a checked-in room stays in use when one member leaves. */
     static boolean staysInUse(RuleContext context, Reservation room, UserId leavingMember) {
-        return isTracked(context, room)
+        return KnownPresence.isTracked(context, room)
                 && room.members().stream()
                         .anyMatch(member -> !member.equals(leavingMember) && isPresent(context, room, member));
     }
@@ -153,7 +147,7 @@ final class PartyPresence {
      * compared because gates may report exits in any order.
      */
     static Instant emptySince(RuleContext context, Reservation room, Instant exitTime) {
-        return isTracked(context, room)
+        return KnownPresence.isTracked(context, room)
                 ? lastExit(context, room, room.members())
                         .filter(exitTime::isBefore)
                         .orElse(exitTime)
@@ -165,7 +159,7 @@ final class PartyPresence {
      * guest. Guests can't check out, so in that case the host is not penalized if nobody returns.
      */
     static Reservation recordLastExit(RuleContext context, Reservation room, UserId member, Instant exitTime) {
-        if (!isTracked(context, room)) {
+        if (!KnownPresence.isTracked(context, room)) {
             return RemovedGuests.recordHostExit(room, exitTime);
         }
         Instant lastExitTime = emptySince(context, room, exitTime);
@@ -178,7 +172,7 @@ final class PartyPresence {
     private static Optional<Instant> lastExit(RuleContext context, Reservation room, List<UserId> members) {
         String branch = context.seatOf(room).branch();
         return members.stream()
-                .flatMap(member -> lastPassage(context, member).stream())
+                .flatMap(member -> KnownPresence.lastPassage(context, member).stream())
                 .filter(passage -> !passage.entered() && passage.branch().equals(branch))
                 .map(passage -> context.notAfterNow(passage.time()))
                 .max(Comparator.naturalOrder());
@@ -193,32 +187,8 @@ final class PartyPresence {
                 && room.party().present().isEmpty()
                 && !room.isCheckedInByGate()
                 && !room.details().noCheckIn()
-                && !hasLeft(context, room, member);
-        return isUnlistedHost || hasProofOfPresence(context, room, member);
-    }
-
-    /** Returns whether a check-in or a gate shows that the member is there. */
-    static boolean hasProofOfPresence(RuleContext context, Reservation room, UserId member) {
-        return room.party().present().contains(member)
-                || lastPassage(context, member)
-                        .filter(passage ->
-                                passage.showsPresence(context.seatOf(room).branch(), context.now()))
-                        .isPresent();
-    }
-
-    private static boolean hasLeft(RuleContext context, Reservation room, UserId member) {
-        return lastPassage(context, member)
-                .filter(passage -> !passage.entered()
-                        && passage.time()
-                                .isAfter(ArrivalRules.stayCheckInTime(context, room)
-                                        .orElseThrow()))
-                .isPresent();
-    }
-
-    static Optional<Passage> lastPassage(RuleContext context, UserId member) {
-        return context.state()
-                .user(member)
-                .flatMap(user -> user.details().history().passage());
+                && !KnownPresence.hasLeft(context, room, member);
+        return isUnlistedHost || KnownPresence.hasProofOfPresence(context, room, member);
     }
 
     /**
@@ -242,7 +212,7 @@ final class PartyPresence {
                         nextReservation.status().isOpen() && !nextReservation.isPending() && !nextReservation.isAway())
                 .filter(nextReservation -> nextReservation.members().stream()
                         .filter(member -> endedReservation.members().contains(member)
-                                && !hasLeft(context, endedReservation, member))
+                                && !KnownPresence.hasLeft(context, endedReservation, member))
                         .anyMatch(member ->
                                 member.equals(endedReservation.user()) || isPresent(context, endedReservation, member)))
                 .flatMap(nextReservation -> {

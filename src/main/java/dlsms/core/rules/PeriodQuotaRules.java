@@ -42,15 +42,9 @@ final class PeriodQuotaRules {
     /** A week, month or term in the time zone of the requested seat. */
     private record Period(QuotaPeriod kind, LocalDate firstDay, Slot time) {}
 
-    static boolean hasQuota(BookingRules rules) {
-        return QuotaPeriod.WEEK.isLimitedBy(rules)
-                || QuotaPeriod.MONTH.isLimitedBy(rules)
-                || QuotaPeriod.TERM.isLimitedBy(rules);
-    }
-
     /** Refuses a request that exceeds a weekly, monthly or term quota. */
     static Optional<Outcome.Rejected> check(BookingAttempt attempt) {
-        if (!hasQuota(attempt.rules()) || attempt.isExemptFromQuotas()) {
+        if (!UsageLimits.hasPeriodQuota(attempt.rules()) || QuotaExemptions.isExempt(attempt)) {
             return Optional.empty();
         }
         Calendar calendar = attempt.calendar();

@@ -139,7 +139,7 @@ final class QuotaChargeRules {
 
     private void addCharge(UserId user, Reservation ended, Slot slot, BookingRule rule) {
         BookingRules rules = rulesFor(context, user, ended);
-        if (rules.isEnabled(rule) && (LocalDayRules.hasDailyQuota(rules) || PeriodQuotaRules.hasQuota(rules))) {
+        if (rules.isEnabled(rule) && (UsageLimits.hasDailyQuota(rules) || UsageLimits.hasPeriodQuota(rules))) {
             QuotaCharge added = newCharge(
                     ended,
                     slot,

@@ -28,7 +28,10 @@ final class QuotaExemptions {
     private QuotaExemptions() {}
 
     /** Returns whether quotas ignore the whole request. */
-    static boolean isExempt(RuleContext context, Seat seat, SeatRequest request, BookingRules rules) {
+    static boolean isExempt(BookingAttempt attempt) {
+        RuleContext context = attempt.context();
+        SeatRequest request = attempt.request();
+        BookingRules rules = attempt.rules();
         if (request.path() == BookingPath.SIT_DOWN) {
             return rules.isEnabled(BookingRule.SITTING_DOWN_IS_FREE);
         }
@@ -42,7 +45,7 @@ final class QuotaExemptions {
                 || request.path() == BookingPath.RESTORE
                 || request.path() != BookingPath.GUEST
                         && isExemptWalkInAllowed(
-                                context, seat, request.replaced().get(), request.slot());
+                                context, attempt.seat(), request.replaced().get(), request.slot());
     }
 
     private static boolean isExemptWalkInAllowed(RuleContext context, Seat seat, Reservation old, Slot slot) {

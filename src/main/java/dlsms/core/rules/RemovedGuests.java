@@ -50,7 +50,7 @@ final class RemovedGuests {
      * in the host's favour.
      */
     static boolean wasPresent(RuleContext context, Reservation before, UserId guest) {
-        return PartyPresence.hasProofOfPresence(context, before, guest)
+        return KnownPresence.hasProofOfPresence(context, before, guest)
                 || context.state().accounts().getOrPlaceholder(guest).isErased();
     }
 
@@ -60,11 +60,11 @@ final class RemovedGuests {
         }
         // Ignore the guest's exit during a break: if that exit started the break, the host is already exempt from the
         // penalty.
-        return PartyPresence.lastPassage(context, guest)
+        return KnownPresence.lastPassage(context, guest)
                 .filter(passage -> !isOnBreak(room)
                         && !passage.entered()
-                        && isInSameBranch(context, room, passage)
-                        && isDuringStay(context, room, passage))
+                        && KnownPresence.isInSameBranch(context, room, passage)
+                        && KnownPresence.isDuringStay(context, room, passage))
                 .map(Passage::time);
     }
 
@@ -117,8 +117,8 @@ final class RemovedGuests {
                 : ownReservations.filter(room -> room.user().equals(user)
                         && (room.isAway() || !room.status().isOpen()));
         List<LibraryEvent> events = new ArrayList<>();
-        for (Reservation room : rooms.filter(
-                        each -> each.party().guestRemoval().isPresent() && isInSameBranch(context, each, passage))
+        for (Reservation room : rooms.filter(each ->
+                        each.party().guestRemoval().isPresent() && KnownPresence.isInSameBranch(context, each, passage))
                 .toList()) {
             GuestRemoval storedRemoval = room.party().guestRemoval().orElseThrow();
             Reservation after = withRemoval(
@@ -144,7 +144,7 @@ final class RemovedGuests {
         if (!entry.time().isBefore(removal.time()) || !entry.showsPresence(entry.branch(), removal.time())) {
             return removal;
         }
-        return removal.withGuestPresent(PartyPresence.lastPassage(context, guest)
+        return removal.withGuestPresent(KnownPresence.lastPassage(context, guest)
                 .filter(latestPassage -> !latestPassage.entered() && latestPassage.isNewerThan(entry))
                 .map(Passage::time)
                 .filter(removal.time()::isAfter)
@@ -152,7 +152,7 @@ final class RemovedGuests {
     }
 
     private static GuestRemoval withLatestHostPassage(RuleContext context, Reservation room, GuestRemoval removal) {
-        return PartyPresence.lastPassage(context, room.user())
+        return KnownPresence.lastPassage(context, room.user())
                 .map(latestPassage -> withHostExit(context, room, removal, latestPassage))
                 .orElse(removal);
     }
@@ -163,30 +163,14 @@ final class RemovedGuests {
      */
     private static GuestRemoval withHostExit(
             RuleContext context, Reservation room, GuestRemoval removal, Passage passage) {
-        boolean hasHostLeft = isInSameBranch(context, room, passage)
+        boolean hasHostLeft = KnownPresence.isInSameBranch(context, room, passage)
                 ? !passage.entered()
                 : removal.hostLeft().isEmpty();
         return hasHostLeft
-                        && isDuringStay(context, room, passage)
+                        && KnownPresence.isDuringStay(context, room, passage)
                         && passage.time().isBefore(removal.time())
                 ? removal.withHostLeft(Optional.of(passage.time()))
                 : removal;
-    }
-
-    private static boolean isInSameBranch(RuleContext context, Reservation room, Passage passage) {
-        return passage.branch().equals(context.seatOf(room).branch());
-    }
-
-    /**
-     * Returns whether the passage happened after the check-in or after the start of the stay. Comparing with the
-     * check-in time alone is not enough: if a gate was offline, the check-in may have been recorded after the user had
-     * already left.
-     */
-    private static boolean isDuringStay(RuleContext context, Reservation room, Passage passage) {
-        return passage.time().isAfter(room.staySlot().start())
-                || ArrivalRules.stayCheckInTime(context, room)
-                        .filter(passage.time()::isAfter)
-                        .isPresent();
     }
 
     private static Reservation withRemoval(Reservation room, GuestRemoval removal) {

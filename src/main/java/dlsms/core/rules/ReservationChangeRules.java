@@ -186,20 +186,13 @@ final class ReservationChangeRules {
 
     Decision completeMove(RuleContext context, Reservation from, Reservation target, PartialDecision partial) {
         List<LibraryEvent> events = new ArrayList<>();
-        events.add(
-                LibraryEvent.Changed.updated(Cause.MOVED, from, Stays.markContinued(context, vacate(context, from))));
+        events.add(LibraryEvent.Changed.updated(
+                Cause.MOVED, from, Stays.markContinued(context, Stays.vacate(context, from))));
         events.addAll(ReservationRules.creationEvents(context, Cause.MOVED, List.of(target), partial));
         Stream<Slot> freedSlots =
                 from.seat().equals(target.seat()) ? from.slot().without(target.slot()) : Stream.of(from.slot());
         freedSlots.forEach(part -> events.addAll(OfferRules.offerFreedSeat(context, from.withSlot(part), partial)));
         return new Decision(new Outcome.Changed(target), List.copyOf(events));
-    }
-
-    /**
-     * Returns the reservation after its user has left the seat: ended now if it was checked in, otherwise cancelled.
-     */
-    static Reservation vacate(RuleContext context, Reservation from) {
-        return from.status() == Status.CHECKED_IN ? from.endedAt(context.now()) : from.with(Status.CANCELLED);
     }
 
     /** Returns the reservation at the new seat. It is checked in if the old one was. */

@@ -98,7 +98,7 @@ record SeatRequest(
         // hold a seat in that place, and its limit then applies to this request too.
         boolean needsReservations = rules.has(BookingRule.OPEN_RESERVATIONS_MAX)
                 || rules.has(BookingRule.SEATS_AT_A_TIME_MAX)
-                || LocalDayRules.hasUsageLimit(rules)
+                || UsageLimits.hasUsageLimit(rules)
                 || context.has(Behaviour.SEAT_LIMIT_OF_HELD_SEATS)
                         && context.state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX);
         return needsReservations ? otherReservations(context.state()) : List.of();

@@ -82,7 +82,7 @@ public final class SlotRules {
                 ? fullSlots
                 : fullSlots.stream()
                         .flatMap(slot ->
-                                Stream.concat(OpeningHoursRules.openParts(calendar, slot).stream(), Stream.of(slot)))
+                                Stream.concat(OpeningPeriods.openParts(calendar, slot).stream(), Stream.of(slot)))
                         .distinct()
                         .sorted(Slot.ORDER)
                         .toList();

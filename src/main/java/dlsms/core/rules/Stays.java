@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.model.ImportSource;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.Stay;
 import dlsms.core.model.value.Behaviour;
@@ -147,5 +148,12 @@ final class Stays {
         return context.has(Behaviour.LINKED_STAYS)
                 ? reservation.with(reservation.details().with(stay))
                 : reservation;
+    }
+
+    /**
+     * Returns the reservation after its user has left the seat: ended now if it was checked in, otherwise cancelled.
+     */
+    static Reservation vacate(RuleContext context, Reservation from) {
+        return from.status() == Status.CHECKED_IN ? from.endedAt(context.now()) : from.with(Status.CANCELLED);
     }
 }
