@@ -112,8 +112,8 @@ final class AnySeatRules {
     private Decision decideWithoutSeat(RuleContext context, SeatRequest request, LibraryCommand.ReserveAny command) {
         SeatCriteria criteria = command.criteria();
         Function<Seat, Optional<Outcome.Rejected>> check = seat -> Eligibility.checkAssumingFree(context, seat, request)
-                .or(() -> reservationRules.checkNotOverdue(
-                        context, ReservationRules.newReservation(context, seat.id(), request)));
+                .or(() ->
+                        reservationRules.checkNotOverdue(context, NewReservations.build(context, seat.id(), request)));
         Outcome.Rejected noSeatRefusal = Refusal.NO_SEAT_FITS.rejected();
         for (SeatPreference preference : criteria.preferences().reversed()) {
             if (SeatPreferences.oneSeatPerArea(context.state(), criteria, preference)

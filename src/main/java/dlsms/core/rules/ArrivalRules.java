@@ -81,7 +81,7 @@ final class ArrivalRules {
         return candidates.stream()
                 .filter(each -> each.status().isOpen() && each.slot().end().isAfter(context.now()))
                 .min(Comparator.comparing(each -> each.slot().start()))
-                .flatMap(nextReservation -> PartyRules.checkNotPending(context, nextReservation)
+                .flatMap(nextReservation -> PartyChecks.checkNotPending(context, nextReservation)
                         .or(() -> ProofRules.check(context, nextReservation, Optional.of(Proof.CODE)))
                         .or(() -> Optional.of(BookingRuleChecks.earliestCheckIn(context, nextReservation))
                                 .filter(context.now()::isBefore)

@@ -32,7 +32,7 @@ final class AvailabilityChecks {
                 .or(() -> findFirstConflict(context, seat, request, slot).map(Refusal.SEAT_TAKEN::rejected))
                 .or(() -> findEarlyOccupancy(context.state(), seat, slot, request.user())
                         .map(Refusal.SEAT_TAKEN::rejected))
-                .or(() -> OfferRules.checkNotHeld(context, request.user(), seat, slot));
+                .or(() -> checkNotHeld(context, request.user(), seat, slot));
     }
 
     /** Returns the period in which another user's early check-in occupies the seat, if it overlaps the slot. */
@@ -58,6 +58,19 @@ final class AvailabilityChecks {
             return Optional.of(refusal.rejected(closedPeriod).retryableFrom(closedPeriod.end()));
         }
         return Optional.empty();
+    }
+
+    /** Refuses a seat that is held for another user. */
+    static Optional<Outcome.Rejected> checkNotHeld(RuleContext context, UserId user, Seat seat, Slot slot) {
+        return context.actor().isStaff() || context.state().offersOf(seat.id()).isEmpty()
+                ? Optional.empty()
+                : context.state()
+                        .heldOffers(seat.id(), slot)
+                        .filter(entry -> !entry.user().equals(user))
+                        .flatMap(entry -> entry.offer().stream())
+                        .min((one, other) ->
+                                one.slot().start().compareTo(other.slot().start()))
+                        .map(offer -> Refusal.OFFERED.rejected(offer.slot()).retryableFrom(offer.until()));
     }
 
     /** Returns the slot of the earliest conflicting reservation, including reservations made by the same command. */

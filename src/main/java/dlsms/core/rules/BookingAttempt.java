@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A request for a seat together with the data that its checks share. Every node runs these checks for every
@@ -47,6 +48,14 @@ record BookingAttempt(
     /** Returns the user's other reservations that count towards a limit at the seat. */
     List<LiveReservation> reservationsCountedFor(BookingRule limit) {
         return context.reservationsCountedTowards(limit, seat, user(), otherReservations);
+    }
+
+    /** Returns the open reservations whose invitation the user has confirmed. */
+    Stream<Reservation> confirmedMeetings() {
+        Stream<Reservation> confirmedMeetings = context.state().parties().confirmedBy(user());
+        return path() == BookingPath.GUEST
+                ? Stream.concat(confirmedMeetings, request.uncommittedReservations().stream())
+                : confirmedMeetings;
     }
 
     /** Returns a copy that ignores the given reservations of the user. */

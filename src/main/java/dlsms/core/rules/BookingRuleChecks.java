@@ -17,6 +17,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.LiveReservation;
 import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -61,11 +62,22 @@ public final class BookingRuleChecks {
                         Stream.of(place),
                         ruleBook.all().stream().map(BookingRules::scope).filter(place::encloses))
                 .map(part -> ruleBook.resolve(part.of(group), slot.start()))
-                .map(rules -> StaffRights.isExempt(userRights, rules)
+                .map(rules -> isExempt(userRights, rules)
                         ? Optional.<Outcome.Rejected>empty()
                         : check(rules, state, rules.scope(), slot, now))
                 .toList();
         return refusals.stream().allMatch(Optional::isPresent) ? refusals.getFirst() : Optional.empty();
+    }
+
+    /**
+     * Returns whether a staff member with these rights may ignore a place's booking rules when reserving for
+     * themselves.
+     */
+    static boolean isExempt(Rights rights, BookingRules rules) {
+        String branch = rules.scope().branch();
+        return rights.has(Permission.DESK)
+                && (branch.isEmpty() || rights.appliesTo(branch))
+                && (rights.has(Permission.MANAGE) || !rules.isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF));
     }
 
     /** Returns a refusal if the rules never allow this slot in the place. */

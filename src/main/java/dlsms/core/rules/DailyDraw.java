@@ -11,14 +11,12 @@ import dlsms.core.model.DrawResult;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
-import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatPreference;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.state.DrawBook;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Role;
@@ -44,8 +42,6 @@ final class DailyDraw {
     /** The maximum number of draw entries that one command processes. Other requests are handled between batches. */
     static final int BATCH_ENTRIES_MAX = 200;
 
-    private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
-
     /** A draw that runs later than this is assumed to have been delayed by an outage. */
     private static final Duration OUTAGE_DELAY_THRESHOLD = Duration.ofMinutes(2);
 
@@ -68,41 +64,6 @@ final class DailyDraw {
         this.anySeatRules = anySeatRules;
         this.openTimes = new OpenTimes(context);
         this.eventSink = eventSink.andThen(appliedEvents::add);
-    }
-
-    /** Refuses a request for a day whose draw is due or in progress, even if its first batch is not in the log yet. */
-    static Optional<Outcome.Rejected> checkNotInProgress(BookingAttempt attempt) {
-        DrawBook book = attempt.context().state().draws();
-        return book.isDue(attempt.now()) && isInProgress(attempt)
-                ? Optional.of(Refusal.DRAW_UNDER_WAY
-                        .rejected()
-                        .retryableFrom(attempt.now().plus(RETRY_AFTER)))
-                : Optional.empty();
-    }
-
-    private static boolean isInProgress(BookingAttempt attempt) {
-        DrawBook book = attempt.context().state().draws();
-        String branch = attempt.seat().branch();
-        return book.isInProgress(
-                        branch, OpeningPeriods.lastOpeningDay(attempt.calendar(), attempt.slot()), attempt.now())
-                || attempt.context().has(Behaviour.PER_DAY_RULE_CHECKS)
-                        && book.isInProgress(
-                                branch,
-                                attempt.calendar().openingDay(attempt.slot().start()),
-                                attempt.now());
-    }
-
-    /**
-     * Returns the time that the booking rules treat as the time of a draw entry's request. This is the scheduled time
-     * of the draw, even if the draw runs late.
-     */
-    static Instant requestTime(BookingAttempt attempt) {
-        return attempt.context()
-                .state()
-                .draws()
-                .drawTime(Scope.of(attempt.seat()), OpeningPeriods.lastOpeningDay(attempt.calendar(), attempt.slot()))
-                .map(attempt.context()::notAfterNow)
-                .orElse(attempt.now());
     }
 
     /** Returns the context in which an entry is decided. The rules apply to all participants, including staff. */

@@ -59,7 +59,7 @@ final class DeadlineRules {
         if (rules.allowsOnlyWalkIns() && attempt.context().has(Behaviour.WALK_IN_ONLY_REFUSAL)) {
             return Optional.of(Refusal.ONLY_SITTING_DOWN.rejected());
         }
-        Instant requestedAt = attempt.path() == BookingPath.DRAW ? DailyDraw.requestTime(attempt) : attempt.now();
+        Instant requestedAt = attempt.path() == BookingPath.DRAW ? DrawChecks.requestTime(attempt) : attempt.now();
         if (rules.isEnabled(BookingRule.RESERVE_BEFORE_DAYS)) {
             int days = rules.get(BookingRule.RESERVE_BEFORE_DAYS);
             Instant earliestStart = attempt.calendar()

@@ -194,7 +194,7 @@ final class Displacement {
         if (part.start().equals(context.notBeforeNow(reservation.slot().start()))) {
             return reservation.withEnd(part.end());
         }
-        return PartyRules.withDeadlineForNewStart(context, reservation.withSlot(part))
+        return Parties.withDeadlineForNewStart(context, reservation.withSlot(part))
                 .withCheckInDeadline(BookingRuleChecks.checkInDeadline(
                         context.forSlot(part), each.seat(), reservation.user(), part));
     }

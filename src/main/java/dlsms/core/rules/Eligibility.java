@@ -92,8 +92,8 @@ final class Eligibility {
         boolean isExtension = attempt.path() == BookingPath.EXTEND;
         return switch (requirement) {
             case VALID_TIME -> AvailabilityChecks.checkTime(attempt);
-            case APPROVAL -> PartyRules.checkExtension(attempt);
-            case DRAW_OVER -> DailyDraw.checkNotInProgress(attempt);
+            case APPROVAL -> PartyChecks.checkExtension(attempt);
+            case DRAW_OVER -> DrawChecks.checkNotInProgress(attempt);
             case FREE_SEAT -> AvailabilityChecks.checkSeat(attempt);
             case STANDING -> UserRules.checkMayReserve(attempt.context(), attempt.user(), attempt.seat());
             case GROUP -> attempt.checkEachDay(day -> BookingRuleChecks.checkGroup(day.rules()));
@@ -116,7 +116,7 @@ final class Eligibility {
             case DAILY_QUOTA -> QuotaExemptions.checkQuota(attempt, Eligibility::checkDailyQuotas);
             case PERIOD_QUOTA -> QuotaExemptions.checkQuota(attempt, PeriodQuotaRules::check);
             case PEOPLE ->
-                attempt.checkEachDay(day -> PartyRules.check(
+                attempt.checkEachDay(day -> PartyChecks.check(
                         day.context(),
                         day.seat(),
                         day.request(),

@@ -146,7 +146,7 @@ final class FollowUps {
                     .confirmedBy(guest)
                     .filter(room -> room.status() == Reservation.Status.CONFIRMED)
                     .toList()
-                    .forEach(room -> apply(PartyRules.declineEvent(context, room, guest)));
+                    .forEach(room -> apply(Parties.declineEvent(context, room, guest)));
         }
     }
 

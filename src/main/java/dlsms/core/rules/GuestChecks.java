@@ -78,8 +78,8 @@ final class GuestChecks {
     private static Reservation reservationToCheck(BookingAttempt attempt) {
         return attempt.request()
                 .replaced()
-                .orElseGet(() -> ReservationRules.newReservation(
-                        attempt.context(), attempt.seat().id(), attempt.request()))
+                .orElseGet(() ->
+                        NewReservations.build(attempt.context(), attempt.seat().id(), attempt.request()))
                 .withSlot(
                         attempt.rules().isEnabled(BookingRule.LIMITS_FOR_GUESTS)
                                 ? attempt.slot()
@@ -91,7 +91,7 @@ final class GuestChecks {
         LibraryState state = attempt.context().state();
         Stream<Reservation> hostedMeetings = state.reservationsOf(attempt.user()).stream()
                 .filter(each -> each.status().isOpen() && !each.party().guests().isEmpty());
-        return Stream.concat(confirmedMeetings(attempt), hostedMeetings)
+        return Stream.concat(attempt.confirmedMeetings(), hostedMeetings)
                 .filter(each -> attempt.context().has(Behaviour.RULES_BIND_GUESTS)
                         ? !attempt.request().isSameStay(each)
                         : !each.user().equals(attempt.replacedReservation().user()))
@@ -99,15 +99,6 @@ final class GuestChecks {
                 .filter(attempt.slot()::overlaps)
                 .findFirst()
                 .map(Refusal.GUEST_BUSY::rejected);
-    }
-
-    /** Returns the open reservations whose invitation the user has confirmed. */
-    static Stream<Reservation> confirmedMeetings(BookingAttempt attempt) {
-        Stream<Reservation> confirmedMeetings =
-                attempt.context().state().parties().confirmedBy(attempt.user());
-        return attempt.path() == BookingPath.GUEST
-                ? Stream.concat(confirmedMeetings, attempt.request().uncommittedReservations().stream())
-                : confirmedMeetings;
     }
 
     /**

@@ -117,7 +117,7 @@ final class OfferChecks {
                         seat,
                         SeatRequest.replacing(
                                 changesTime ? BookingPath.RESCHEDULE : BookingPath.MOVE, ownReservation, offer.slot()))
-                && PartyRules.check(context, seat, offer, offer.party()).isEmpty()
+                && PartyChecks.check(context, seat, offer, offer.party()).isEmpty()
                 && (!changesTime
                         || DeadlineRules.checkCancelDeadline(context, ownReservation)
                                 .isEmpty())
@@ -129,10 +129,9 @@ final class OfferChecks {
      * pending.
      */
     private static boolean wouldBePending(RuleContext context, Seat seat, SeatRequest offer) {
-        Reservation target = ReservationRules.newReservation(context, seat.id(), offer);
+        Reservation target = NewReservations.build(context, seat.id(), offer);
         Party party = offer.replaced().orElseThrow().party();
-        return PartyRules.applyRulesOfNewSeat(
-                        context, target.with(target.details().with(party)), false)
+        return Parties.applyRulesOfNewSeat(context, target.with(target.details().with(party)), false)
                 .party()
                 .deadline()
                 .isPresent();
@@ -163,7 +162,7 @@ final class OfferChecks {
                 .filter(other -> !other.id().equals(entry.id()))
                 .flatMap(other -> other.offer().stream())
                 .filter(offer -> offer.slot().end().isAfter(context.now()))
-                .forEach(offer -> reservations.add(ReservationRules.newReservation(
+                .forEach(offer -> reservations.add(NewReservations.build(
                         context,
                         offer.seat(),
                         new SeatRequest(BookingPath.OFFER, entry.user(), context.remainingSlot(offer.slot()))
@@ -192,7 +191,7 @@ final class OfferChecks {
                 .allMatch(part -> !seat.isClosed(part)
                         && context.state().findOverlapping(seat.id(), part).isEmpty()
                         && (!context.has(Behaviour.DISPLACED_REQUESTS)
-                                || OfferRules.checkNotHeld(context, ownReservation.user(), seat, part)
+                                || AvailabilityChecks.checkNotHeld(context, ownReservation.user(), seat, part)
                                         .isEmpty()));
     }
 

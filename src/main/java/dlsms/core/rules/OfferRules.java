@@ -5,8 +5,6 @@ import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Offer;
-import dlsms.core.model.Outcome;
-import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
@@ -15,7 +13,6 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
-import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -124,19 +121,6 @@ final class OfferRules {
                     .toList();
         }
         return remainingSlots;
-    }
-
-    /** Refuses a seat that is held for another user. */
-    static Optional<Outcome.Rejected> checkNotHeld(RuleContext context, UserId user, Seat seat, Slot slot) {
-        return context.actor().isStaff() || context.state().offersOf(seat.id()).isEmpty()
-                ? Optional.empty()
-                : context.state()
-                        .heldOffers(seat.id(), slot)
-                        .filter(entry -> !entry.user().equals(user))
-                        .flatMap(entry -> entry.offer().stream())
-                        .min((one, other) ->
-                                one.slot().start().compareTo(other.slot().start()))
-                        .map(offer -> Refusal.OFFERED.rejected(offer.slot()).retryableFrom(offer.until()));
     }
 
     /** A period in which a seat has no reservation. */

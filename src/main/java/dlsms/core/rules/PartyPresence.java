@@ -22,7 +22,7 @@ final class PartyPresence {
 
     /** Returns the party member who is marked as present when the actor checks in. */
     static UserId memberCheckingIn(RuleContext context, Reservation room) {
-        return PartyRules.isByGuest(context, room) ? context.actor().user() : room.user();
+        return PartyChecks.isByGuest(context, room) ? context.actor().user() : room.user();
     }
 
     /** Returns the reservation after a member has checked in or left. */

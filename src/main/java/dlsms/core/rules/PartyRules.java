@@ -1,7 +1,5 @@
 package dlsms.core.rules;
 
-import dlsms.core.model.BookingRule;
-import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Guest;
 import dlsms.core.model.LibraryEvent;
@@ -10,24 +8,15 @@ import dlsms.core.model.Party;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.Seat;
 import dlsms.core.model.command.PartyCommand;
-import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.UserId;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Rules for rooms: the number of people, guests who must confirm, and approval by staff. */
+/** Rules for changing a party, answering an invitation, and approving a room. */
 final class PartyRules {
-
-    /** The minimum time for guests to confirm. Without {@code confirm_minutes}, they have until the start. */
-    private static final Duration CONFIRM_TIME_MIN = Duration.ofMinutes(15);
-
     private final ReservationRules reservationRules;
     private final TickRules tickRules;
     private final DeadlineExtensions deadlineExtensions;
@@ -36,233 +25,6 @@ final class PartyRules {
         this.reservationRules = reservationRules;
         this.tickRules = tickRules;
         this.deadlineExtensions = deadlineExtensions;
-    }
-
-    /** Checks the number of people and the guest list. */
-    static Optional<Outcome.Rejected> check(
-            RuleContext context, Seat seat, SeatRequest request, PartyRequest requestedParty) {
-        if (needsNoPartyChecks(context, requestedParty)) {
-            return Optional.empty();
-        }
-        BookingRules rules = context.enforcedRules(seat, request.user());
-        boolean hasPartyRules = rules.value(BookingRule.PEOPLE_MIN).orElse(1) > 1
-                || rules.isEnabled(BookingRule.CONFIRMATIONS_MIN)
-                || rules.isEnabled(BookingRule.APPROVAL_HOURS);
-        if (!hasPartyRules && requestedParty.isAlone()) {
-            return Optional.empty();
-        }
-        if (request.path() == BookingPath.SIT_DOWN) {
-            return Optional.of(Refusal.RESERVATION_NEEDED.rejected());
-        }
-        long invitedCount = requestedParty.guests().stream()
-                .filter(each -> !each.hasDeclined())
-                .count();
-        return checkGuests(context, request.user(), requestedParty)
-                .or(() -> Optional.of(seat.details().people())
-                        .filter(max -> !context.actor().isStaff() && requestedParty.people() > max)
-                        .map(Refusal.TOO_MANY_PEOPLE::rejected))
-                .or(() -> rules.value(BookingRule.CONFIRMATIONS_MIN)
-                        .filter(min -> invitedCount < min)
-                        .map(Refusal.TOO_FEW_GUESTS::rejected))
-                .or(() -> rules.value(BookingRule.PEOPLE_MIN)
-                        .filter(min -> requestedParty.people() < min)
-                        .map(Refusal.TOO_FEW_PEOPLE::rejected));
-    }
-
-    /** Returns whether the user comes alone and no rules for rooms are set anywhere. */
-    private static boolean needsNoPartyChecks(RuleContext context, PartyRequest requestedParty) {
-        RuleBook book = context.state().rules();
-        return requestedParty.isAlone()
-                && !book.isSet(BookingRule.PEOPLE_MIN)
-                && !book.isSet(BookingRule.CONFIRMATIONS_MIN)
-                && !book.isSet(BookingRule.APPROVAL_HOURS);
-    }
-
-    private static Optional<Outcome.Rejected> checkGuests(
-            RuleContext context, UserId host, PartyRequest requestedParty) {
-        if (requestedParty.guests().size() > PartyRequest.GUESTS_MAX) {
-            return Optional.of(Refusal.limitReached("guestsMax", PartyRequest.GUESTS_MAX));
-        }
-        var named = new LinkedHashSet<Guest>();
-        return requestedParty.guests().stream()
-                // Below level 3 a user may appear in the guest list only once.
-                .map(guest -> context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
-                        ? guest.withoutAnswer()
-                        : Guest.invited(guest.user(), false))
-                .filter(guest -> guest.user().equals(host)
-                        || !named.add(guest)
-                        || context.state().user(guest.user()).isEmpty())
-                .map(Guest::user)
-                .findFirst()
-                .map(guest -> Refusal.GUEST_UNKNOWN.rejected("guest", guest.toString()));
-    }
-
-    /** Adds the party and the answer to the room's question to a new reservation. */
-    static Reservation withPartyAndAnswer(RuleContext context, Reservation made, PartyRequest requestedParty) {
-        return withParty(context, withRoomAnswer(context, made, requestedParty), requestedParty);
-    }
-
-    /** Adds the user's answer to {@link BookingRule#ROOM_QUESTION}, if that rule is set. */
-    static Reservation withRoomAnswer(RuleContext context, Reservation made, PartyRequest requestedParty) {
-        boolean isAnswered = !requestedParty.roomAnswer().isEmpty()
-                && !context.forSlot(made.slot())
-                        .rules(made)
-                        .textValue(BookingRule.ROOM_QUESTION)
-                        .orElse("")
-                        .isEmpty();
-        return isAnswered ? made.with(made.details().withRoomAnswer(requestedParty.roomAnswer())) : made;
-    }
-
-    /** Adds the party, with the deadlines for confirmations and approval. */
-    private static Reservation withParty(RuleContext context, Reservation made, PartyRequest requestedParty) {
-        if (needsNoPartyChecks(context, requestedParty)) {
-            return made;
-        }
-        List<BookingRules> dailyRules = rulesOfEachDay(context, made);
-        int requiredConfirmations = dailyRules.stream()
-                .mapToInt(rules -> rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0))
-                .max()
-                .orElse(0);
-        Optional<Instant> approveBy = dailyRules.stream()
-                .flatMap(rules -> rules.positiveValue(BookingRule.APPROVAL_HOURS).stream())
-                .findFirst()
-                .map(hours -> context.now().plus(Duration.ofHours(hours)));
-        if (requestedParty.isAlone() && requiredConfirmations == 0 && approveBy.isEmpty()) {
-            return made;
-        }
-        Party party = new Party(
-                        1, List.of(), requiredConfirmations, made.party().confirmBy(), approveBy, false)
-                .with(requestedParty.people(), requestedParty.guests(), confirmDeadline(context, made));
-        return made.with(made.details().with(party));
-    }
-
-    /** Returns whether the rule applies to the actor and is enabled on any day of the reservation. */
-    static boolean isEnabledOnAnyDay(RuleContext context, Reservation reservation, BookingRule rule) {
-        return rulesOfEachDay(context, reservation).stream().anyMatch(rules -> rules.isEnabled(rule));
-    }
-
-    private static List<BookingRules> rulesOfEachDay(RuleContext context, Reservation made) {
-        if (!context.has(Behaviour.PER_DAY_RULE_CHECKS) || context.actor().isStaff()) {
-            return List.of(context.enforcedRules(made));
-        }
-        var request = new SeatRequest(BookingPath.OFFER, made.user(), made.slot());
-        return BookingAttempt.of(context, context.seatOf(made), request).splitByDay().stream()
-                .map(BookingAttempt::rules)
-                .toList();
-    }
-
-    /** Applies the new seat's rules for guests and approval. A move by staff keeps the existing approval. */
-    static Reservation applyRulesOfNewSeat(RuleContext context, Reservation target, boolean isRescheduled) {
-        if (context.actor().isStaff()) {
-            return isRescheduled ? withDeadlineForNewStart(context, target) : target;
-        }
-        Party old = target.party();
-        // A move keeps the confirmation deadline. The deadline is recomputed only if it depends on the start time and
-        // the reservation is rescheduled.
-        boolean keepsDeadline = old.confirmBy().isPresent()
-                && isEnabledOnAnyDay(context, target, BookingRule.CONFIRMATIONS_MIN)
-                && (!isRescheduled || context.rules(target).has(BookingRule.CONFIRM_MINUTES));
-        Optional<Instant> confirmBy = keepsDeadline ? old.confirmBy() : Optional.empty();
-        var guestsOnly = new Party(old.people(), old.guests(), 0, confirmBy, Optional.empty(), false);
-        Reservation moved = withParty(context, target.with(target.details().with(guestsOnly)), old.toRequest());
-        Party newParty = moved.party().withPresentMembers(old.present()).withConfirmedLate(old.confirmedLate());
-        return newParty.equals(moved.party())
-                ? moved
-                : moved.with(moved.details().with(newParty));
-    }
-
-    /** Recomputes a pending confirmation deadline that depends on the start. The rest of the party is unchanged. */
-    static Reservation withDeadlineForNewStart(RuleContext context, Reservation room) {
-        Party old = room.party();
-        if (old.confirmBy().isEmpty()
-                || !context.has(Behaviour.CONFIRM_DEADLINE_FOLLOWS_START)
-                || context.rules(room).has(BookingRule.CONFIRM_MINUTES)) {
-            return room;
-        }
-        var party = new Party(
-                old.people(),
-                old.guests(),
-                old.confirmationsNeeded(),
-                Optional.of(confirmDeadline(context, room)),
-                old.approveBy(),
-                old.approved(),
-                old.confirmedLate(),
-                old.present(),
-                old.guestLeftLast(),
-                old.guestRemoval());
-        return room.with(room.details().with(party));
-    }
-
-    private static Instant confirmDeadline(RuleContext context, Reservation reservation) {
-        Instant earliest = context.now().plus(CONFIRM_TIME_MIN);
-        Instant start = reservation.slot().start();
-        return context.rules(reservation)
-                .value(BookingRule.CONFIRM_MINUTES)
-                .map(minutes -> context.now().plus(Duration.ofMinutes(minutes)))
-                .orElse(start.isAfter(earliest) ? start : earliest);
-    }
-
-    /** Refuses to check in a room reservation that awaits confirmations or approval. Staff are exempt. */
-    static Optional<Outcome.Rejected> checkNotPending(RuleContext context, Reservation reservation) {
-        if (!reservation.isPending() || context.actor().isStaff()) {
-            return Optional.empty();
-        }
-        Party party = reservation.party();
-        return Optional.of(
-                party.confirmBy().isPresent()
-                        ? Refusal.NOT_CONFIRMED_YET.rejected(party.confirmationsNeeded())
-                        : Refusal.NOT_APPROVED_YET.rejected());
-    }
-
-    /** Returns whether the actor is a confirmed guest, who may check in on behalf of the host. */
-    static boolean isByGuest(RuleContext context, Reservation room) {
-        return context.has(Behaviour.GUEST_CHECK_IN)
-                && room.party().isConfirmedBy(context.actor().user())
-                && !GuestChecks.isBlocked(context, context.actor().user());
-    }
-
-    /** Returns the reservation, marked as pending if too few of its guests have confirmed. */
-    static Reservation recountConfirmations(RuleContext context, Reservation room) {
-        return withGuests(context, room, room.party().guests());
-    }
-
-    /** Returns the event that declines an invitation automatically on a guest's behalf. */
-    static LibraryEvent declineEvent(RuleContext context, Reservation room, UserId guest) {
-        return LibraryEvent.Changed.updated(
-                Cause.GUEST_DECLINED,
-                room,
-                withGuests(context, room, room.party().guestsWithAnswer(guest, false)));
-    }
-
-    private static Reservation withGuests(RuleContext context, Reservation room, List<Guest> guests) {
-        Party party = room.party();
-        return room.with(room.details().with(party.with(party.people(), guests, confirmDeadline(context, room))));
-    }
-
-    /**
-     * Refuses an extension in two cases: the rules require approval and the reservation is not awaiting one, or the
-     * extension reaches a day whose rules require more people.
-     */
-    static Optional<Outcome.Rejected> checkExtension(BookingAttempt attempt) {
-        Reservation old = attempt.replacedReservation();
-        boolean awaitsApproval = old.isPending() && old.party().approveBy().isPresent();
-        if (!awaitsApproval
-                && isEnabledOnAnyDay(
-                        attempt.context(), old.withEnd(attempt.slot().end()), BookingRule.APPROVAL_HOURS)) {
-            return Optional.of(Refusal.APPROVAL_NEEDED.rejected());
-        }
-        return attempt.checkEachDay(day -> day.slot()
-                        .start()
-                        .isBefore(old.slot().end())
-                ? Optional.empty()
-                : check(day.context(), day.seat(), day.request(), old.party().toRequest())
-                        .or(() -> day.rules()
-                                .value(BookingRule.CONFIRMATIONS_MIN)
-                                .filter(min -> min
-                                        > Math.max(
-                                                old.party().confirmationsNeeded(),
-                                                old.party().confirmedGuests().size()))
-                                .map(Refusal.NOT_CONFIRMED_YET::rejected)));
     }
 
     Decision decide(RuleContext context, PartyCommand command) {
@@ -282,7 +44,7 @@ final class PartyRules {
             var requestedParty = new PartyRequest(command.party().people(), guests);
             var request = SeatRequest.replacing(BookingPath.MOVE, found, found.slot());
             return BookingAttempt.of(context, context.seatOf(found), request)
-                    .checkEachDay(day -> check(day.context(), day.seat(), day.request(), requestedParty))
+                    .checkEachDay(day -> PartyChecks.check(day.context(), day.seat(), day.request(), requestedParty))
                     .map(Decision::of)
                     .orElseGet(() -> updateParty(context, Cause.PARTY_CHANGED, found, requestedParty));
         });
@@ -299,8 +61,8 @@ final class PartyRules {
     }
 
     private Decision updateParty(RuleContext context, Cause cause, Reservation before, PartyRequest requestedParty) {
-        Party party =
-                before.party().with(requestedParty.people(), requestedParty.guests(), confirmDeadline(context, before));
+        Party party = before.party()
+                .with(requestedParty.people(), requestedParty.guests(), Parties.confirmDeadline(context, before));
         if (GuestChecks.withdrawsConfirmationTooLate(context, before, party)) {
             return Decision.of(Refusal.GUEST_NEEDED.rejected());
         }

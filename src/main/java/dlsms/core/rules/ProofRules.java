@@ -46,7 +46,7 @@ public final class ProofRules {
      */
     static Optional<Proof> strongestProof(RuleContext context, Reservation reservation, Optional<Proof> suppliedProof) {
         UserId user =
-                PartyRules.isByGuest(context, reservation) ? context.actor().user() : reservation.user();
+                PartyChecks.isByGuest(context, reservation) ? context.actor().user() : reservation.user();
         return context.state().rules().isSet(BookingRule.PRESENCE)
                         && PresenceRequirement.of(context.rules(reservation)) != PresenceRequirement.NONE
                 ? strongestProof(context, user, reservation, suppliedProof)
@@ -113,7 +113,7 @@ public final class ProofRules {
      * prevents the room from being released.
      */
     static boolean isByGuest(RuleContext context, Reservation room) {
-        return context.has(Behaviour.PARTY_PRESENCE) && PartyRules.isByGuest(context, room);
+        return context.has(Behaviour.PARTY_PRESENCE) && PartyChecks.isByGuest(context, room);
     }
 
     /**

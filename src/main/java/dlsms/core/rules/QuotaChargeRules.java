@@ -47,7 +47,7 @@ final class QuotaChargeRules {
         Stream<QuotaCharge> storedCharges = context.state().user(attempt.user()).stream()
                 .flatMap(user -> user.details().history().charges().stream())
                 .filter(each -> !isRefundedBy(attempt, each));
-        Stream<QuotaCharge> meetings = GuestChecks.confirmedMeetings(attempt)
+        Stream<QuotaCharge> meetings = attempt.confirmedMeetings()
                 .filter(room -> attempt.path().countsOtherReservations()
                         && !attempt.request().isSameStay(room))
                 .filter(room -> rulesFor(context, attempt.user(), room).isEnabled(BookingRule.LIMITS_FOR_GUESTS))

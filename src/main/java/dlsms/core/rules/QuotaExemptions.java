@@ -55,7 +55,7 @@ final class QuotaExemptions {
                 && attempt.splitByDay().stream()
                         .allMatch(day -> day.rules().isEnabled(BookingRule.SITTING_DOWN_IS_FREE)
                                 && !day.rules().isEnabled(BookingRule.RESERVATION_NEEDED))
-                && PartyRules.check(attempt.context(), seat, walkIn, PartyRequest.ALONE)
+                && PartyChecks.check(attempt.context(), seat, walkIn, PartyRequest.ALONE)
                         .isEmpty();
     }
 

@@ -117,7 +117,7 @@ final class ReservationChangeRules {
         }
         Reservation targetWithAnswer = target.id().equals(ownReservation.id())
                 ? target
-                : PartyRules.withRoomAnswer(context, target, requestedParty);
+                : Parties.withRoomAnswer(context, target, requestedParty);
         List<LibraryEvent> events = new ArrayList<>(moveDecision.events());
         Collections.replaceAll(
                 events,
@@ -133,15 +133,14 @@ final class ReservationChangeRules {
         }
         Slot slot = time.end().isAfter(context.now()) ? context.remainingSlot(time) : time;
         var request = SeatRequest.replacing(BookingPath.RESCHEDULE, from, slot);
-        Reservation newReservation = ReservationRules.newReservation(context, targetSeat, request);
+        Reservation newReservation = NewReservations.build(context, targetSeat, request);
         return DeadlineRules.checkCancelDeadline(context, from)
                 .or(() -> ReservationRules.check(context, targetSeat, request))
                 .map(Decision::of)
                 .orElseGet(() -> completeMove(
                         context,
                         from,
-                        PartyRules.applyRulesOfNewSeat(
-                                context, continueAtNewSeat(context, from, newReservation), true)));
+                        Parties.applyRulesOfNewSeat(context, continueAtNewSeat(context, from, newReservation), true)));
     }
 
     private Decision move(RuleContext context, Reservation from, LibraryCommand.Move command) {
@@ -153,10 +152,8 @@ final class ReservationChangeRules {
         if (refusal.isPresent()) {
             return Decision.of(refusal.get());
         }
-        Reservation target = PartyRules.applyRulesOfNewSeat(
-                context,
-                continueAtNewSeat(context, from, ReservationRules.newReservation(context, targetSeat, request)),
-                false);
+        Reservation target = Parties.applyRulesOfNewSeat(
+                context, continueAtNewSeat(context, from, NewReservations.build(context, targetSeat, request)), false);
         if (from.status() != Status.CHECKED_IN) {
             return completeMove(context, from, target);
         }

@@ -1,6 +1,5 @@
 package dlsms.core.rules;
 
-import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
@@ -8,7 +7,6 @@ import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Reservation.Status;
-import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.Seat;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Behaviour;
@@ -48,8 +46,8 @@ final class ReservationRules {
     Decision reserve(RuleContext baseContext, LibraryCommand.Reserve command, SeatRequest request) {
         RuleContext context = baseContext.forSlot(request.slot());
         return check(context, command.seat(), request).map(Decision::of).orElseGet(() -> {
-            Reservation reservation = PartyRules.withPartyAndAnswer(
-                    context, newReservation(context, command.seat(), request), command.party());
+            Reservation reservation = Parties.withPartyAndAnswer(
+                    context, NewReservations.build(context, command.seat(), request), command.party());
             Optional<Outcome.Rejected> overdueRefusal =
                     command.late() ? Optional.empty() : checkNotOverdue(context, reservation);
             return overdueRefusal
@@ -89,13 +87,13 @@ final class ReservationRules {
             SeatRequest request = requestFor
                     .apply(context.effectiveSlot(item.seat(), item.slot()))
                     .withUncommitted(created);
-            Reservation next = newReservation(context, item.seat(), request);
+            Reservation next = NewReservations.build(context, item.seat(), request);
             Optional<Outcome.Rejected> refused =
                     check(context, item.seat(), request).or(() -> checkNotOverdue(context, next));
             if (refused.isPresent()) {
                 return Decision.of(refused.get().withItem(created.size() + 1));
             }
-            created.add(PartyRules.withPartyAndAnswer(context, next, command.party()));
+            created.add(Parties.withPartyAndAnswer(context, next, command.party()));
         }
         if (context.has(Behaviour.RESERVATION_SERIES) && created.size() > 1) {
             Optional<ReservationId> series = Optional.of(created.getFirst().id());
@@ -104,32 +102,6 @@ final class ReservationRules {
         return new Decision(
                 new Outcome.ReservedSeveral(List.copyOf(created)),
                 creationEvents(context, Cause.RESERVED, created, new PartialDecision()));
-    }
-
-    /** Builds the reservation for a request, without checking it. */
-    static Reservation newReservation(RuleContext context, SeatId id, SeatRequest request) {
-        boolean needsNoCheckIn = context.state().rules().isSet(BookingRule.NO_CHECK_IN)
-                && context.state()
-                        .seat(id)
-                        .filter(seat -> context.forSlot(request.slot())
-                                .rules(seat, request.user())
-                                .isEnabled(BookingRule.NO_CHECK_IN))
-                        .isPresent();
-        return new Reservation(
-                new ReservationId(context.state().lastIds().reservation()
-                        + 1
-                        + request.uncommittedReservations().size()),
-                request.user(),
-                id,
-                request.slot(),
-                Status.CONFIRMED,
-                context.now(),
-                Optional.empty(),
-                context.state()
-                        .seat(id)
-                        .flatMap(seat -> BookingRuleChecks.checkInDeadline(
-                                context.forSlot(request.slot()), seat, request.user(), request.slot())),
-                needsNoCheckIn ? ReservationDetails.DEFAULT.withNoCheckIn(true) : ReservationDetails.DEFAULT);
     }
 
     /** Returns the events that add new reservations and end the offers that they accept. */
@@ -161,7 +133,7 @@ final class ReservationRules {
     Decision checkIn(RuleContext context, LibraryCommand.CheckIn command) {
         var statusCheck = new StatusCheck(Refusal.CANNOT_CHECK_IN, status -> !status.isOpen());
         return checkAndChange(
-                context, command.reservation(), statusCheck, room -> PartyRules.isByGuest(context, room), found -> {
+                context, command.reservation(), statusCheck, room -> PartyChecks.isByGuest(context, room), found -> {
                     if (found.isAway()) {
                         return endBreak(context, found, command.proof());
                     }
@@ -233,7 +205,7 @@ final class ReservationRules {
             return Decision.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected());
         }
         Optional<Proof> proof = ProofRules.strongestProof(context, reservation, suppliedProof);
-        Optional<Outcome.Rejected> refused = PartyRules.checkNotPending(context, reservation)
+        Optional<Outcome.Rejected> refused = PartyChecks.checkNotPending(context, reservation)
                 .or(() -> ProofRules.check(context, reservation, proof));
         if (refused.isPresent()) {
             return Decision.of(refused.get());

@@ -218,7 +218,7 @@ final class SeatChangeRules {
                         .findFirst();
         return replacementSeat
                 .map(seat -> changeRules.continueAtNewSeat(
-                        context, from, ReservationRules.newReservation(context, seat.id(), request)))
+                        context, from, NewReservations.build(context, seat.id(), request)))
                 // A user who is on a break returns to the new seat, with the same deadline.
                 .map(target -> from.isAway() ? target.withCheckInDeadline(from.checkInDeadline()) : target);
     }

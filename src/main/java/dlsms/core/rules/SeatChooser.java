@@ -92,7 +92,7 @@ final class SeatChooser {
      */
     static Optional<Seat> findReplacement(RuleContext context, Reservation from, Predicate<Seat> isUsable) {
         Seat currentSeat = context.seatOf(from);
-        if (PartyRules.isEnabledOnAnyDay(context, from, BookingRule.APPROVAL_HOURS)) {
+        if (PartyChecks.isEnabledOnAnyDay(context, from, BookingRule.APPROVAL_HOURS)) {
             return Optional.empty();
         }
         var equivalentPreference = new SeatPreference(

@@ -208,7 +208,7 @@ final class SeatProblemRules {
                 : findLegacyReplacement(context, context.seatOf(from), isFree);
         return replacementSeat
                 .map(seat -> changeRules.continueAtNewSeat(
-                        context, from, ReservationRules.newReservation(context, seat.id(), request)))
+                        context, from, NewReservations.build(context, seat.id(), request)))
                 .map(target -> changeRules.completeMove(context, from, target, partial))
                 .orElseGet(() -> Decision.of(new Outcome.Changed(from)));
     }

@@ -89,7 +89,7 @@ final class SeatRestorationRules {
             return Optional.empty();
         }
         Reservation replacement = Stays.asContinuation(
-                        context, original, ReservationRules.newReservation(context, original.seat(), request))
+                        context, original, NewReservations.build(context, original.seat(), request))
                 .checkedInAt(context.now(), Optional.of(arrival.proof()));
         // The user gets the same seat back, so copy their problem report. With the report, they can still leave without
         // a penalty.

@@ -64,7 +64,7 @@ final class SimultaneousSeatLimit {
     /** Returns the other meetings in the slot that the user has confirmed as a guest. */
     private static List<HeldSeat> seatsHeldAsGuest(BookingAttempt attempt, Slot slot) {
         RuleContext context = attempt.context();
-        return GuestChecks.confirmedMeetings(attempt)
+        return attempt.confirmedMeetings()
                 .filter(room -> room.slot().overlaps(slot)
                         && room.slot().end().isAfter(attempt.now())
                         && !attempt.request().isSameStay(room))

@@ -2,7 +2,6 @@ package dlsms.core.rules;
 
 import dlsms.core.model.Actor;
 import dlsms.core.model.BookingRule;
-import dlsms.core.model.BookingRules;
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.Reservation;
@@ -76,17 +75,6 @@ final class StaffRights {
     }
 
     /**
-     * Returns whether a staff member with these rights may ignore a place's booking rules when reserving for
-     * themselves.
-     */
-    static boolean isExempt(Rights rights, BookingRules rules) {
-        String branch = rules.scope().branch();
-        return rights.has(Permission.DESK)
-                && (branch.isEmpty() || rights.appliesTo(branch))
-                && (rights.has(Permission.MANAGE) || !rules.isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF));
-    }
-
-    /**
      * Returns whether the command concerns the user's own seat, in a place where they are not exempt from the rules.
      */
     private boolean isBoundByRules(
@@ -94,7 +82,7 @@ final class StaffRights {
         return state.rules().isSet(BookingRule.LIMITS_FOR_DESK_STAFF)
                 && new OwnSeatRuleLookup(state, user, now, pastReservations)
                         .rulesOf(command)
-                        .anyMatch(rules -> !isExempt(rights, rules));
+                        .anyMatch(rules -> !BookingRuleChecks.isExempt(rights, rules));
     }
 
     /**

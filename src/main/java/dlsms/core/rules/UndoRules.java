@@ -60,10 +60,10 @@ final class UndoRules {
     private Decision resume(RuleContext context, Reservation old, Slot remainder, Optional<Proof> suppliedProof) {
         var request = SeatRequest.replacing(BookingPath.UNDO, old, remainder);
         Reservation continuation =
-                Stays.asContinuation(context, old, ReservationRules.newReservation(context, old.seat(), request));
+                Stays.asContinuation(context, old, NewReservations.build(context, old.seat(), request));
         continuation = continuation.with(continuation.details().with(withoutErasedGuests(context, old.party())));
         if (context.has(Behaviour.CONTINUATION_CHECKS) && old.checkedIn().isEmpty()) {
-            continuation = PartyRules.recountConfirmations(context, continuation);
+            continuation = Parties.recountConfirmations(context, continuation);
         }
         Optional<Proof> proof = ProofRules.strongestProof(context, continuation, suppliedProof);
         Reservation resumed = old.checkedIn().isPresent()
