@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -51,17 +52,26 @@ final class DailyDraw {
     private final RuleContext context;
     private final LibraryState state;
     private final AnySeatRules anySeatRules;
+    private final BiConsumer<Decision, Consumer<LibraryEvent>> applyWithFollowUps;
     private final Consumer<LibraryEvent> eventSink;
     private final List<LibraryEvent> appliedEvents = new ArrayList<>();
     private final OpenTimes openTimes;
     private DrawResult totals;
     private Optional<DrawParties> parties = Optional.empty();
 
-    /** @param eventSink applies an event to the state */
-    DailyDraw(RuleContext context, AnySeatRules anySeatRules, Consumer<LibraryEvent> eventSink) {
+    /**
+     * @param applyWithFollowUps passes a decision's events, and all that follow from them, to a sink
+     * @param eventSink applies an event to the state
+     */
+    DailyDraw(
+            RuleContext context,
+            AnySeatRules anySeatRules,
+            BiConsumer<Decision, Consumer<LibraryEvent>> applyWithFollowUps,
+            Consumer<LibraryEvent> eventSink) {
         this.context = context;
         this.state = context.state();
         this.anySeatRules = anySeatRules;
+        this.applyWithFollowUps = applyWithFollowUps;
         this.openTimes = new OpenTimes(context);
         this.eventSink = eventSink.andThen(appliedEvents::add);
     }
@@ -229,7 +239,7 @@ final class DailyDraw {
         if (state.waitlistOf(entry.user()).isEmpty() && !takesOfferedSeat(decision)) {
             decision.events().forEach(eventSink); // no waitlist entry or offer is affected
         } else {
-            SpanOffers.apply(state, context.now(), decision, eventSink);
+            applyWithFollowUps.accept(decision, eventSink);
         }
         setPriority(entry, priorityAfter(effectiveEntry, decision.outcome()));
         scheduleNextOccurrence(entry, effectiveEntry);

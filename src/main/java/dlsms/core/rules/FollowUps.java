@@ -122,8 +122,7 @@ final class FollowUps {
                 .filter(end::isAfter);
         Stream.concat(Stream.of(context.now()), reservationEnds)
                 .toList()
-                .forEach(from ->
-                        SeatChangeRules.offerFreeTime(context, seat, from).forEach(this::apply));
+                .forEach(from -> OfferRules.offerFreeTime(context, seat, from).forEach(this::apply));
     }
 
     private void recordMissedMeeting(Reservation room, UserId guest) {

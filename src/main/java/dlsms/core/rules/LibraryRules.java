@@ -67,8 +67,9 @@ public final class LibraryRules {
         this.catalogueRules = new CatalogueRules(policy);
         this.waitlistRules = new WaitlistRules(policy);
         var deadlines = new DeadlineExtensions(policy);
-        this.tickRules = new TickRules(policy, deadlines);
-        this.reservationRules = new ReservationRules(policy, pastReservations, tickRules);
+        var dueDeadlines = new DueDeadlines(policy, deadlines);
+        this.tickRules = new TickRules(policy, deadlines, dueDeadlines);
+        this.reservationRules = new ReservationRules(policy, pastReservations, dueDeadlines);
         this.anySeatRules = new AnySeatRules(reservationRules, waitlistRules);
         this.attendanceRules = new AttendanceRules(reservationRules);
         this.changeRules = new ReservationChangeRules(policy, reservationRules);
@@ -83,7 +84,7 @@ public final class LibraryRules {
         this.accountLinkRules = new AccountLinkRules(policy);
         this.staffRights = new StaffRights(pastReservations);
         this.presenceRules = new PresenceRules(new ArrivalRules(policy, reservationRules, deadlines));
-        this.partyRules = new PartyRules(reservationRules, tickRules, deadlines);
+        this.partyRules = new PartyRules(reservationRules, dueDeadlines, deadlines);
         this.loanRules = new LoanRules(policy);
         this.allocationRules = new AllocationRules(policy);
     }
@@ -124,8 +125,13 @@ public final class LibraryRules {
             Decision decision,
             Consumer<LibraryEvent> eventSink) {
         return command instanceof DrawCommand.ServeDraw(long seed) && decision.outcome() instanceof Outcome.Done
-                ? new DailyDraw(new RuleContext(state, Actor.SYSTEM, now), anySeatRules, eventSink).processBatch(seed)
-                : SpanOffers.apply(state, now, decision, eventSink);
+                ? new DailyDraw(
+                                new RuleContext(state, Actor.SYSTEM, now),
+                                anySeatRules,
+                                (next, sink) -> DecisionApplier.apply(state, now, next, sink),
+                                eventSink)
+                        .processBatch(seed)
+                : DecisionApplier.apply(state, now, decision, eventSink);
     }
 
     private static RuleContext contextForReservation(RuleContext context, LibraryCommand command) {
@@ -183,7 +189,7 @@ public final class LibraryRules {
             case LibraryCommand.SetCode code -> CredentialRules.issueSignInCode(context, code);
             case LibraryCommand.ImportUsers users -> importRules.importUsers(context, users);
             case LibraryCommand.ImportSeats seats -> importRules.importSeats(context, seats);
-            case LibraryCommand.ChangeUser change -> UserRules.change(context, change);
+            case LibraryCommand.ChangeUser change -> UserChangeRules.change(context, change);
             case LibraryCommand.SetOpeningHours hours -> OpeningHoursRules.setHours(context, hours);
             case LibraryCommand.SetTexts set -> CustomTextRules.set(context, set);
             case LibraryCommand.SetPicture set -> PictureRules.set(context, set);

@@ -198,7 +198,7 @@ final class LoanDraft {
         List<LibraryEvent> allEvents = new ArrayList<>(events);
         for (LibraryEvent.Changed seat : seats) {
             allEvents.add(seat);
-            allEvents.addAll(SeatChangeRules.withdrawOffers(context, (Seat) seat.record()));
+            allEvents.addAll(OfferWithdrawals.withdrawOffers(context, (Seat) seat.record()));
         }
         return List.copyOf(allEvents);
     }

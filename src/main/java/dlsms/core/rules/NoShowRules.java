@@ -6,6 +6,8 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Penalties;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.QuotaPeriod;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
@@ -41,9 +43,7 @@ final class NoShowRules {
                         && !reservation.party().confirmedLate()
                         && !context.seatOf(reservation)
                                 .hasOpenReport(new Slot(reservation.slot().start(), context.now()));
-        return isMissed
-                && !Stays.isExcused(context, reservation)
-                && !ProofRules.wereScreensOffline(context, reservation);
+        return isMissed && !Stays.isExcused(context, reservation) && !wereScreensOffline(context, reservation);
     }
 
     private static boolean isLateReturn(RuleContext context, Reservation away) {
@@ -52,8 +52,8 @@ final class NoShowRules {
         }
         boolean isUnusable = away.details().problem().isPresent() && context.has(Behaviour.SEAT_REPORTS);
         boolean isLeftToGuests = away.party().guestLeftLast()
-                || away.isReportedEmpty() && PartyPresence.hostLeftBeforeGuests(context, away)
-                || RemovedGuests.excusesHost(context, away);
+                || away.isReportedEmpty() && HostDepartures.hostLeftBeforeGuests(context, away)
+                || HostDepartures.excusesHost(context, away);
         if (isUnusable || isLeftToGuests) {
             return false;
         }
@@ -160,7 +160,7 @@ final class NoShowRules {
                 && !context.now().isBefore(open.slot().start())
                 && context.actor().user().equals(open.user())
                 && !Stays.isExcused(context, open)
-                && !ProofRules.wereScreensOffline(context, open);
+                && !wereScreensOffline(context, open);
     }
 
     /** Withdraws the no-show of a late cancellation when the cancellation is undone. */
@@ -249,5 +249,17 @@ final class NoShowRules {
                         .filter(each -> !suspended.pausedUntil().equals(Optional.of(each.end())))
                         .toList(),
                 List.of());
+    }
+
+    /** Returns whether the area's screens were off while the user needed a code to check in or return. */
+    static boolean wereScreensOffline(RuleContext context, Reservation missed) {
+        return PresenceRequirement.of(context.rules(missed)) == PresenceRequirement.CODE
+                && context.state()
+                        .places()
+                        .details()
+                        .get(Scope.of(context.seatOf(missed)))
+                        .flatMap(PlaceDetails::screenOutage)
+                        .filter(outage -> outage.overlaps(new Slot(missed.slot().start(), context.now())))
+                        .isPresent();
     }
 }

@@ -16,6 +16,7 @@ import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -252,5 +253,20 @@ final class OfferRules {
                         seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holdMinutes.isPresent()));
         return LibraryEvent.WaiterNotified.of(
                 waiter, waiter.withNotifiedAt(context.now()).with(offer), seat.id(), DEFAULT_MESSAGE);
+    }
+
+    /** Offers a free seat to the waitlist, from a moment until its next reservation or closure. */
+    static List<LibraryEvent> offerFreeTime(RuleContext context, Seat seat, Instant from) {
+        Stream<Slot> upcomingPeriods = Stream.concat(
+                context.state().schedule(seat.id()).stream()
+                        .flatMap(schedule -> schedule.reservationsEndingAfter(from, 1).stream())
+                        .map(Reservation::slot),
+                seat.details()
+                        .unavailablePeriods()
+                        .filter(closed -> closed.start().isAfter(from)));
+        Instant end =
+                upcomingPeriods.map(Slot::start).min(Comparator.naturalOrder()).orElse(Instant.MAX);
+        Instant latestEnd = from.plus(context.state().policy().reservationMax());
+        return OfferRules.offerReopenedSeat(context, seat, new Slot(from, end.isBefore(latestEnd) ? end : latestEnd));
     }
 }

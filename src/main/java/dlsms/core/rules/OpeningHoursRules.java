@@ -85,11 +85,11 @@ final class OpeningHoursRules {
         return context.state().seats().stream()
                 .filter(seat -> after.scope().contains(seat)
                         && !context.state().offersOf(seat.id()).isEmpty())
-                .flatMap(seat -> SeatChangeRules.withdrawOffers(
+                .flatMap(seat -> OfferWithdrawals.withdrawOffers(
                         context,
                         seat.id(),
                         (entry, remainingSlot) ->
-                                SeatChangeRules.isOfferUnusable(newCalendars.at(seat), entry, remainingSlot))
+                                OfferWithdrawals.isOfferUnusable(newCalendars.at(seat), entry, remainingSlot))
                         .stream())
                 .toList();
     }

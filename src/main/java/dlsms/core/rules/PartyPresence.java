@@ -90,26 +90,9 @@ final class PartyPresence {
      * so that the host is not penalized.
      */
     static Optional<LibraryEvent> onReportedEmpty(RuleContext context, Reservation room) {
-        return hostLeftBeforeGuests(context, room)
+        return HostDepartures.hostLeftBeforeGuests(context, room)
                 ? eventIfChanged(room, room.withGuestLeftLast(true))
                 : Optional.empty();
-    }
-
-    /**
-     * Returns whether the host has left while a guest stayed. A guest has stayed if they are still present, or passed a
-     * gate no earlier than the host's exit.
-     */
-    static boolean hostLeftBeforeGuests(RuleContext context, Reservation room) {
-        if (!KnownPresence.isTracked(context, room) || !KnownPresence.hasLeft(context, room, room.user())) {
-            return false;
-        }
-        Instant exitTime =
-                KnownPresence.lastPassage(context, room.user()).orElseThrow().time();
-        return room.party().confirmedGuests().stream()
-                .anyMatch(guest -> KnownPresence.hasProofOfPresence(context, room, guest)
-                        || KnownPresence.lastPassage(context, guest)
-                                .filter(latest -> !latest.time().isBefore(exitTime))
-                                .isPresent());
     }
 
     /**

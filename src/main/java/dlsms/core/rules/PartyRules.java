@@ -18,12 +18,12 @@ import java.util.Optional;
 /** Rules for changing a party, answering an invitation, and approving a room. */
 final class PartyRules {
     private final ReservationRules reservationRules;
-    private final TickRules tickRules;
+    private final DueDeadlines dueDeadlines;
     private final DeadlineExtensions deadlineExtensions;
 
-    PartyRules(ReservationRules reservationRules, TickRules tickRules, DeadlineExtensions deadlineExtensions) {
+    PartyRules(ReservationRules reservationRules, DueDeadlines dueDeadlines, DeadlineExtensions deadlineExtensions) {
         this.reservationRules = reservationRules;
-        this.tickRules = tickRules;
+        this.dueDeadlines = dueDeadlines;
         this.deadlineExtensions = deadlineExtensions;
     }
 
@@ -83,7 +83,7 @@ final class PartyRules {
         return context.state()
                 .reservation(command.reservation())
                 .filter(each -> each.party().findGuest(guest).isPresent())
-                .map(each -> tickRules.applyDueDeadlines(context, each))
+                .map(each -> dueDeadlines.applyDueDeadlines(context, each))
                 .map(current -> current.prependEventsTo(answerIncludingSeries(context, command, current.reservation())))
                 .orElseGet(() -> Decision.of(Refusal.NOT_INVITED.rejected()));
     }
@@ -100,7 +100,7 @@ final class PartyRules {
             return firstDecision;
         }
         List<LibraryEvent> events = new ArrayList<>(firstDecision.events());
-        for (TickRules.UpToDateReservation other : restOfSeries(context, named)) {
+        for (DueDeadlines.UpToDateReservation other : restOfSeries(context, named)) {
             Reservation room = other.reservation();
             if (room.party().awaitsAnswerOf(command.guest())) {
                 events.addAll(other.prependEventsTo(
@@ -112,10 +112,10 @@ final class PartyRules {
     }
 
     /** Returns the series' other open reservations. Those whose deadline has passed are left to the next tick. */
-    private List<TickRules.UpToDateReservation> restOfSeries(RuleContext context, Reservation named) {
+    private List<DueDeadlines.UpToDateReservation> restOfSeries(RuleContext context, Reservation named) {
         return context.state().reservationsOf(named.user()).stream()
                 .filter(each -> each.isInSeriesWith(named) && !each.id().equals(named.id()))
-                .map(each -> tickRules.applyDueDeadlines(context, each))
+                .map(each -> dueDeadlines.applyDueDeadlines(context, each))
                 .filter(current -> current.reservation().status().isOpen())
                 .toList();
     }
@@ -158,9 +158,9 @@ final class PartyRules {
             Decision firstDecision = applyApproval(context, found, command.approved(), partial);
             List<LibraryEvent> events = new ArrayList<>(firstDecision.events());
             String branch = context.seatOf(found).branch();
-            List<TickRules.UpToDateReservation> others =
+            List<DueDeadlines.UpToDateReservation> others =
                     command.wholeSeries() ? restOfSeries(context, found) : List.of();
-            for (TickRules.UpToDateReservation other : others) {
+            for (DueDeadlines.UpToDateReservation other : others) {
                 Reservation room = other.reservation();
                 if (room.awaitsApproval() && context.seatOf(room).branch().equals(branch)) {
                     events.addAll(other.prependEventsTo(

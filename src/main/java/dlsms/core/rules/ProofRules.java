@@ -11,7 +11,6 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Proof;
-import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.Optional;
@@ -146,17 +145,5 @@ public final class ProofRules {
                 .filter(old -> isSameBranch && requiredProof(context, target).accepts(old))
                 .or(() -> strongestProof(context, target, suppliedProof));
         return target.with(target.details().withProof(proof));
-    }
-
-    /** Returns whether the area's screens were off while the user needed a code to check in or return. */
-    static boolean wereScreensOffline(RuleContext context, Reservation missed) {
-        return PresenceRequirement.of(context.rules(missed)) == PresenceRequirement.CODE
-                && context.state()
-                        .places()
-                        .details()
-                        .get(Scope.of(context.seatOf(missed)))
-                        .flatMap(PlaceDetails::screenOutage)
-                        .filter(outage -> outage.overlaps(new Slot(missed.slot().start(), context.now())))
-                        .isPresent();
     }
 }

@@ -78,7 +78,7 @@ final class RemovedGuests {
         Optional<Instant> breakStart = isOnBreak(room)
                 ? LocalDayRules.breakLength(context, room, context.now()).map(deadline::minus)
                 : Optional.empty();
-        return withLatestHostPassage(
+        return HostDepartures.withLatestHostPassage(
                 context, room, removal.withHostLeft(removal.hostLeft().or(() -> breakStart)));
     }
 
@@ -88,14 +88,6 @@ final class RemovedGuests {
                 .guestRemoval()
                 .map(removal -> withRemoval(room, removal.withHostLeft(Optional.of(exit))))
                 .orElse(room);
-    }
-
-    /** Returns whether the passages reported so far show that a removed guest was still present when the host left. */
-    static boolean excusesHost(RuleContext context, Reservation room) {
-        return room.party()
-                .guestRemoval()
-                .filter(removal -> withLatestHostPassage(context, room, removal).waivesHostPenalty())
-                .isPresent();
     }
 
     /**
@@ -125,11 +117,13 @@ final class RemovedGuests {
                     room,
                     passage.entered()
                             ? withGuestEntry(context, storedRemoval, user, passage)
-                            : withHostExit(context, room, storedRemoval, passage));
+                            : HostDepartures.withHostExit(context, room, storedRemoval, passage));
             if (context.state().reservation(room.id()).isPresent()) {
                 PartyPresence.eventIfChanged(room, after).ifPresent(events::add);
             }
-            if (!room.status().isOpen() && !excusesHost(context, room) && excusesHost(context, after)) {
+            if (!room.status().isOpen()
+                    && !HostDepartures.excusesHost(context, room)
+                    && HostDepartures.excusesHost(context, after)) {
                 NoShowRules.withdrawNoShow(context, room, partial).ifPresent(events::add);
             }
         }
@@ -149,28 +143,6 @@ final class RemovedGuests {
                 .map(Passage::time)
                 .filter(removal.time()::isAfter)
                 .orElse(removal.time()));
-    }
-
-    private static GuestRemoval withLatestHostPassage(RuleContext context, Reservation room, GuestRemoval removal) {
-        return KnownPresence.lastPassage(context, room.user())
-                .map(latestPassage -> withHostExit(context, room, removal, latestPassage))
-                .orElse(removal);
-    }
-
-    /**
-     * Returns {@code removal} updated with the host's exit time, if the passage shows that the host left before the
-     * guest was removed.
-     */
-    private static GuestRemoval withHostExit(
-            RuleContext context, Reservation room, GuestRemoval removal, Passage passage) {
-        boolean hasHostLeft = KnownPresence.isInSameBranch(context, room, passage)
-                ? !passage.entered()
-                : removal.hostLeft().isEmpty();
-        return hasHostLeft
-                        && KnownPresence.isDuringStay(context, room, passage)
-                        && passage.time().isBefore(removal.time())
-                ? removal.withHostLeft(Optional.of(passage.time()))
-                : removal;
     }
 
     private static Reservation withRemoval(Reservation room, GuestRemoval removal) {

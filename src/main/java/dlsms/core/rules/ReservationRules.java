@@ -28,13 +28,13 @@ final class ReservationRules {
 
     private final Policy policy;
     private final Function<ReservationId, Optional<Reservation>> pastReservations;
-    private final TickRules tickRules;
+    private final DueDeadlines dueDeadlines;
 
     ReservationRules(
-            Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations, TickRules tickRules) {
+            Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations, DueDeadlines dueDeadlines) {
         this.policy = policy;
         this.pastReservations = pastReservations;
-        this.tickRules = tickRules;
+        this.dueDeadlines = dueDeadlines;
     }
 
     Decision reserve(RuleContext context, LibraryCommand.Reserve command) {
@@ -283,7 +283,7 @@ final class ReservationRules {
         if (!context.actor().mayActFor(reservation.user()) && !allowsNonOwner.test(reservation)) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
-        TickRules.UpToDateReservation current = tickRules.applyDueDeadlines(context, reservation);
+        DueDeadlines.UpToDateReservation current = dueDeadlines.applyDueDeadlines(context, reservation);
         Status status = current.reservation().status();
         return current.prependEventsTo(
                 statusCheck.isForbidden().test(status)

@@ -1,6 +1,5 @@
 package dlsms.core.rules;
 
-import dlsms.core.hours.Calendar;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
@@ -8,14 +7,12 @@ import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
-import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.state.Capacity;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.LoanBook;
 import dlsms.core.model.value.Behaviour;
-import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -23,9 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Changes seats. {@link Displacement} decides what happens to their reservations. */
 final class SeatChangeRules {
@@ -77,7 +72,7 @@ final class SeatChangeRules {
                         : displacement.createEvents());
         events.add(LibraryEvent.Changed.updated(Cause.SEAT_CHANGED, before, after));
         events.addAll(notifyLoanHolders(context, before, after));
-        events.addAll(withdrawOffers(context, after));
+        events.addAll(OfferWithdrawals.withdrawOffers(context, after));
         events.addAll(offerIfReopened(context, before, after));
         return new Decision(new Outcome.Changed(after), List.copyOf(events));
     }
@@ -132,65 +127,9 @@ final class SeatChangeRules {
     private static List<LibraryEvent> offerIfReopened(RuleContext context, Seat before, Seat after) {
         Instant now = context.now();
         var moment = new Slot(now, now.plus(1, ChronoUnit.MICROS));
-        return before.isClosed(moment) && !after.isClosed(moment) ? offerFreeTime(context, after, now) : List.of();
-    }
-
-    /** Offers a free seat to the waitlist, from a moment until its next reservation or closure. */
-    static List<LibraryEvent> offerFreeTime(RuleContext context, Seat seat, Instant from) {
-        Stream<Slot> upcomingPeriods = Stream.concat(
-                context.state().schedule(seat.id()).stream()
-                        .flatMap(schedule -> schedule.reservationsEndingAfter(from, 1).stream())
-                        .map(Reservation::slot),
-                seat.details()
-                        .unavailablePeriods()
-                        .filter(closed -> closed.start().isAfter(from)));
-        Instant end =
-                upcomingPeriods.map(Slot::start).min(Comparator.naturalOrder()).orElse(Instant.MAX);
-        Instant latestEnd = from.plus(context.state().policy().reservationMax());
-        return OfferRules.offerReopenedSeat(context, seat, new Slot(from, end.isBefore(latestEnd) ? end : latestEnd));
-    }
-
-    /** Withdraws the offers of a seat that has been closed. Their users keep their positions on the waitlist. */
-    static List<LibraryEvent> withdrawOffers(RuleContext context, Seat changedSeat) {
-        boolean hoursDiffer = context.has(Behaviour.AREA_CHANGE_APPLIES_HOURS)
-                && context.state()
-                        .seat(changedSeat.id())
-                        .filter(old -> context.calendar(old) != context.calendar(changedSeat))
-                        .isPresent();
-        return withdrawOffers(
-                context,
-                changedSeat.id(),
-                (entry, remainder) -> hoursDiffer && isOfferUnusable(context.calendar(changedSeat), entry, remainder)
-                        || (entry.requestedPeriod().isPresent()
-                                ? changedSeat.isClosed(remainder)
-                                : changedSeat.isClosedThroughout(remainder)));
-    }
-
-    /** Returns whether the opening hours prevent the user from taking the remaining time of an offer. */
-    static boolean isOfferUnusable(Calendar hours, WaitlistEntry entry, Slot remainder) {
-        return hours.openUntil(remainder.start(), remainder.end())
-                .isBefore(
-                        entry.requestedPeriod().isPresent()
-                                ? remainder.end()
-                                : remainder.start().plusNanos(1));
-    }
-
-    /**
-     * Withdraws offers of a seat.
-     *
-     * @param isUnusable whether the remaining time of an entry's offer is no longer available
-     */
-    static List<LibraryEvent> withdrawOffers(
-            RuleContext context, SeatId seat, BiPredicate<WaitlistEntry, Slot> isUnusable) {
-        return context.state().offersOf(seat).stream()
-                .filter(entry -> {
-                    Slot offeredSlot = entry.offer().orElseThrow().slot();
-                    return offeredSlot.end().isAfter(context.now())
-                            && isUnusable.test(entry, context.remainingSlot(offeredSlot));
-                })
-                .<LibraryEvent>map(entry -> LibraryEvent.Changed.updated(
-                        Cause.OFFER_OVER, entry, OfferRules.requeue(context.state(), entry)))
-                .toList();
+        return before.isClosed(moment) && !after.isClosed(moment)
+                ? OfferRules.offerFreeTime(context, after, now)
+                : List.of();
     }
 
     /**

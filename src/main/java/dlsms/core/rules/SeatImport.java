@@ -57,7 +57,7 @@ final class SeatImport {
     /** Returns the import's decision. Call it after all rows have been accepted. */
     Decision decision() {
         return changes.toDecision(changedSeats.stream()
-                .flatMap(number -> SeatChangeRules.withdrawOffers(context, seatsByNumber.get(number)).stream())
+                .flatMap(number -> OfferWithdrawals.withdrawOffers(context, seatsByNumber.get(number)).stream())
                 .toList());
     }
 

@@ -1,7 +1,6 @@
 package dlsms.core.rules;
 
 import dlsms.core.hours.Hours;
-import dlsms.core.model.Actor;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
 import dlsms.core.model.CustomTexts;
@@ -55,53 +54,12 @@ final class SpanOffers {
     private final SortedMap<Scope, SortedMap<Slot, Boolean>> isOpenCache = new TreeMap<>(); // whether an area is open
     private final SortedMap<Scope, SortedMap<Slot, Boolean>> hasWaitersCache = new TreeMap<>(); // whether anybody waits
 
-    private SpanOffers(RuleContext context) {
+    SpanOffers(RuleContext context) {
         this.context = context;
     }
 
-    /**
-     * Applies a decision's events to the state, and then the changes that follow from them. Finally notifies waiting
-     * users who can no longer get a seat, and those for whom one is now free.
-     *
-     * @param eventSink applies an event to the state
-     * @return the same outcome, with all events that were applied
-     */
-    static Decision apply(LibraryState state, Instant now, Decision baseDecision, Consumer<LibraryEvent> eventSink) {
-        var context = new RuleContext(state, Actor.SYSTEM, now);
-        var unsatisfiableEntries = UnsatisfiableWaitlistEntries.captureBefore(context, baseDecision.events());
-        DisplacedRequests displacedRequests = DisplacedRequests.of(state, now, baseDecision.events());
-        baseDecision.events().forEach(eventSink);
-        Decision decision = baseDecision
-                .followedBy(displacedRequests.apply(eventSink))
-                .followedBy(FollowUps.apply(context, baseDecision.events(), eventSink));
-        List<LibraryEvent> unsatisfiableEvents = unsatisfiableEntries.createEvents();
-        unsatisfiableEvents.forEach(eventSink);
-        List<LibraryEvent> reviewEvents = WaitlistReview.apply(context, decision.events(), eventSink);
-        if (unsatisfiableEvents.isEmpty()
-                && reviewEvents.isEmpty()
-                && !state.waitlist().hasPeriodEntries()) {
-            return decision;
-        }
-        List<LibraryEvent> allEvents = new ArrayList<>(decision.events());
-        allEvents.addAll(unsatisfiableEvents);
-        allEvents.addAll(reviewEvents);
-        var offers = new SpanOffers(context);
-        List<LibraryEvent> notified = offers.notifyWaiters(
-                Stream.concat(decision.events().stream(), reviewEvents.stream()).toList(), eventSink);
-        allEvents.addAll(notified);
-        // Review the offers again. A user may have to move a reservation to accept an earlier offer, and a new offer to
-        // somebody else may now hold time that this move needs. Only one extra pass is made, so that the process
-        // terminates.
-        List<LibraryEvent> withdrawalEvents = WaitlistReview.apply(context, notified, eventSink);
-        if (!withdrawalEvents.isEmpty()) {
-            allEvents.addAll(withdrawalEvents);
-            allEvents.addAll(offers.notifyWaiters(withdrawalEvents, eventSink));
-        }
-        return new Decision(decision.outcome(), List.copyOf(allEvents));
-    }
-
     /** Makes and applies the offers that follow from these changes. */
-    private List<LibraryEvent> notifyWaiters(List<LibraryEvent> changes, Consumer<LibraryEvent> eventSink) {
+    List<LibraryEvent> notifyWaiters(List<LibraryEvent> changes, Consumer<LibraryEvent> eventSink) {
         changes.forEach(event -> event.recordChange().ifPresent(this::collectChange));
         changes.forEach(this::removeSeatIfNotified);
         recheckPreviousHolders();

@@ -18,7 +18,6 @@ import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.TypedText;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -37,45 +36,6 @@ final class UserRules {
             case LibraryCommand.Subscribe subscribe -> subscribe(context, subscribe);
             case LibraryCommand.MarkAddress mark -> setBounceStatus(context, mark);
         };
-    }
-
-    static Decision change(RuleContext context, LibraryCommand.ChangeUser command) {
-        // Staff can't block or demote themselves, so somebody can always restore rights.
-        if (context.actor().user().equals(command.user()) && command.change().blocksOrDemotes()) {
-            return Decision.of(Refusal.OWN_ACCOUNT.rejected());
-        }
-        if (command.change()
-                .studentId()
-                .filter(id -> context.state().isStudentIdTaken(id, command.user()))
-                .isPresent()) {
-            return Decision.of(Refusal.STUDENT_ID_TAKEN.rejected());
-        }
-        if (command.change().assignment().stream()
-                .flatMap(assignment -> assignment.branches().stream())
-                .anyMatch(each -> context.state().places().findBranch(each).isEmpty())) {
-            return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
-        }
-        UserChange change = withResolvedBranchNames(context, command.change());
-        Optional<Outcome.Rejected> refusal =
-                context.state().user(command.user()).flatMap(user -> CredentialRules.check(context, user, change));
-        if (refusal.isPresent()) {
-            return Decision.of(refusal.get());
-        }
-        if (context.state().user(command.user()).stream()
-                .anyMatch(user -> !holdersOfNewCard(context, user, change).isEmpty())) {
-            return Decision.of(Refusal.CARD_TAKEN.rejected());
-        }
-        // Unlinking ends all sessions, because the person who was linked by mistake may be signed in.
-        Decision changed = updateUser(
-                context,
-                command.user(),
-                Cause.USER_CHANGED,
-                before -> change.unlink()
-                        ? context.signOutEverywhere(applyChange(context, change, before))
-                        : applyChange(context, change, before));
-        List<LibraryEvent> events = new ArrayList<>(changed.events());
-        changed.events().forEach(event -> events.addAll(expireOffersIfBlocked(context, event)));
-        return new Decision(changed.outcome(), List.copyOf(events));
     }
 
     /**
@@ -119,7 +79,7 @@ final class UserRules {
                 : access;
     }
 
-    private static UserChange withResolvedBranchNames(RuleContext context, UserChange change) {
+    static UserChange withResolvedBranchNames(RuleContext context, UserChange change) {
         return change.withAssignment(change.assignment()
                 .map(assignment ->
                         assignment.withBranchesRenamed(context.state().places()::resolveBranch)));
@@ -139,22 +99,6 @@ final class UserRules {
                         && !TypedText.areEquivalent(card, user.details().card())
                 ? context.state().accounts().findByCard(card)
                 : List.of();
-    }
-
-    /** Ends the offers of a user who was blocked, and offers the seats to the next waiting users. */
-    private static List<LibraryEvent> expireOffersIfBlocked(RuleContext context, LibraryEvent event) {
-        User before = (User)
-                event.recordChange().flatMap(LibraryEvent.Changed::before).orElseThrow();
-        User after = (User) event.recordChange().orElseThrow().record();
-        if (before.details().isBlocked() || !after.details().isBlocked()) {
-            return List.of();
-        }
-        var partial = new PartialDecision();
-        partial.putUser(after);
-        return context.state().waitlistOf(after.id()).stream()
-                .filter(entry -> entry.offer().isPresent())
-                .flatMap(entry -> OfferRules.expireOffer(context, entry, partial).stream())
-                .toList();
     }
 
     static Decision signOut(RuleContext context, LibraryCommand.SignOut command) {
