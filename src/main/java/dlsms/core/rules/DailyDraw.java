@@ -278,8 +278,7 @@ final class DailyDraw {
                 decision.events().stream()
                         .map(event -> event instanceof LibraryEvent.Changed changed
                                         && changed.record() instanceof Reservation won
-                                ? LibraryEvent.Changed.added(
-                                        changed.cause(), won.with(won.details().withInterrupted(true)))
+                                ? LibraryEvent.Changed.added(changed.cause(), Interruptions.afterDrawAtShortNotice(won))
                                 : event)
                         .toList());
     }

@@ -5,7 +5,6 @@ import dlsms.core.model.BookingRules;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.value.Behaviour;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,23 +105,13 @@ final class DeadlineRules {
                 : Optional.empty();
     }
 
-    /**
-     * Checks the cancellation deadline. It doesn't apply to a reservation that is pending, was interrupted, or was
-     * made after the deadline.
-     */
+    /** Refuses to give up reserved time after the cancellation deadline, unless the user has an excuse. */
     static Optional<Outcome.Rejected> checkCancelDeadline(RuleContext context, Reservation reservation) {
         return context.enforcedRules(reservation)
                 .positiveValue(BookingRule.CANCEL_BEFORE_MINUTES)
-                .filter(minutes -> {
-                    Instant cancelDeadline = reservation.slot().start().minus(Duration.ofMinutes(minutes));
-                    return reservation.status() == Reservation.Status.CONFIRMED
-                            && !reservation.isPending()
-                            && !Stays.isExcused(context, reservation)
-                            && context.now().isAfter(cancelDeadline)
-                            && !ReservationDetails.Origin.of(reservation)
-                                    .created()
-                                    .isAfter(cancelDeadline);
-                })
+                .filter(minutes -> reservation.status() == Reservation.Status.CONFIRMED
+                        && context.now().isAfter(reservation.slot().start().minus(Duration.ofMinutes(minutes)))
+                        && !Excuses.of(context, reservation).waive(Consequence.CANCELLATION_DEADLINE))
                 .map(Refusal.TOO_LATE_TO_CANCEL::rejected);
     }
 }

@@ -155,16 +155,13 @@ final class Displacement {
             } else {
                 Cause cause = shortenedReservation.isPresent() ? Cause.SHORTENED : Cause.CANCELLED;
                 events.add(LibraryEvent.Changed.updated(
-                        cause, from, markInterrupted(shortenedReservation.orElse(vacated))));
+                        cause, from, Interruptions.afterDisplacement(context, shortenedReservation.orElse(vacated))));
             }
         }
         for (Reservation each : zoneChangedReservations) {
-            // Don't mark imported reservations as interrupted: a later import can replace them only if they are
-            // unchanged.
-            boolean isInterrupted = each.status() == Reservation.Status.CONFIRMED
-                    && each.details().source().isEmpty();
+
             events.add(LibraryEvent.Changed.updated(
-                    Cause.TIME_ZONE_CHANGED, each, isInterrupted ? markInterrupted(each) : each));
+                    Cause.TIME_ZONE_CHANGED, each, Interruptions.afterTimeZoneChange(each)));
         }
         return events;
     }
@@ -197,9 +194,5 @@ final class Displacement {
         return Parties.withDeadlineForNewStart(context, reservation.withSlot(part))
                 .withCheckInDeadline(BookingRuleChecks.checkInDeadline(
                         context.forSlot(part), each.seat(), reservation.user(), part));
-    }
-
-    private Reservation markInterrupted(Reservation reservation) {
-        return reservation.with(reservation.details().withInterrupted(context.has(Behaviour.PARTIAL_DISPLACEMENT)));
     }
 }

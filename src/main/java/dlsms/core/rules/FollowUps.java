@@ -158,7 +158,8 @@ final class FollowUps {
         }
         DrawPriority priority = user.get().details().history().drawPriority();
         boolean mayResume = reservation.details().stay().resumableUntil().isPresent();
-        if (wasEndedByLibrary(cause, reservation)) {
+        if (Excuses.ofEnded(context, reservation, cause).waive(Consequence.DRAW_PRIORITY)
+                && wasHardlyUsed(reservation)) {
             setPriority(user.get(), priority.refund(reservation.stayId(), mayResume));
         } else if (cause != Cause.NO_SHOW
                 && (!mayResume || reservation.checkedIn().isPresent())) { // otherwise the stay may still resume
@@ -180,18 +181,10 @@ final class FollowUps {
         }
     }
 
-    /** Returns whether the library or a fault ended the stay before the user could benefit from it. */
-    private boolean wasEndedByLibrary(Cause cause, Reservation reservation) {
-        boolean isByLibrary = switch (cause) {
-            case CANCELLED -> reservation.details().stay().resumableUntil().isEmpty();
-            case APPROVAL_REFUSED, NOT_APPROVED, CHECK_IN_IMPOSSIBLE -> true;
-            case NO_SHOW_WITHDRAWN -> context.now().isBefore(reservation.slot().end());
-            default -> false;
-        };
+    /** Returns whether the stay ended before the user could benefit from it. */
+    private static boolean wasHardlyUsed(Reservation reservation) {
         Reservation usedPart = reservation.asCountedInReports();
-        return (isByLibrary || reservation.details().interrupted())
-                && (!usedPart.status().occupiesSeat()
-                        || usedPart.staySlot().length().compareTo(PRIORITY_REFUND_PERIOD) < 0);
+        return !usedPart.status().occupiesSeat() || usedPart.staySlot().length().compareTo(PRIORITY_REFUND_PERIOD) < 0;
     }
 
     private void apply(LibraryEvent event) {

@@ -11,6 +11,13 @@ final class HostDepartures {
 
     private HostDepartures() {}
 
+    /** Returns whether the guests were the last to use a room that is now empty. */
+    static boolean wasLeftToGuests(RuleContext context, Reservation room) {
+        return room.party().guestLeftLast()
+                || room.isReportedEmpty() && hostLeftBeforeGuests(context, room)
+                || excusesHost(context, room);
+    }
+
     /**
      * Returns whether the host has left while a guest stayed. A guest has stayed if they are still present, or passed a
      * gate no earlier than the host's exit.

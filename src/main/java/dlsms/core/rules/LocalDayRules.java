@@ -100,7 +100,7 @@ final class LocalDayRules {
             }
             int staysAllowed = countMax - countChargedStays(attempt, day);
             if (attempt.otherReservations().size() >= staysAllowed
-                    && !Stays.continuesInterruptedStay(attempt)
+                    && !Excuses.ofRequest(attempt).waive(Consequence.QUOTA)
                     && countOtherStays(attempt, day) >= staysAllowed) {
                 return Optional.of(Refusal.DAY_HAS_ENOUGH.rejected(countMax).retryableFrom(day.end()));
             }

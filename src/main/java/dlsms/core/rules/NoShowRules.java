@@ -6,8 +6,6 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Penalties;
-import dlsms.core.model.PlaceDetails;
-import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.QuotaPeriod;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
@@ -36,27 +34,14 @@ final class NoShowRules {
 
     /** Returns whether a reservation that ends for this cause counts as a no-show towards a suspension. */
     static boolean countsAsNoShow(RuleContext context, Reservation reservation, Cause cause) {
-        boolean isMissed = cause == Cause.STAYED_AWAY
-                ? isLateReturn(context, reservation)
-                : cause == Cause.NO_SHOW
-                        && !wasCreatedAfterDeadline(context, reservation)
-                        && !reservation.party().confirmedLate()
-                        && !context.seatOf(reservation)
-                                .hasOpenReport(new Slot(reservation.slot().start(), context.now()));
-        return isMissed && !Stays.isExcused(context, reservation) && !wereScreensOffline(context, reservation);
+        if (cause == Cause.STAYED_AWAY) {
+            return isLateReturnPenalized(context, reservation)
+                    && !Excuses.of(context, reservation).waive(Consequence.LATE_RETURN);
+        }
+        return cause == Cause.NO_SHOW && !Excuses.of(context, reservation).waive(Consequence.NO_SHOW);
     }
 
-    private static boolean isLateReturn(RuleContext context, Reservation away) {
-        if (away.details().noCheckIn() && context.has(Behaviour.LATE_RETURN_NEEDS_CHECK_IN)) {
-            return false;
-        }
-        boolean isUnusable = away.details().problem().isPresent() && context.has(Behaviour.SEAT_REPORTS);
-        boolean isLeftToGuests = away.party().guestLeftLast()
-                || away.isReportedEmpty() && HostDepartures.hostLeftBeforeGuests(context, away)
-                || HostDepartures.excusesHost(context, away);
-        if (isUnusable || isLeftToGuests) {
-            return false;
-        }
+    private static boolean isLateReturnPenalized(RuleContext context, Reservation away) {
         return context.rules(away).isEnabled(BookingRule.LATE_RETURN_COUNTS) || leftWithoutCheckingOut(context, away);
     }
 
@@ -71,12 +56,6 @@ final class NoShowRules {
                                 && !passage.time()
                                         .isBefore(reservation.checkedIn().orElseThrow()))
                         .isPresent();
-    }
-
-    /** Returns whether the reservation was created after its own check-in deadline. */
-    private static boolean wasCreatedAfterDeadline(RuleContext context, Reservation reservation) {
-        return context.has(Behaviour.LATE_RESERVATIONS_REFUSED)
-                && context.state().policy().isCheckInOverdue(reservation, reservation.created());
     }
 
     /** Counts a no-show, if the rules limit their number. */
@@ -152,15 +131,12 @@ final class NoShowRules {
                 : Optional.empty();
     }
 
-    /** Returns whether the actor is cancelling their own reservation after its start, although they could check in. */
+    /** Returns whether the actor is cancelling their own reservation after its start, without an excuse. */
     static boolean isCancelledLate(RuleContext context, Reservation open) {
         return open.status() == Reservation.Status.CONFIRMED
-                && !open.isPending()
-                && !open.party().confirmedLate()
                 && !context.now().isBefore(open.slot().start())
                 && context.actor().user().equals(open.user())
-                && !Stays.isExcused(context, open)
-                && !wereScreensOffline(context, open);
+                && !Excuses.of(context, open).waive(Consequence.LATE_CANCELLATION);
     }
 
     /** Withdraws the no-show of a late cancellation when the cancellation is undone. */
@@ -249,17 +225,5 @@ final class NoShowRules {
                         .filter(each -> !suspended.pausedUntil().equals(Optional.of(each.end())))
                         .toList(),
                 List.of());
-    }
-
-    /** Returns whether the area's screens were off while the user needed a code to check in or return. */
-    static boolean wereScreensOffline(RuleContext context, Reservation missed) {
-        return PresenceRequirement.of(context.rules(missed)) == PresenceRequirement.CODE
-                && context.state()
-                        .places()
-                        .details()
-                        .get(Scope.of(context.seatOf(missed)))
-                        .flatMap(PlaceDetails::screenOutage)
-                        .filter(outage -> outage.overlaps(new Slot(missed.slot().start(), context.now())))
-                        .isPresent();
     }
 }

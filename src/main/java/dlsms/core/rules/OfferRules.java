@@ -52,7 +52,8 @@ final class OfferRules {
     static List<LibraryEvent> expireOffer(RuleContext context, WaitlistEntry notified, PartialDecision partial) {
         partial.markHandled(notified);
         List<LibraryEvent> events = new ArrayList<>();
-        events.add(LibraryEvent.Changed.updated(Cause.OFFER_OVER, notified, notified.with(Optional.empty())));
+        events.add(LibraryEvent.Changed.updated(
+                Cause.OFFER_OVER, notified, withoutOffer(context, notified, Excuses.ofExpiredOffer(context))));
         events.addAll(passOnOffer(context, notified, partial));
         return events;
     }
@@ -70,13 +71,14 @@ final class OfferRules {
     }
 
     /**
-     * Returns the entry without its offer. The entry returns to its old position in the queue, unless the user has
-     * since joined the waitlist again with the same request.
+     * Returns the entry after its offer has ended unused. With an excuse it returns to its old position in the queue,
+     * unless the user has since joined the waitlist again with the same request.
      */
-    static WaitlistEntry requeue(LibraryState state, WaitlistEntry notified) {
-        boolean hasJoinedAgain = state.waitlistOf(notified.user()).stream()
-                .anyMatch(other -> other.notified().isEmpty() && other.isSameRequest(notified));
-        return hasJoinedAgain ? notified.with(Optional.empty()) : notified.asWaiting();
+    static WaitlistEntry withoutOffer(RuleContext context, WaitlistEntry notified, Excuses excuses) {
+        boolean waitsAgain = excuses.waive(Consequence.WAITLIST_POSITION)
+                && context.state().waitlistOf(notified.user()).stream()
+                        .noneMatch(other -> other.notified().isEmpty() && other.isSameRequest(notified));
+        return waitsAgain ? notified.asWaiting() : notified.with(Optional.empty());
     }
 
     /**

@@ -46,7 +46,9 @@ final class OfferWithdrawals {
                             && isUnusable.test(entry, context.remainingSlot(offeredSlot));
                 })
                 .<LibraryEvent>map(entry -> LibraryEvent.Changed.updated(
-                        Cause.OFFER_OVER, entry, OfferRules.requeue(context.state(), entry)))
+                        Cause.OFFER_OVER,
+                        entry,
+                        OfferRules.withoutOffer(context, entry, Excuses.ofWithdrawnOffer(context))))
                 .toList();
     }
 

@@ -76,7 +76,7 @@ final class PeriodQuotaRules {
         }
         BookingRule countRule = period.kind().reservationsRule();
         return rules.has(countRule)
-                        && !Stays.continuesInterruptedStay(attempt)
+                        && !Excuses.ofRequest(attempt).waive(Consequence.QUOTA)
                         && computeUsage(attempt, countRule, period).reservations()
                                         - alreadyCountedStays(attempt, period)
                                 >= rules.get(countRule)

@@ -51,7 +51,8 @@ final class QuotaChargeRules {
                 .filter(room -> attempt.path().countsOtherReservations()
                         && !attempt.request().isSameStay(room))
                 .filter(room -> rulesFor(context, attempt.user(), room).isEnabled(BookingRule.LIMITS_FOR_GUESTS))
-                .map(room -> newCharge(room, room.slot(), true, room.slot().end()));
+                .map(room ->
+                        newCharge(context, room, room.slot(), true, room.slot().end()));
         return Stream.concat(storedCharges, meetings)
                 .filter(each -> context.seatsShareLimit(
                         limit, attempt.user(), each.seat(), attempt.seat().id()))
@@ -141,6 +142,7 @@ final class QuotaChargeRules {
         BookingRules rules = rulesFor(context, user, ended);
         if (rules.isEnabled(rule) && (UsageLimits.hasDailyQuota(rules) || UsageLimits.hasPeriodQuota(rules))) {
             QuotaCharge added = newCharge(
+                    context,
                     ended,
                     slot,
                     rule == BookingRule.LIMITS_FOR_GUESTS,
@@ -171,13 +173,14 @@ final class QuotaChargeRules {
                 });
     }
 
-    private static QuotaCharge newCharge(Reservation reservation, Slot slot, boolean asGuest, Instant countsUntil) {
+    private static QuotaCharge newCharge(
+            RuleContext context, Reservation reservation, Slot slot, boolean asGuest, Instant countsUntil) {
         return new QuotaCharge(
                 reservation.stayId(),
                 reservation.seat(),
                 slot,
                 asGuest,
-                reservation.details().interrupted(),
+                Excuses.of(context, reservation).waive(Consequence.QUOTA),
                 countsUntil);
     }
 

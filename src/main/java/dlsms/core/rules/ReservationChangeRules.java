@@ -200,7 +200,7 @@ final class ReservationChangeRules {
         if (!context.has(Behaviour.MOVES_CONTINUE_STAYS)) {
             return target;
         }
-        Reservation continuation = Stays.interruptIfMovedByStaff(
+        Reservation continuation = Interruptions.afterMove(
                 context,
                 from,
                 QuotaExemptions.carryOverExemption(context, from, Stays.asContinuation(context, from, target)));

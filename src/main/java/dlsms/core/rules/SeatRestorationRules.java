@@ -48,10 +48,8 @@ final class SeatRestorationRules {
         replacement.ifPresent(alreadyRestored::add);
         Reservation after = replacement.isPresent()
                 ? Stays.markContinued(context, completed)
-                : completed.with(completed
-                        .details()
-                        .with(stay.withReleasedUntil(Optional.empty()))
-                        .withInterrupted(true));
+                : Interruptions.afterFailedRestoration(
+                        completed.with(completed.details().with(stay.withReleasedUntil(Optional.empty()))));
         return Optional.of(LibraryEvent.Changed.updated(Cause.UNDONE, completed, after));
     }
 

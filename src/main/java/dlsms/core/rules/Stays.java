@@ -6,7 +6,6 @@ import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.Stay;
 import dlsms.core.model.value.Behaviour;
-import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -36,74 +35,24 @@ final class Stays {
                 && old.details().noCheckIn()
                 && !context.actor().user().equals(old.user());
         Optional<Instant> lastArrival = old.isAway() ? old.details().stay().lastArrival() : Optional.empty();
+        ReservationDetails details = ReservationDetails.movedFrom(old.isAway() ? old : old.withoutPenaltyWaiver())
+                .withSource(keepsCheckInExemption ? Optional.of(ImportSource.MOVED) : Optional.empty())
+                .withNoCheckIn(keepsCheckInExemption || continuation.details().noCheckIn());
         return withStay(
                 context,
-                continuation.with(ReservationDetails.movedFrom(old.isAway() ? old : old.withoutPenaltyWaiver())
-                        .withSource(keepsCheckInExemption ? Optional.of(ImportSource.MOVED) : Optional.empty())
-                        .withNoCheckIn(
-                                keepsCheckInExemption || continuation.details().noCheckIn())
-                        .withInterrupted(remainsInterrupted(context, old, continuation.slot()))),
+                Interruptions.inherit(context, old, continuation.with(details)),
                 new Stay(start, Optional.empty(), Optional.empty(), false, lastArrival, Optional.empty()));
     }
 
-    /**
-     * Returns whether the reservation that replaces {@code old} inherits the interrupted flag. The flag is not
-     * inherited if {@code slot} moves the stay to a different start time.
-     */
-    static boolean remainsInterrupted(RuleContext context, Reservation old, Slot slot) {
-        Instant start = old.slot().start();
-        return old.details().interrupted()
-                && !wasGivenUpAfterSeatReport(context, old)
-                && !slot.start().isBefore(start)
-                && !slot.start().isAfter(context.notBeforeNow(start));
-    }
-
-    /**
-     * Returns whether the request continues an interrupted stay. Such a stay doesn't count towards limits on the number
-     * of reservations.
-     */
-    static boolean continuesInterruptedStay(BookingAttempt attempt) {
-        Optional<Reservation> old = attempt.request().replaced();
-        return old.isPresent() && remainsInterrupted(attempt.context(), old.get(), attempt.slot());
-    }
-
-    /** Returns whether the stay was interrupted, so that missing, leaving or cancelling it has no penalty. */
-    static boolean isExcused(RuleContext context, Reservation reservation) {
-        return reservation.details().interrupted() && context.has(Behaviour.INTERRUPTED_STAYS_EXCUSED);
-    }
-
-    /**
-     * Records a cancellation or check-out. Undo is allowed only if the actor is the reservation's own user.
-     *
-     * <p>The stay is also marked as interrupted if the user had reported a problem with the seat and at least half of
-     * the stay remains.
-     */
+    /** Records a cancellation or check-out. Undo is allowed only if the actor is the reservation's own user. */
     static Reservation markRelinquished(RuleContext context, Reservation before, Reservation ended) {
         Optional<Instant> resumableUntil = context.actor().user().equals(before.user())
                 ? Optional.of(before.slot().end())
                 : Optional.empty();
-        Slot stay = before.staySlot();
-        boolean isUnusable = before.details().problem().isPresent()
-                && context.has(Behaviour.SEAT_REPORTS)
-                && 2 * context.remainingSlot(stay).lengthMicros() >= stay.lengthMicros();
         return withStay(
                 context,
-                isUnusable ? ended.with(ended.details().withInterrupted(true)) : ended,
+                Interruptions.afterRelinquishing(context, before, ended),
                 new Stay(before.details().stay().start(), Optional.of(context.now()), resumableUntil, false));
-    }
-
-    /**
-     * Marks a stay as interrupted if staff move it after the user reported a problem with the seat. The user may
-     * already have left the library, and should get no penalty for that.
-     */
-    static Reservation interruptIfMovedByStaff(RuleContext context, Reservation from, Reservation target) {
-        boolean isInterrupted = context.has(Behaviour.SEAT_REPORTS)
-                && !context.actor().user().equals(from.user())
-                && from.details()
-                        .problem()
-                        .filter(problem -> problem.time().isBefore(context.now()))
-                        .isPresent();
-        return isInterrupted ? target.with(target.details().withInterrupted(true)) : target;
     }
 
     /** Records the latest known arrival, so that outdated gate reports can be recognized. */
@@ -128,20 +77,9 @@ final class Stays {
                 : ended;
     }
 
-    /**
-     * Marks a reservation whose cancellation or check-out has been undone. If it counted as interrupted because the
-     * user gave up the seat after reporting a problem, the interrupted flag is cleared.
-     */
+    /** Marks a reservation whose cancellation or check-out has been undone. */
     static Reservation markUndone(RuleContext context, Reservation old) {
-        return markContinued(
-                context,
-                wasGivenUpAfterSeatReport(context, old) ? old.with(old.details().withInterrupted(false)) : old);
-    }
-
-    private static boolean wasGivenUpAfterSeatReport(RuleContext context, Reservation old) {
-        return old.details().problem().isPresent()
-                && old.details().stay().relinquishedAt().isPresent()
-                && context.has(Behaviour.SEAT_REPORTS);
+        return markContinued(context, Interruptions.afterUndo(context, old));
     }
 
     private static Reservation withStay(RuleContext context, Reservation reservation, Stay stay) {

@@ -105,7 +105,9 @@ final class WaitlistReview {
             applyAndPassOnOffer(
                     entry,
                     LibraryEvent.Changed.updated(
-                            Cause.OFFER_WITHDRAWN, entry, OfferRules.requeue(context.state(), entry)));
+                            Cause.OFFER_WITHDRAWN,
+                            entry,
+                            OfferRules.withoutOffer(context, entry, Excuses.ofWithdrawnOffer(context))));
         }
     }
 
