@@ -27,15 +27,6 @@ public record PeriodUsage(QuotaPeriod period, LocalDate firstDay, Amount unattri
         public Amount plus(Amount other) {
             return new Amount(minutes + other.minutes, reservations + other.reservations);
         }
-
-        /**
-         * Returns a copy with the same minutes and a reservation count of 0. This is used when a stay moves to another
-         * seat: only the minutes at the old seat are counted then. The stay counts as one reservation later, when it
-         * ends.
-         */
-        public Amount minutesOnly() {
-            return new Amount(minutes, 0);
-        }
     }
 
     public static PeriodUsage unattributed(LocalDate monday, Amount amount) {

@@ -225,7 +225,7 @@ public final class BookingRuleChecks {
      * Refuses a stay that is too close in time to another of the user's stays. Stays with the same start are exempt.
      */
     static Optional<Outcome.Rejected> checkGap(BookingAttempt attempt) {
-        if (!attempt.rules().isEnabled(BookingRule.GAP_MINUTES) || QuotaExemptions.isExempt(attempt)) {
+        if (!attempt.rules().isEnabled(BookingRule.GAP_MINUTES) || !QuotaUsage.countsRequest(attempt)) {
             return Optional.empty();
         }
         int minutes = attempt.rules().get(BookingRule.GAP_MINUTES);
@@ -238,7 +238,7 @@ public final class BookingRuleChecks {
                 .orElse(attempt.slot())
                 .start();
         return attempt.reservationsCountedFor(BookingRule.GAP_MINUTES).stream()
-                .filter(each -> LocalDayRules.countsTowardsDailyQuota(each, attempt.now()) && !each.isInterrupted())
+                .filter(each -> QuotaUsage.countsTowardsGap(attempt.context(), each))
                 .map(LiveReservation::toReservation)
                 .filter(each -> each.slot().overlaps(paddedSlot)
                         && !attempt.request().isSameStay(each)

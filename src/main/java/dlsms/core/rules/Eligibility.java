@@ -113,7 +113,7 @@ final class Eligibility {
             case MINIMUM_GAP -> BookingRuleChecks.checkGap(attempt);
             case OPENING_HOURS -> LocalDayRules.checkOpeningHours(attempt);
             case DAYS_AHEAD -> attempt.checkEachDay(LocalDayRules::checkDaysAhead);
-            case DAILY_QUOTA -> QuotaExemptions.checkQuota(attempt, Eligibility::checkDailyQuotas);
+            case DAILY_QUOTA -> QuotaExemptions.checkQuota(attempt, PeriodQuotaRules::checkDays);
             case PERIOD_QUOTA -> QuotaExemptions.checkQuota(attempt, PeriodQuotaRules::check);
             case PEOPLE ->
                 attempt.checkEachDay(day -> PartyChecks.check(
@@ -123,11 +123,5 @@ final class Eligibility {
                         attempt.request().party()));
             case DATA_LIMITS -> AvailabilityChecks.checkDataLimits(attempt);
         };
-    }
-
-    private static Optional<Outcome.Rejected> checkDailyQuotas(BookingAttempt attempt) {
-        return LocalDayRules.checkDailyQuota(attempt)
-                .or(() -> attempt.checkEachDay(
-                        day -> day == attempt ? Optional.empty() : LocalDayRules.checkDailyQuota(day)));
     }
 }

@@ -4,25 +4,18 @@ import dlsms.core.hours.Calendar;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Outcome;
-import dlsms.core.model.QuotaCharge;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.state.LiveReservation;
 import dlsms.core.model.value.Behaviour;
-import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks the rules that depend on local days: opening hours, days in advance, daily quotas and mealtimes. */
+/** Checks the rules that depend on local days: opening hours, days in advance and mealtimes. */
 final class LocalDayRules {
-
-    private static final long DAY_MICROS = Micros.ofMinutes(24 * 60);
-
     private LocalDayRules() {}
 
     /**
@@ -78,94 +71,6 @@ final class LocalDayRules {
         return context.now().isBefore(opensAt)
                 ? Optional.of(Refusal.DAY_NOT_OPEN_YET.rejected(days).retryableFrom(opensAt))
                 : Optional.empty();
-    }
-
-    static Optional<Outcome.Rejected> checkDailyQuota(BookingAttempt attempt) {
-        if (!UsageLimits.hasDailyQuota(attempt.rules()) || QuotaExemptions.isExempt(attempt)) {
-            return Optional.empty();
-        }
-        LocalDate date = attempt.calendar().day(attempt.slot().start());
-        Instant dayStart = attempt.calendar().startOfDay(date);
-        while (dayStart.isBefore(attempt.slot().end())) {
-            date = date.plusDays(1);
-            var day = new Slot(dayStart, attempt.calendar().startOfDay(date));
-            BookingRules rules = dayStart.isAfter(attempt.slot().start())
-                            && attempt.context().has(Behaviour.PER_DAY_RULE_CHECKS)
-                    ? attempt.context().forSlot(day).enforcedRules(attempt.seat(), attempt.user())
-                    : attempt.rules();
-            int minutesMax = rules.upperLimit(BookingRule.DAY_MINUTES_MAX);
-            int countMax = rules.upperLimit(BookingRule.DAY_RESERVATIONS_MAX);
-            if (dailyUsageMicros(attempt, day) > Micros.ofMinutes(minutesMax)) {
-                return Optional.of(Refusal.DAY_TOO_LONG.rejected(minutesMax).retryableFrom(day.end()));
-            }
-            int staysAllowed = countMax - countChargedStays(attempt, day);
-            if (attempt.otherReservations().size() >= staysAllowed
-                    && !Excuses.ofRequest(attempt).waive(Consequence.QUOTA)
-                    && countOtherStays(attempt, day) >= staysAllowed) {
-                return Optional.of(Refusal.DAY_HAS_ENOUGH.rejected(countMax).retryableFrom(day.end()));
-            }
-            dayStart = day.end();
-        }
-        return Optional.empty();
-    }
-
-    /**
-     * Counts the user's other stays on the day. Below level 3 the reservations of a stay are not linked, so they are
-     * recognized by comparing their times: one ends when the user moves to the next.
-     */
-    private static long countOtherStays(BookingAttempt attempt, Slot day) {
-        Stream<LiveReservation> sameDay = attempt.reservationsCountedFor(BookingRule.DAY_RESERVATIONS_MAX).stream()
-                .filter(each -> each.overlaps(Micros.of(day.start()), Micros.of(day.end()))
-                        && countsTowardsDailyQuota(each, attempt.now()));
-        if (!attempt.context().has(Behaviour.LINKED_STAYS)) {
-            return sameDay.filter(each -> !attempt.context()
-                            .hasMovedWithinLimit(each.toReservation(), BookingRule.DAY_RESERVATIONS_MAX))
-                    .count();
-        }
-        int ownStayNumber =
-                attempt.request().replaced().map(old -> old.stayId().value()).orElse(0);
-        return sameDay.mapToInt(LiveReservation::stayNumber)
-                .filter(stayNumber -> stayNumber != ownStayNumber)
-                .distinct()
-                .filter(stayNumber -> !isInterrupted(attempt, stayNumber))
-                .count();
-    }
-
-    private static int countChargedStays(BookingAttempt attempt, Slot day) {
-        List<QuotaCharge> charges = QuotaChargeRules.chargesCountedFor(attempt, BookingRule.DAY_RESERVATIONS_MAX);
-        return charges.isEmpty()
-                ? 0
-                : QuotaChargeRules.countStays(
-                        attempt, charges.stream().filter(each -> each.slot().overlaps(day)));
-    }
-
-    private static boolean isInterrupted(BookingAttempt attempt, int stayNumber) {
-        return attempt.otherReservations().stream()
-                .anyMatch(each -> each.isInterrupted() && each.stayNumber() == stayNumber);
-    }
-
-    private static long dailyUsageMicros(BookingAttempt attempt, Slot day) {
-        long from = Micros.of(day.start());
-        long until = Micros.of(day.end());
-        long totalMicros = Math.max(
-                0, QuotaExemptions.countedSlot(attempt).intersection(day).lengthMicros());
-        for (LiveReservation each : attempt.reservationsCountedFor(BookingRule.DAY_MINUTES_MAX)) {
-            if (each.overlaps(from, until) && countsTowardsDailyQuota(each, attempt.now())) {
-                totalMicros += Math.max(0, Math.min(each.end(), until) - Math.max(each.countedStart(), from));
-            }
-        }
-        for (QuotaCharge each : QuotaChargeRules.chargesCountedFor(attempt, BookingRule.DAY_MINUTES_MAX)) {
-            totalMicros += Math.max(0, each.slot().intersection(day).lengthMicros());
-        }
-        return totalMicros;
-    }
-
-    /**
-     * Returns whether daily quotas count the reservation. A reservation that ended over a day ago never counts, because
-     * it may have been evicted from memory.
-     */
-    static boolean countsTowardsDailyQuota(LiveReservation other, Instant now) {
-        return !other.isUncounted() && other.end() > Micros.of(now) - DAY_MICROS;
     }
 
     /**

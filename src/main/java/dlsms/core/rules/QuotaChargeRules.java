@@ -9,7 +9,6 @@ import dlsms.core.model.QuotaCharge;
 import dlsms.core.model.QuotaPeriod;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.User;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
@@ -67,26 +66,8 @@ final class QuotaChargeRules {
                         : belongsToSameStay(attempt, charge));
     }
 
-    private static boolean belongsToSameStay(BookingAttempt attempt, QuotaCharge charge) {
+    static boolean belongsToSameStay(BookingAttempt attempt, QuotaCharge charge) {
         return attempt.request().replaced().map(Reservation::stayId).equals(Optional.of(charge.stay()));
-    }
-
-    /**
-     * Counts the distinct stays that the charges belong to. Interrupted stays are excluded, as is the stay that the
-     * request continues.
-     */
-    static int countStays(BookingAttempt attempt, Stream<QuotaCharge> charges) {
-        List<QuotaCharge> allCharges = charges.toList();
-        boolean excusesAllParts = attempt.context().has(Behaviour.INTERRUPTED_STAYS_EXCUSED);
-        return (int) allCharges.stream()
-                .filter(each -> !each.interrupted() && !belongsToSameStay(attempt, each))
-                .map(QuotaCharge::stay)
-                .distinct()
-                .filter(stay -> !excusesAllParts
-                        || allCharges.stream()
-                                .noneMatch(each ->
-                                        each.interrupted() && each.stay().equals(stay)))
-                .count();
     }
 
     /** Returns the decision with additional events that add or refund the resulting charges. */

@@ -91,19 +91,6 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
         return new RuleContext(state, new Actor(user, role, ""), now, start);
     }
 
-    /**
-     * Returns whether the user moved from {@code previous} to a seat that falls under the same limit. The limit then
-     * counts the old and the new reservation as one.
-     */
-    boolean hasMovedWithinLimit(Reservation previous, BookingRule limit) {
-        Instant movedAt = previous.slot().end();
-        return previous.status() == Reservation.Status.COMPLETED
-                && state.reservationsOf(previous.user()).stream()
-                        .anyMatch(next -> next.created().equals(movedAt)
-                                && next.slot().start().equals(movedAt)
-                                && seatsShareLimit(limit, previous.user(), previous.seat(), next.seat()));
-    }
-
     /** Returns whether both seats take their value for a limit from the same scope. Always true below level 2. */
     boolean seatsShareLimit(BookingRule limit, UserId user, SeatId one, SeatId other) {
         return !has(Behaviour.LIMITS_PER_PLACE)

@@ -97,11 +97,6 @@ public final class LiveReservation {
         return details.uncounted();
     }
 
-    /** Returns whether the limits on the number of reservations ignore this reservation's stay. */
-    public boolean isInterrupted() {
-        return details.interrupted();
-    }
-
     public Reservation.Status status() {
         return status;
     }
