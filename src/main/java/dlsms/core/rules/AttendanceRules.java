@@ -84,8 +84,7 @@ final class AttendanceRules {
             return ReservationRules.withOfferOfFreedTime(
                     context,
                     new Outcome.Changed(endedReservation),
-                    LibraryEvent.Changed.updated(Cause.ENDED, found, endedReservation),
-                    found);
+                    LibraryEvent.Changed.updated(Cause.ENDED, found, endedReservation));
         });
     }
 }

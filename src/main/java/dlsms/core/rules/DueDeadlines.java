@@ -58,13 +58,12 @@ final class DueDeadlines {
         if (cause == Cause.STAYED_AWAY) {
             ended = Stays.markReleased(context, current, ended);
         }
-        events.add(LibraryEvent.Changed.updated(cause, current, ended));
+        var endEvent = LibraryEvent.Changed.updated(cause, current, ended);
+        events.add(endEvent);
         if (NoShowRules.countsAsNoShow(context, current, cause)) {
             NoShowRules.recordNoShow(context, current, partial).ifPresent(events::add);
         }
-        if (cause != Cause.COMPLETED) {
-            events.addAll(OfferRules.offerFreedSeat(context, current, partial));
-        }
+        events.addAll(OfferRules.offerAtOnce(context, endEvent, partial));
         return new UpToDateReservation(ended, events);
     }
 

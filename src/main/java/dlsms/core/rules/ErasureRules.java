@@ -53,17 +53,17 @@ final class ErasureRules {
     private static List<LibraryEvent> endReservationsAndWaits(
             RuleContext context, List<Reservation> openReservations, List<WaitlistEntry> waitlistEntries) {
         var partial = new PartialDecision();
-        List<LibraryEvent> events = new ArrayList<>();
-        waitlistEntries.forEach(entry -> {
-            partial.markHandled(entry); // prevents offers to the erased user
-            events.add(LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, entry));
-        });
-        waitlistEntries.forEach(entry -> events.addAll(OfferRules.passOnOffer(context, entry, partial)));
+        waitlistEntries.forEach(partial::markHandled); // prevents offers to the erased user
+        List<LibraryEvent.Changed> removals = waitlistEntries.stream()
+                .map(entry -> LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, entry))
+                .toList();
+        List<LibraryEvent> events = new ArrayList<>(removals);
+        removals.forEach(removal -> events.addAll(OfferRules.offerAtOnce(context, removal, partial)));
         for (Reservation reservation : openReservations) {
             Cause cause = reservation.status() == Reservation.Status.CHECKED_IN ? Cause.ENDED : Cause.CANCELLED;
-            events.add(LibraryEvent.Changed.updated(
-                    cause, reservation, Stays.vacate(context, reservation).withoutRoomAnswer()));
-            events.addAll(OfferRules.offerFreedSeat(context, reservation, partial));
+            Reservation ended = Stays.vacate(context, reservation).withoutRoomAnswer();
+            events.addAll(
+                    OfferRules.withOffers(context, LibraryEvent.Changed.updated(cause, reservation, ended), partial));
         }
         return events;
     }

@@ -5,26 +5,20 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.DrawPriority;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.UserId;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Applies follow-up changes that can be computed only after a decision's events have been applied, from level 4 on. */
 final class FollowUps {
 
     /** If a stay is interrupted within this time of its start, the draw priority spent on it is refunded. */
     private static final Duration PRIORITY_REFUND_PERIOD = Duration.ofMinutes(30);
-
-    /** An upper bound on the number of reservations per seat and day. */
-    private static final int RESERVATIONS_SCANNED_MAX = 100;
 
     private final RuleContext context;
     private final Consumer<LibraryEvent> eventSink;
@@ -63,13 +57,10 @@ final class FollowUps {
             } else {
                 handle(changed.cause(), (Reservation) changed.before().get(), after);
             }
-        } else if (changed.record() instanceof User user) {
-            if (user.details().isBlocked()) {
-                withdrawIfBlocked(user.id());
-            }
-        } else if (changed.cause() == Cause.SEAT_REPORT_ENDED) {
-            offerSeatAfterReport((Seat) changed.before().orElseThrow());
+        } else if (changed.record() instanceof User user && user.details().isBlocked()) {
+            withdrawIfBlocked(user.id());
         }
+        OfferRules.offerAfterwards(context, changed, this::apply);
     }
 
     private void handle(Cause cause, Reservation before, Reservation after) {
@@ -102,27 +93,6 @@ final class FollowUps {
     /** Returns the current version of the reservation, if it is checked in. */
     private Optional<Reservation> findCheckedIn(Reservation changed) {
         return context.state().reservation(changed.id()).filter(room -> room.status() == Reservation.Status.CHECKED_IN);
-    }
-
-    /**
-     * Offers the seat to the waitlist when its problem report is closed. Existing reservations may split the seat's
-     * free time into several gaps, so this method offers the gap that starts now and each gap that starts before the
-     * report's original expiry time.
-     */
-    private void offerSeatAfterReport(Seat reportedSeat) {
-        Seat seat = context.state().seat(reportedSeat.id()).orElseThrow();
-        Instant end = reportedSeat.details().report().orElseThrow().period().end();
-        Stream<Instant> reservationEnds = context
-                .state()
-                .schedule(seat.id())
-                .orElseThrow()
-                .reservationsEndingAfter(context.now(), RESERVATIONS_SCANNED_MAX)
-                .stream()
-                .map(each -> each.slot().end())
-                .filter(end::isAfter);
-        Stream.concat(Stream.of(context.now()), reservationEnds)
-                .toList()
-                .forEach(from -> OfferRules.offerFreeTime(context, seat, from).forEach(this::apply));
     }
 
     private void recordMissedMeeting(Reservation room, UserId guest) {

@@ -11,63 +11,110 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
-import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Offers a free seat to one waiting user after another. With {@code hold_minutes}, the seat is held for the notified
- * user until the offer expires.
+ * Offers {@link FreedTime} to one waiting user after another, if their entries have no period. With
+ * {@code hold_minutes}, the seat is held for the notified user until the offer expires.
  */
 final class OfferRules {
 
     /** The default message for a waiting user. */
     static final String DEFAULT_MESSAGE = "A seat has become available";
 
+    /** An upper bound on the number of reservations per seat and day. */
+    private static final int RESERVATIONS_SCANNED_MAX = 100;
+
     private OfferRules() {}
 
-    /** Offers the remaining time of a released reservation to the oldest matching waitlist entry. */
-    static List<LibraryEvent> offerFreedSeat(
-            RuleContext context, Reservation releasedReservation, PartialDecision partial) {
-        // Skip the user who has just given up the seat, except at level 0.
-        Predicate<WaitlistEntry> isOtherUser = entry ->
-                !context.has(Behaviour.NO_OFFER_OF_OWN_SEAT) || !entry.user().equals(releasedReservation.user());
-        return notifyNext(
-                context, new FreePeriod(releasedReservation.seat(), releasedReservation.slot()), isOtherUser, partial);
+    /** Returns the event, followed by the offers that {@link #offerAtOnce} makes for it. */
+    static List<LibraryEvent> withOffers(RuleContext context, LibraryEvent.Changed event, PartialDecision partial) {
+        return Stream.concat(Stream.of(event), offerAtOnce(context, event, partial).stream())
+                .toList();
     }
 
-    /** Offers a reopened seat to the oldest matching waitlist entry. The seat must be free during the slot. */
-    static List<LibraryEvent> offerReopenedSeat(RuleContext context, Seat seat, Slot slot) {
-        return notifyNext(context, seat, slot, entry -> true, new PartialDecision());
+    /**
+     * Offers the time that an event of the current decision frees, except what the decision's new reservations take.
+     */
+    static List<LibraryEvent> offerAtOnce(RuleContext context, LibraryEvent.Changed event, PartialDecision partial) {
+        if (context.state().waitlistSize() == 0) {
+            return List.of();
+        }
+        if (event.record() instanceof WaitlistEntry entry) {
+            partial.markHandled(entry);
+        }
+        List<LibraryEvent> offers = new ArrayList<>();
+        for (FreedTime freed : FreedTime.of(context, event)) {
+            if (freed.isOffered(FreedTime.Timing.AT_ONCE)) {
+                for (Slot part : partial.unreservedParts(freed.seat().id(), freed.slot())) {
+                    offers.addAll(offerIfFree(context, freed, context.remainingSlot(part), partial));
+                }
+            }
+        }
+        return offers;
+    }
+
+    private static List<LibraryEvent> offerIfFree(
+            RuleContext context, FreedTime freed, Slot slot, PartialDecision partial) {
+        // Somebody may have reserved a seat during its offer. A reservation that is given up is still in the state.
+        boolean isTaken = freed.source() == FreedTime.Source.OFFER_ENDED
+                && context.state().findOverlapping(freed.seat().id(), slot).isPresent();
+        return isTaken
+                ? List.of()
+                : notifyNext(context, freed.seat(), slot, entry -> !hasGivenUp(context, freed, entry), partial);
+    }
+
+    private static boolean hasGivenUp(RuleContext context, FreedTime freed, WaitlistEntry entry) {
+        return context.has(Behaviour.NO_OFFER_OF_OWN_SEAT)
+                && freed.previousHolder().equals(Optional.of(entry.user()));
+    }
+
+    /**
+     * Offers the time that an applied event has freed. Reservations may split it, so each gap that starts in it is
+     * offered.
+     *
+     * @param eventSink applies an event to the state
+     */
+    static void offerAfterwards(RuleContext context, LibraryEvent.Changed event, Consumer<LibraryEvent> eventSink) {
+        if (context.state().waitlistSize() == 0) {
+            return;
+        }
+        for (FreedTime freed : FreedTime.of(context, event)) {
+            if (freed.isOffered(FreedTime.Timing.AFTERWARDS)) {
+                Seat seat = context.state().seat(freed.seat().id()).orElseThrow();
+                for (Instant start : gapStarts(context, seat, context.remainingSlot(freed.slot()))) {
+                    Slot gap = FreedTime.gapFrom(context, seat, start);
+                    notifyNext(context, seat, gap, entry -> !hasGivenUp(context, freed, entry), new PartialDecision())
+                            .forEach(eventSink);
+                }
+            }
+        }
+    }
+
+    private static List<Instant> gapStarts(RuleContext context, Seat seat, Slot slot) {
+        Stream<Instant> reservationEnds = context
+                .state()
+                .schedule(seat.id())
+                .orElseThrow()
+                .reservationsEndingAfter(slot.start(), RESERVATIONS_SCANNED_MAX)
+                .stream()
+                .map(each -> each.slot().end())
+                .filter(slot.end()::isAfter);
+        return Stream.concat(Stream.of(slot.start()), reservationEnds).toList();
     }
 
     /** Ends an offer, and passes it to the next waiting user if the seat is still free. */
     static List<LibraryEvent> expireOffer(RuleContext context, WaitlistEntry notified, PartialDecision partial) {
-        partial.markHandled(notified);
-        List<LibraryEvent> events = new ArrayList<>();
-        events.add(LibraryEvent.Changed.updated(
-                Cause.OFFER_OVER, notified, withoutOffer(context, notified, Excuses.ofExpiredOffer(context))));
-        events.addAll(passOnOffer(context, notified, partial));
-        return events;
-    }
-
-    /** Passes on the offer of an entry that has left the waitlist. */
-    static List<LibraryEvent> passOnOffer(RuleContext context, WaitlistEntry notified, PartialDecision partial) {
-        partial.markHandled(notified);
-        return notified.offer()
-                .map(offer -> notifyNextIfFree(
-                        context,
-                        new FreePeriod(offer.seat(), offer.slot()),
-                        next -> !next.user().equals(notified.user()), // the user may have another entry
-                        partial))
-                .orElse(List.of());
+        WaitlistEntry after = withoutOffer(context, notified, Excuses.ofExpiredOffer(context));
+        return withOffers(context, LibraryEvent.Changed.updated(Cause.OFFER_OVER, notified, after), partial);
     }
 
     /**
@@ -102,60 +149,17 @@ final class OfferRules {
                 if (seatReservations.stream()
                         .anyMatch(each ->
                                 each.user().equals(entry.user()) && each.slot().overlaps(offered))) {
-                    partial.markHandled(entry);
-                    events.add(LibraryEvent.Changed.updated(Cause.OFFER_TAKEN, entry, entry.with(Optional.empty())));
-                    subtractReservations(offered, seatReservations)
-                            .forEach(remainder -> events.addAll(notifyNextIfFree(
-                                    context,
-                                    new FreePeriod(seat, remainder),
-                                    next -> !next.user().equals(entry.user()),
-                                    partial)));
+                    var accepted = LibraryEvent.Changed.updated(Cause.OFFER_TAKEN, entry, entry.with(Optional.empty()));
+                    events.addAll(withOffers(context, accepted, partial));
                 }
             }
         });
         return events;
     }
 
-    private static List<Slot> subtractReservations(Slot whole, List<Reservation> reservations) {
-        List<Slot> remainingSlots = List.of(whole);
-        for (Reservation each : reservations) {
-            remainingSlots = remainingSlots.stream()
-                    .flatMap(part -> part.without(each.slot()))
-                    .toList();
-        }
-        return remainingSlots;
-    }
-
-    /** A period in which a seat has no reservation. */
-    private record FreePeriod(SeatId seat, Slot slot) {
-
-        FreePeriod remainder(RuleContext context) {
-            return new FreePeriod(seat, context.remainingSlot(slot));
-        }
-    }
-
-    private static List<LibraryEvent> notifyNextIfFree(
-            RuleContext context, FreePeriod offered, Predicate<WaitlistEntry> isEligible, PartialDecision partial) {
-        FreePeriod remainder = offered.remainder(context);
-        return context.state()
-                        .findOverlapping(remainder.seat(), remainder.slot())
-                        .isPresent()
-                ? List.of()
-                : notifyNext(context, remainder, isEligible, partial);
-    }
-
-    private static List<LibraryEvent> notifyNext(
-            RuleContext context, FreePeriod freed, Predicate<WaitlistEntry> isEligible, PartialDecision partial) {
-        return context.state()
-                .seat(freed.seat())
-                .map(seat -> notifyNext(context, seat, freed.remainder(context).slot(), isEligible, partial))
-                .orElse(List.of());
-    }
-
     private static List<LibraryEvent> notifyNext(
             RuleContext context, Seat seat, Slot slot, Predicate<WaitlistEntry> isEligible, PartialDecision partial) {
-        if (context.state().waitlist().all().isEmpty()
-                || !slot.end().isAfter(slot.start())
+        if (!slot.end().isAfter(slot.start())
                 || seat.isClosed(slot)
                 || partial.isReported(seat.id())
                 || partial.isHeld(context.state(), seat.id(), slot)) {
@@ -255,20 +259,5 @@ final class OfferRules {
                         seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holdMinutes.isPresent()));
         return LibraryEvent.WaiterNotified.of(
                 waiter, waiter.withNotifiedAt(context.now()).with(offer), seat.id(), DEFAULT_MESSAGE);
-    }
-
-    /** Offers a free seat to the waitlist, from a moment until its next reservation or closure. */
-    static List<LibraryEvent> offerFreeTime(RuleContext context, Seat seat, Instant from) {
-        Stream<Slot> upcomingPeriods = Stream.concat(
-                context.state().schedule(seat.id()).stream()
-                        .flatMap(schedule -> schedule.reservationsEndingAfter(from, 1).stream())
-                        .map(Reservation::slot),
-                seat.details()
-                        .unavailablePeriods()
-                        .filter(closed -> closed.start().isAfter(from)));
-        Instant end =
-                upcomingPeriods.map(Slot::start).min(Comparator.naturalOrder()).orElse(Instant.MAX);
-        Instant latestEnd = from.plus(context.state().policy().reservationMax());
-        return OfferRules.offerReopenedSeat(context, seat, new Slot(from, end.isBefore(latestEnd) ? end : latestEnd));
     }
 }

@@ -63,6 +63,19 @@ final class PartialDecision {
         newReservations.addAll(reservations);
     }
 
+    /** Returns the parts of the slot in which the seat has no new reservation. */
+    List<Slot> unreservedParts(SeatId seat, Slot slot) {
+        List<Slot> parts = List.of(slot);
+        for (Reservation each : newReservations) {
+            if (each.seat().equals(seat)) {
+                parts = parts.stream()
+                        .flatMap(part -> part.without(each.slot()))
+                        .toList();
+            }
+        }
+        return parts;
+    }
+
     /** Returns whether the seat has neither a new reservation nor an offer during the slot. */
     boolean isUnclaimed(LibraryState state, SeatId seat, Slot slot) {
         return newReservations.stream()

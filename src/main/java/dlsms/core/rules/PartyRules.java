@@ -180,9 +180,7 @@ final class PartyRules {
                     new Outcome.Changed(approved), LibraryEvent.Changed.updated(Cause.APPROVED, room, approved));
         }
         Reservation cancelled = room.with(Reservation.Status.CANCELLED);
-        List<LibraryEvent> events = new ArrayList<>();
-        events.add(LibraryEvent.Changed.updated(Cause.APPROVAL_REFUSED, room, cancelled));
-        events.addAll(OfferRules.offerFreedSeat(context, room, partial));
-        return new Decision(new Outcome.Changed(cancelled), List.copyOf(events));
+        var refused = LibraryEvent.Changed.updated(Cause.APPROVAL_REFUSED, room, cancelled);
+        return new Decision(new Outcome.Changed(cancelled), OfferRules.withOffers(context, refused, partial));
     }
 }

@@ -90,8 +90,7 @@ final class ReservationChangeRules {
         return ReservationRules.withOfferOfFreedTime(
                 context,
                 new Outcome.Changed(shortenedReservation),
-                LibraryEvent.Changed.updated(Cause.SHORTENED, reservation, shortenedReservation),
-                reservation.withSlot(new Slot(end, reservation.slot().end())));
+                LibraryEvent.Changed.updated(Cause.SHORTENED, reservation, shortenedReservation));
     }
 
     /** Frees the old seat and reserves the new one for the remaining time. Limits ignore the old reservation. */
@@ -182,13 +181,12 @@ final class ReservationChangeRules {
     }
 
     Decision completeMove(RuleContext context, Reservation from, Reservation target, PartialDecision partial) {
+        var vacated = LibraryEvent.Changed.updated(
+                Cause.MOVED, from, Stays.markContinued(context, Stays.vacate(context, from)));
         List<LibraryEvent> events = new ArrayList<>();
-        events.add(LibraryEvent.Changed.updated(
-                Cause.MOVED, from, Stays.markContinued(context, Stays.vacate(context, from))));
+        events.add(vacated);
         events.addAll(ReservationRules.creationEvents(context, Cause.MOVED, List.of(target), partial));
-        Stream<Slot> freedSlots =
-                from.seat().equals(target.seat()) ? from.slot().without(target.slot()) : Stream.of(from.slot());
-        freedSlots.forEach(part -> events.addAll(OfferRules.offerFreedSeat(context, from.withSlot(part), partial)));
+        events.addAll(OfferRules.offerAtOnce(context, vacated, partial));
         return new Decision(new Outcome.Changed(target), List.copyOf(events));
     }
 

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Rules for reserving, checking in and cancelling. */
 final class ReservationRules {
@@ -234,23 +233,16 @@ final class ReservationRules {
             Decision decision = withOfferOfFreedTime(
                     context,
                     new Outcome.Cancelled(cancelled),
-                    LibraryEvent.Changed.updated(Cause.CANCELLED, found, cancelled),
-                    found);
+                    LibraryEvent.Changed.updated(Cause.CANCELLED, found, cancelled));
             return NoShowRules.recordLateCancellation(context, found)
                     .map(decision::with)
                     .orElse(decision);
         });
     }
 
-    /** Returns a decision that also offers the time of {@code releasedReservation} to the waitlist. */
-    static Decision withOfferOfFreedTime(
-            RuleContext context, Outcome outcome, LibraryEvent event, Reservation releasedReservation) {
-        return new Decision(
-                outcome,
-                Stream.concat(
-                                Stream.of(event),
-                                OfferRules.offerFreedSeat(context, releasedReservation, new PartialDecision()).stream())
-                        .toList());
+    /** Returns a decision that also offers the time that its event frees to the waitlist. */
+    static Decision withOfferOfFreedTime(RuleContext context, Outcome outcome, LibraryEvent.Changed event) {
+        return new Decision(outcome, OfferRules.withOffers(context, event, new PartialDecision()));
     }
 
     /** The reservation statuses in which a change is forbidden, and the refusal to return in that case. */

@@ -15,7 +15,6 @@ import dlsms.core.model.state.LoanBook;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -70,10 +69,11 @@ final class SeatChangeRules {
                 whenReserved == LibraryCommand.WhenReserved.MOVE
                         ? displacement.createEvents((from, newReservations) -> relocate(context, from, newReservations))
                         : displacement.createEvents());
-        events.add(LibraryEvent.Changed.updated(Cause.SEAT_CHANGED, before, after));
+        var changed = LibraryEvent.Changed.updated(Cause.SEAT_CHANGED, before, after);
+        events.add(changed);
         events.addAll(notifyLoanHolders(context, before, after));
         events.addAll(OfferWithdrawals.withdrawOffers(context, after));
-        events.addAll(offerIfReopened(context, before, after));
+        events.addAll(OfferRules.offerAtOnce(context, changed, new PartialDecision()));
         return new Decision(new Outcome.Changed(after), List.copyOf(events));
     }
 
@@ -121,15 +121,6 @@ final class SeatChangeRules {
                                 && loan.heldPeriod().filter(closure::overlaps).isPresent()))
                 .<LibraryEvent>map(loan -> LibraryEvent.Changed.updated(Cause.LENT_SEAT_CLOSED, loan, loan))
                 .toList();
-    }
-
-    /** Offers the seat to the waitlist if the change has reopened it. */
-    private static List<LibraryEvent> offerIfReopened(RuleContext context, Seat before, Seat after) {
-        Instant now = context.now();
-        var moment = new Slot(now, now.plus(1, ChronoUnit.MICROS));
-        return before.isClosed(moment) && !after.isClosed(moment)
-                ? OfferRules.offerFreeTime(context, after, now)
-                : List.of();
     }
 
     /**

@@ -1,17 +1,6 @@
 package dlsms.core.rules;
 
-import dlsms.core.hours.Hours;
-import dlsms.core.model.BookingRules;
-import dlsms.core.model.Cause;
-import dlsms.core.model.CustomTexts;
-import dlsms.core.model.DailyDrawRecord;
 import dlsms.core.model.LibraryEvent;
-import dlsms.core.model.LoanRecord;
-import dlsms.core.model.Offer;
-import dlsms.core.model.OpeningHours;
-import dlsms.core.model.PlaceDetails;
-import dlsms.core.model.PlaceRecord;
-import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
@@ -23,13 +12,9 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -72,36 +57,20 @@ final class SpanOffers {
     }
 
     private void collectChange(LibraryEvent.Changed changed) {
-        switch (changed.record()) {
-            case Reservation removed
-            when changed.after().isEmpty() -> collectChange(removed, removed.with(Reservation.Status.CANCELLED));
-            case Reservation after ->
-                changed.before().map(Reservation.class::cast).ifPresent(before -> collectChange(before, after));
-            case Seat seat -> {
-                if (!changed.before().equals(changed.after())) {
-                    addFreedSlot(seat.id(), new Slot(context.now(), Instant.MAX));
-                }
-            }
-            // This entry was added because a search for a seat has just failed, so there is nothing to offer.
-            case WaitlistEntry added
-            when changed.before().isEmpty() && added.requirements().isPresent() && !hasBegun(added) -> {}
-            case WaitlistEntry extended when changed.cause() == Cause.OFFER_EXTENDED -> {}
-            case WaitlistEntry entry ->
-                collectChange(
-                        changed.before().map(WaitlistEntry.class::cast),
-                        changed.after().map(WaitlistEntry.class::cast));
-            case User after -> changed.before().map(User.class::cast).ifPresent(before -> collectChange(before, after));
-            case OpeningHours hours ->
-                onPlaceChanged(
-                        hours,
-                        affectedPeriod(
-                                changed.before().map(OpeningHours.class::cast),
-                                changed.after().map(OpeningHours.class::cast),
-                                context.now()));
-            case BookingRules rules -> onPlaceChanged(rules, new Slot(context.now(), Instant.MAX));
-            case PlaceDetails details -> {}
-            case LoanRecord _, DailyDrawRecord _, CustomTexts _ -> {}
+        FreedTime.of(context, changed).forEach(this::add);
+        if (changed.record() instanceof WaitlistEntry entry && isWaitingAnew(changed, entry)) {
+            entriesToCheck.add(entry.id());
+        } else if (changed.record() instanceof User after) {
+            changed.before().map(User.class::cast).ifPresent(before -> collectChange(before, after));
         }
+    }
+
+    /** Returns whether the event adds or changes an entry for which a seat may already be free. */
+    private boolean isWaitingAnew(LibraryEvent.Changed changed, WaitlistEntry entry) {
+        // An entry with requirements is added because a search for a seat has just failed.
+        boolean hasJustSearched =
+                changed.before().isEmpty() && entry.requirements().isPresent() && !hasBegun(entry);
+        return changed.after().isPresent() && entry.notified().isEmpty() && !hasJustSearched;
     }
 
     /**
@@ -113,52 +82,6 @@ final class SpanOffers {
                 && entry.desired().filter(context.now()::isAfter).isPresent();
     }
 
-    private void onPlaceChanged(PlaceRecord settings, Slot period) {
-        context.state().seats().stream()
-                .filter(settings.scope()::contains)
-                .forEach(seat -> addFreedSlot(seat.id(), period));
-    }
-
-    /**
-     * Returns the period in which the old and new opening hours may differ, or an empty slot if they are the same. If
-     * only special days differ, the period begins a day before the first of them and ends two days after the last.
-     * Otherwise it is all time from now on.
-     */
-    static Slot affectedPeriod(Optional<OpeningHours> before, Optional<OpeningHours> after, Instant now) {
-        Hours old = before.map(OpeningHours::hours).orElse(Hours.NONE);
-        Hours next = after.map(OpeningHours::hours).orElse(Hours.NONE);
-        if (!old.week().equals(next.week())
-                || !before.flatMap(OpeningHours::zone).equals(after.flatMap(OpeningHours::zone))) {
-            return new Slot(now, Instant.MAX);
-        }
-        var days = new TreeSet<>(old.special().keySet());
-        days.addAll(next.special().keySet());
-        days.removeIf(
-                day -> Objects.equals(old.special().get(day), next.special().get(day)));
-        return days.isEmpty()
-                ? new Slot(now, now)
-                : new Slot(
-                        days.first().minusDays(1).atStartOfDay().toInstant(ZoneOffset.UTC),
-                        days.last().plusDays(3).atStartOfDay().toInstant(ZoneOffset.UTC));
-    }
-
-    private void collectChange(Reservation before, Reservation after) {
-        boolean isShortened = after.slot().end().isBefore(before.slot().end());
-        if (before.status().isOpen() && (isShortened || !after.status().isOpen())) {
-            // Treat the seat as freed even if the reservation has reached its end. Somebody may be waiting for a period
-            // that has already started, and the seat may now be free for the rest of that period.
-            Instant now = context.now();
-            boolean isOver = !before.slot().end().isAfter(now);
-            addFreedSlot(before.seat(), isOver ? new Slot(now, now.plus(1, ChronoUnit.MICROS)) : before.slot());
-            if (context.has(Behaviour.EARLY_CHECK_IN_HOLDS_SEAT)) {
-                before.earlyCheckInPeriod().ifPresent(early -> addFreedSlot(before.seat(), early));
-            }
-            previousHolders
-                    .computeIfAbsent(before.seat(), key -> new TreeSet<>())
-                    .add(before.user());
-        }
-    }
-
     /**
      * Handles an event that tells a waiting user about a free seat without making an offer. Removes the seat from the
      * freed seats, so that a second user is not notified about it.
@@ -168,19 +91,6 @@ final class SpanOffers {
                 && notified.entry().offer().isEmpty()) {
             freedSlotsFor(notified.seat()).remove(notified.seat());
         }
-    }
-
-    private void collectChange(Optional<WaitlistEntry> before, Optional<WaitlistEntry> after) {
-        Optional<Offer> offer = after.flatMap(WaitlistEntry::offer);
-        before.ifPresent(entry -> entry.offer()
-                .filter(endedOffer -> !offer.equals(Optional.of(endedOffer)))
-                .ifPresent(endedOffer -> {
-                    addFreedSlot(endedOffer.seat(), endedOffer.slot());
-                    previousHolders
-                            .computeIfAbsent(endedOffer.seat(), key -> new TreeSet<>())
-                            .add(entry.user());
-                }));
-        after.filter(entry -> entry.notified().isEmpty()).map(WaitlistEntry::id).ifPresent(entriesToCheck::add);
     }
 
     /**
@@ -207,10 +117,15 @@ final class SpanOffers {
         }
     }
 
-    private void addFreedSlot(SeatId seat, Slot slot) {
-        if (slot.end().isAfter(context.now())) {
-            freedSlotsFor(seat).merge(seat, slot, Slot::union);
+    private void add(FreedTime freed) {
+        SeatId seat = freed.seat().id();
+        if (freed.searchedSlot().end().isAfter(context.now())) {
+            freedSlotsFor(seat).merge(seat, freed.searchedSlot(), Slot::union);
         }
+        freed.previousHolder()
+                .ifPresent(user -> previousHolders
+                        .computeIfAbsent(seat, key -> new TreeSet<>())
+                        .add(user));
     }
 
     private SortedMap<SeatId, Slot> freedSlotsFor(SeatId seat) {

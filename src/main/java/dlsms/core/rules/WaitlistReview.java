@@ -100,14 +100,12 @@ final class WaitlistReview {
 
     private void review(WaitlistEntry entry) {
         if (newReservations.stream().anyMatch(reservation -> fulfils(reservation, entry))) {
-            applyAndPassOnOffer(entry, LibraryEvent.Changed.removed(Cause.WAIT_FULFILLED, entry));
+            applyAndPassOnOffer(LibraryEvent.Changed.removed(Cause.WAIT_FULFILLED, entry));
         } else if (entry.offer().filter(offer -> isUnusable(entry, offer)).isPresent()) {
-            applyAndPassOnOffer(
+            applyAndPassOnOffer(LibraryEvent.Changed.updated(
+                    Cause.OFFER_WITHDRAWN,
                     entry,
-                    LibraryEvent.Changed.updated(
-                            Cause.OFFER_WITHDRAWN,
-                            entry,
-                            OfferRules.withoutOffer(context, entry, Excuses.ofWithdrawnOffer(context))));
+                    OfferRules.withoutOffer(context, entry, Excuses.ofWithdrawnOffer(context))));
         }
     }
 
@@ -156,9 +154,9 @@ final class WaitlistReview {
                                 .isPresent());
     }
 
-    private void applyAndPassOnOffer(WaitlistEntry entry, LibraryEvent event) {
+    private void applyAndPassOnOffer(LibraryEvent.Changed event) {
         apply(event);
-        OfferRules.passOnOffer(context, entry, new PartialDecision()).forEach(this::apply);
+        OfferRules.offerAtOnce(context, event, new PartialDecision()).forEach(this::apply);
     }
 
     private void apply(LibraryEvent event) {

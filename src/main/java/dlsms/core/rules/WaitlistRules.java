@@ -177,10 +177,8 @@ final class WaitlistRules {
 
     /** Removes the waitlist entry, and passes its offer, if any, to the next waiting user. */
     private static List<LibraryEvent> removeEntry(RuleContext context, WaitlistEntry entry) {
-        List<LibraryEvent> events = new ArrayList<>();
-        events.add(LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, entry));
-        events.addAll(OfferRules.passOnOffer(context, entry, new PartialDecision()));
-        return List.copyOf(events);
+        return OfferRules.withOffers(
+                context, LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, entry), new PartialDecision());
     }
 
     /** Notifies the longest-waiting user that staff consider the seat free. The requested time is ignored. */
