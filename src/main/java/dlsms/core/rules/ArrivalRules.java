@@ -71,7 +71,7 @@ final class ArrivalRules {
 
     /** Returns the room reservations that the user may check in to as a guest. */
     private static Stream<Reservation> meetingsForScan(RuleContext context, UserId guest) {
-        return context.has(Behaviour.GUEST_CHECK_IN) && !GuestChecks.isBlocked(context, guest)
+        return context.has(Behaviour.GUEST_CHECK_IN) && !PartyChecks.isBlocked(context, guest)
                 ? context.state().parties().confirmedBy(guest)
                 : Stream.empty();
     }

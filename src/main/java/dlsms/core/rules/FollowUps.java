@@ -109,7 +109,7 @@ final class FollowUps {
 
     /** Withdraws a blocked guest's confirmations. Checked-in reservations are not affected. */
     private void withdrawIfBlocked(UserId guest) {
-        if (GuestChecks.isBlocked(context, guest)) {
+        if (PartyChecks.isBlocked(context, guest)) {
             context.state()
                     .parties()
                     .confirmedBy(guest)

@@ -28,18 +28,9 @@ final class GuestChecks {
      */
     static Optional<Outcome.Rejected> check(
             RuleContext context, UserId guest, Reservation room, List<Reservation> confirmedMeetings) {
-        return isBlocked(context, guest)
+        return PartyChecks.isBlocked(context, guest)
                 ? Optional.of(Refusal.BLOCKED.rejected())
                 : check(context, context.seatOf(room), guestRequest(guest, room).withUncommitted(confirmedMeetings));
-    }
-
-    /** Returns whether the account is blocked, and therefore doesn't count as a member of any party. */
-    static boolean isBlocked(RuleContext context, UserId guest) {
-        return context.has(Behaviour.BLOCKED_GUESTS_EXCLUDED)
-                && context.state()
-                        .user(guest)
-                        .filter(user -> user.details().isBlocked())
-                        .isPresent();
     }
 
     private static SeatRequest guestRequest(UserId guest, Reservation room) {

@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.model.Actor;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.OfferResult;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
@@ -157,9 +158,9 @@ public final class LibraryRules {
             case LibraryCommand.Register register -> catalogueRules.register(context, register);
             case LibraryCommand.AddSeat addSeat -> catalogueRules.addSeat(context, addSeat);
             case LibraryCommand.Reserve reserve ->
-                OfferChecks.tryConvertToMove(context, reserve)
-                        .map(move -> changeRules.acceptOffer(context, move, reserve.party()))
-                        .orElseGet(() -> reservationRules.reserve(context, reserve));
+                OfferChecks.whenAccepting(context, reserve) instanceof OfferResult.Move move
+                        ? changeRules.acceptOffer(context, reserve, move)
+                        : reservationRules.reserve(context, reserve);
             case LibraryCommand.CheckIn checkIn -> reservationRules.checkIn(context, checkIn);
             case LibraryCommand.Cancel cancel -> reservationRules.cancel(context, cancel);
             case LibraryCommand.ChangeEnd change -> changeRules.changeEnd(context, change);

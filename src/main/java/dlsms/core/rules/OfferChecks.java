@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
+import dlsms.core.model.OfferResult;
 import dlsms.core.model.Party;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
@@ -16,10 +17,18 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Decides whether a waiting user could take a seat within their limits. The user's other offers count as reservations.
- * Below level 3 limits are ignored.
+ * Decides what an accepted offer gives: a new reservation, a move of an existing one, or nothing. {@link #resultOf} is
+ * the rule. It is asked at two points, which differ as follows:
+ *
+ * <ul>
+ *   <li>{@link #whenOffering} counts the user's other offers as reservations, and checks that a move would succeed.
+ *   <li>{@link #whenAccepting} ignores other offers, and leaves all refusals to the reservation or the move.
+ * </ul>
+ *
+ * <p>Neither requires that a move covers the period that was offered. Below level 3 limits are ignored.
  */
 final class OfferChecks {
 
@@ -31,97 +40,110 @@ final class OfferChecks {
 
     private OfferChecks() {}
 
+    /** Returns whether the user could reserve the seat, or else move an existing reservation to it. */
+    static boolean canAcceptOffer(
+            RuleContext context, Seat seat, WaitlistEntry entry, Slot freeSlot, PartialDecision partial) {
+        return !(whenOffering(context, seat, entry, freeSlot, partial) instanceof OfferResult.Unusable);
+    }
+
     /**
-     * Returns whether the user could reserve the seat, or else move an existing reservation to it. A user who would
-     * have to move gets only one offer for the same time.
+     * Returns what an offer would give. A user who would have to move gets only one offer for the same time.
      *
      * @param freeSlot the time that would be offered
      */
-    static boolean canAcceptOffer(
+    private static OfferResult whenOffering(
             RuleContext baseContext, Seat seat, WaitlistEntry entry, Slot freeSlot, PartialDecision partial) {
         if (!baseContext.has(Behaviour.OFFERS_RESPECT_LIMITS)) {
-            return true;
+            return new OfferResult.NewReservation(freeSlot);
         }
         RuleContext context = baseContext.asUser(entry.user());
         Slot requiredSlot = requiredSlot(context, seat, entry, freeSlot);
         if (!SeatChooser.mayOffer(context, seat, entry, requiredSlot)
                 || AvailabilityChecks.findEarlyOccupancy(context.state(), seat, requiredSlot, entry.user())
                         .isPresent()) {
-            return false;
+            return new OfferResult.Unusable();
         }
-        List<Reservation> offeredReservations = otherOffersAsReservations(context, entry, partial);
-        if (isWithinLimits(
+        List<Reservation> otherOffers = otherOffersAsReservations(context, entry, partial);
+        OfferResult result = resultOf(
                 context,
                 seat,
-                new SeatRequest(BookingPath.OFFER, entry.user(), requiredSlot).withUncommitted(offeredReservations))) {
+                new SeatRequest(BookingPath.OFFER, entry.user(), requiredSlot).withUncommitted(otherOffers));
+        if (!(result instanceof OfferResult.Move move)) {
+            return result;
+        }
+        var request = SeatRequest.replacing(BookingPath.OFFER, move.reservation(), move.period());
+        boolean isPossible = otherOffers.stream().noneMatch(each -> each.slot().overlaps(requiredSlot))
+                && timeBeyondOffer(context, move, freeSlot).allMatch(part -> isFree(context, seat, part))
+                && isWithinLimits(context, seat, request.withUncommitted(otherOffers))
+                && wouldBeAccepted(context, seat, entry, freeSlot, move);
+        return isPossible ? move : new OfferResult.Unusable();
+    }
+
+    /** Returns what a command to reserve gives. Only a user who comes alone to an offered seat can be moved. */
+    static OfferResult whenAccepting(RuleContext context, LibraryCommand.Reserve command) {
+        Slot slot = command.slot();
+        if (!context.has(Behaviour.OFFERS_RESPECT_LIMITS)
+                || !isOffered(context, command)
+                || !command.party().isAlone()) {
+            return new OfferResult.NewReservation(slot);
+        }
+        Seat seat = context.state().seat(command.seat()).orElseThrow();
+        return context.checkSlot(context.state().policy(), seat, slot).isPresent()
+                ? new OfferResult.Unusable()
+                : resultOf(context, seat, new SeatRequest(BookingPath.OFFER, command.user(), slot));
+    }
+
+    private static boolean isOffered(RuleContext context, LibraryCommand.Reserve command) {
+        for (WaitlistEntry entry : context.state().offersOf(command.seat())) {
+            if (entry.user().equals(command.user())
+                    && entry.offer().orElseThrow().slot().overlaps(command.slot())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns a new reservation if the user's limits allow it, and otherwise a move of their reservation at that time.
+     * A move never shortens the reservation, and extends it to the requested time only if it hasn't started.
+     */
+    private static OfferResult resultOf(RuleContext context, Seat seat, SeatRequest request) {
+        if (isWithinLimits(context, seat, request)) {
+            return new OfferResult.NewReservation(request.slot());
+        }
+        return ownReservationDuring(context, request.user(), request.slot())
+                .<OfferResult>map(own -> isUpcoming(context, own)
+                        ? new OfferResult.Move(own, request.slot().union(own.slot()), true)
+                        : new OfferResult.Move(own, context.remainingSlot(own.slot()), false))
+                .orElseGet(OfferResult.Unusable::new);
+    }
+
+    /**
+     * Returns whether the command that accepts the offer would make this move. This needs a separate check, because the
+     * moved reservation's period may differ from the waitlist entry's.
+     */
+    private static boolean wouldBeAccepted(
+            RuleContext context, Seat seat, WaitlistEntry entry, Slot freeSlot, OfferResult.Move move) {
+        if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
             return true;
         }
-        if (context.has(Behaviour.UNIFIED_SEAT_RANKING) && !canBeTakenByMove(context.forSlot(freeSlot), seat, entry)) {
-            return false;
-        }
-        return offeredReservations.stream().noneMatch(each -> each.slot().overlaps(requiredSlot))
-                && ownReservationDuring(context, entry.user(), requiredSlot)
-                        .filter(ownReservation -> isFreeForRemainder(context, seat, ownReservation, freeSlot))
-                        .map(ownReservation -> SeatRequest.replacing(
-                                BookingPath.OFFER,
-                                ownReservation,
-                                isUpcoming(context, ownReservation)
-                                        ? requiredSlot.union(ownReservation.slot())
-                                        : context.remainingSlot(ownReservation.slot())))
-                        .filter(move -> isWithinLimits(context, seat, move.withUncommitted(offeredReservations)))
-                        .filter(move -> !context.has(Behaviour.UNIFIED_SEAT_RANKING) || mayMove(context, seat, move))
-                        .isPresent();
-    }
-
-    /**
-     * Converts a request for an offered seat into a move of the user's existing reservation, if the user's limits don't
-     * allow an additional reservation. The move never shortens the reservation. A reservation that has not started is
-     * also extended to cover the requested time.
-     */
-    static Optional<LibraryCommand.Move> tryConvertToMove(RuleContext context, LibraryCommand.Reserve command) {
-        if (!context.has(Behaviour.OFFERS_RESPECT_LIMITS)
-                || context.state().offersOf(command.seat()).isEmpty()) {
-            return Optional.empty();
-        }
-        Slot slot = command.slot();
-        boolean isOffered = context.state().offersOf(command.seat()).stream()
-                .anyMatch(entry -> entry.user().equals(command.user())
-                        && entry.offer().orElseThrow().slot().overlaps(slot));
-        var request = new SeatRequest(BookingPath.OFFER, command.user(), slot);
-        Seat seat = context.state().seat(command.seat()).orElseThrow();
-        if (!isOffered || !command.party().isAlone()) {
-            return Optional.empty();
-        }
-        Optional<Reservation> existingReservation = ownReservationDuring(context, command.user(), slot);
-        if (existingReservation.isEmpty()
-                || context.checkSlot(context.state().policy(), seat, slot).isPresent()
-                || isWithinLimits(context, seat, request)) {
-            return Optional.empty();
-        }
-        Reservation ownReservation = existingReservation.get();
-        Optional<Slot> widenedSlot =
-                isUpcoming(context, ownReservation) ? Optional.of(slot.union(ownReservation.slot())) : Optional.empty();
-        return Optional.of(new LibraryCommand.Move(ownReservation.id(), seat.id(), Optional.empty(), widenedSlot));
-    }
-
-    /**
-     * Returns whether the rules allow moving the user's reservation to the offered seat. This needs a separate check,
-     * because the moved reservation's period may differ from the waitlist entry's.
-     */
-    private static boolean mayMove(RuleContext context, Seat seat, SeatRequest offer) {
-        Reservation ownReservation = offer.replaced().orElseThrow();
-        boolean changesTime =
-                isUpcoming(context, ownReservation) && !offer.slot().equals(ownReservation.slot());
-        return isWithinLimits(
-                        context,
-                        seat,
-                        SeatRequest.replacing(
-                                changesTime ? BookingPath.RESCHEDULE : BookingPath.MOVE, ownReservation, offer.slot()))
-                && PartyChecks.check(context, seat, offer, offer.party()).isEmpty()
-                && (!changesTime
-                        || DeadlineRules.checkCancelDeadline(context, ownReservation)
+        return canBeTakenByMove(context.forSlot(freeSlot), seat, entry)
+                && timeBeyondOffer(context, move, freeSlot)
+                        .allMatch(part -> AvailabilityChecks.checkNotHeld(context, entry.user(), seat, part)
                                 .isEmpty())
-                && (ownReservation.status() != Reservation.Status.CHECKED_IN || !wouldBePending(context, seat, offer));
+                && mayMove(context, seat, move);
+    }
+
+    private static boolean mayMove(RuleContext context, Seat seat, OfferResult.Move move) {
+        Reservation own = move.reservation();
+        var request = SeatRequest.replacing(BookingPath.OFFER, own, move.period());
+        boolean changesTime = move.isUpcoming() && !move.period().equals(own.slot());
+        BookingPath path = changesTime ? BookingPath.RESCHEDULE : BookingPath.MOVE;
+        return isWithinLimits(context, seat, SeatRequest.replacing(path, own, move.period()))
+                && PartyChecks.check(context, seat, request, request.party()).isEmpty()
+                && (!changesTime
+                        || DeadlineRules.checkCancelDeadline(context, own).isEmpty())
+                && (own.status() != Reservation.Status.CHECKED_IN || !wouldBePending(context, seat, request));
     }
 
     /**
@@ -184,20 +206,19 @@ final class OfferChecks {
                 && ownReservation.slot().start().isAfter(context.now());
     }
 
-    private static boolean isFreeForRemainder(
-            RuleContext context, Seat seat, Reservation ownReservation, Slot freeSlot) {
-        return context.remainingSlot(ownReservation.slot())
-                .without(freeSlot)
-                .allMatch(part -> !seat.isClosed(part)
-                        && context.state().findOverlapping(seat.id(), part).isEmpty()
-                        && (!context.has(Behaviour.DISPLACED_REQUESTS)
-                                || AvailabilityChecks.checkNotHeld(context, ownReservation.user(), seat, part)
-                                        .isEmpty()));
+    /** Returns the parts of the moved reservation's remaining time that the offer doesn't cover. */
+    private static Stream<Slot> timeBeyondOffer(RuleContext context, OfferResult.Move move, Slot freeSlot) {
+        return context.remainingSlot(move.reservation().slot()).without(freeSlot);
+    }
+
+    private static boolean isFree(RuleContext context, Seat seat, Slot slot) {
+        return !seat.isClosed(slot)
+                && context.state().findOverlapping(seat.id(), slot).isEmpty();
     }
 
     /**
-     * Returns whether the user could take the seat through {@link #tryConvertToMove}. This requires that the seat's
-     * rules enable offers and that the entry is for one person.
+     * Returns whether {@link #whenAccepting} could find a move. This requires that the seat's rules enable offers and
+     * that the entry is for one person.
      */
     private static boolean canBeTakenByMove(RuleContext context, Seat seat, WaitlistEntry entry) {
         BookingRules rules = context.rules(seat, entry.user());

@@ -122,7 +122,7 @@ final class PartyChecks {
     static boolean isByGuest(RuleContext context, Reservation room) {
         return context.has(Behaviour.GUEST_CHECK_IN)
                 && room.party().isConfirmedBy(context.actor().user())
-                && !GuestChecks.isBlocked(context, context.actor().user());
+                && !isBlocked(context, context.actor().user());
     }
 
     /** Returns whether the rule applies to the actor and is enabled on any day of the reservation. */
@@ -138,5 +138,14 @@ final class PartyChecks {
         return BookingAttempt.of(context, context.seatOf(made), request).splitByDay().stream()
                 .map(BookingAttempt::rules)
                 .toList();
+    }
+
+    /** Returns whether the account is blocked, and therefore doesn't count as a member of any party. */
+    static boolean isBlocked(RuleContext context, UserId guest) {
+        return context.has(Behaviour.BLOCKED_GUESTS_EXCLUDED)
+                && context.state()
+                        .user(guest)
+                        .filter(user -> user.details().isBlocked())
+                        .isPresent();
     }
 }

@@ -162,7 +162,7 @@ final class PartyPresence {
     }
 
     private static boolean isPresent(RuleContext context, Reservation room, UserId member) {
-        if (!member.equals(room.user()) && GuestChecks.isBlocked(context, member)) {
+        if (!member.equals(room.user()) && PartyChecks.isBlocked(context, member)) {
             return false;
         }
         // A host who checked in before the first guest confirmed is not in the list of present members.

@@ -3,8 +3,8 @@ package dlsms.core.rules;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.OfferResult;
 import dlsms.core.model.Outcome;
-import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
@@ -107,16 +107,18 @@ final class ReservationChangeRules {
     }
 
     /** Moves a reservation to an offered seat, and returns the same outcome as a new reservation of that seat would. */
-    Decision acceptOffer(RuleContext context, LibraryCommand.Move command, PartyRequest requestedParty) {
-        Reservation ownReservation =
-                context.state().reservation(command.reservation()).orElseThrow();
-        Decision moveDecision = move(context.forSlot(ownReservation.slot()), command);
+    Decision acceptOffer(RuleContext context, LibraryCommand.Reserve command, OfferResult.Move result) {
+        Reservation ownReservation = result.reservation();
+        Optional<Slot> newTime = result.isUpcoming() ? Optional.of(result.period()) : Optional.empty();
+        Decision moveDecision = move(
+                context.forSlot(ownReservation.slot()),
+                new LibraryCommand.Move(ownReservation.id(), command.seat(), Optional.empty(), newTime));
         if (!(moveDecision.outcome() instanceof Outcome.Changed(Reservation target))) {
             return moveDecision;
         }
         Reservation targetWithAnswer = target.id().equals(ownReservation.id())
                 ? target
-                : Parties.withRoomAnswer(context, target, requestedParty);
+                : Parties.withRoomAnswer(context, target, command.party());
         List<LibraryEvent> events = new ArrayList<>(moveDecision.events());
         Collections.replaceAll(
                 events,
