@@ -90,44 +90,55 @@ final class DailyDraw {
         DrawResult before = state.draws()
                 .result(due.getFirst().area().branch(), due.getFirst().day());
         totals = before;
-        List<DrawEntry> remainingEntries = new ArrayList<>(due);
-        if (context.has(Behaviour.ONE_CHANCE_PER_PARTY)) {
-            parties = Optional.of(new DrawParties(due));
+        boolean isComplete = draw(due, seed);
+        storeTotals(before);
+        return new Decision(isComplete ? new Outcome.Changed(totals) : new Outcome.Done(), List.copyOf(appliedEvents));
+    }
+
+    /** Draws the accessible desks and then all seats, with one chance for each party. Returns whether no entry is left. */
+    private boolean draw(List<DrawEntry> due, long seed) {
+        if (!context.has(Behaviour.ONE_CHANCE_PER_PARTY)) {
+            return drawSeats(due, seed, each -> each.user().value());
         }
-        ToIntFunction<DrawEntry> lotteryKey = parties.isPresent()
-                ? parties.get()::groupOf
-                : each -> each.user().value();
-        if (context.has(Behaviour.ACCESSIBLE_DESKS_FIRST)) {
-            List<DrawEntry> accessibleEntries = due.stream()
-                    .filter(each -> each.isActive()
-                            && SeatChooser.requestsAccessible(
-                                    each.criteria().preferences().getFirst()))
-                    .toList();
-            for (DrawEntry entry : SeededOrder.first(
-                    BATCH_ENTRIES_MAX,
-                    seed,
-                    accessibleEntries,
-                    lotteryKey,
-                    DrawEntry::number,
-                    each -> priority(each).totalLosses())) {
-                if (tryAccessibleDesk(entry)) {
-                    remainingEntries.remove(entry);
-                }
+        var dueParties = new DrawParties(due);
+        parties = Optional.of(dueParties);
+        return drawSeats(drawAccessibleDesks(due, seed, dueParties::groupOf), seed, dueParties::groupOf);
+    }
+
+    /** Draws the accessible desks among those who ask for one first. Returns the entries that have not won one. */
+    private List<DrawEntry> drawAccessibleDesks(List<DrawEntry> due, long seed, ToIntFunction<DrawEntry> lotteryKey) {
+        List<DrawEntry> accessibleEntries = due.stream()
+                .filter(each -> each.isActive()
+                        && SeatChooser.requestsAccessible(
+                                each.criteria().preferences().getFirst()))
+                .toList();
+        List<DrawEntry> remainingEntries = new ArrayList<>(due);
+        for (DrawEntry entry : SeededOrder.first(
+                BATCH_ENTRIES_MAX,
+                seed,
+                accessibleEntries,
+                lotteryKey,
+                DrawEntry::number,
+                each -> priority(each).totalLosses())) {
+            if (tryAccessibleDesk(entry)) {
+                remainingEntries.remove(entry);
             }
         }
-        boolean isLastOfDay = isLastDraw(before.branch(), before.day());
+        return remainingEntries;
+    }
+
+    /** Processes as many entries as fit into a batch, in the order of the lottery. Returns whether no entry is left. */
+    private boolean drawSeats(List<DrawEntry> entries, long seed, ToIntFunction<DrawEntry> lotteryKey) {
+        boolean isLastOfDay = isLastDraw(totals.branch(), totals.day());
         SeededOrder.first(
                         BATCH_ENTRIES_MAX,
                         seed,
-                        remainingEntries,
+                        entries,
                         lotteryKey,
                         DrawEntry::number,
                         each -> priority(each).losses())
                 .forEach(entry -> processEntry(entry, isLastOfDay));
-        storeTotals(before);
-        return new Decision(
-                remainingEntries.size() > BATCH_ENTRIES_MAX ? new Outcome.Done() : new Outcome.Changed(totals),
-                List.copyOf(appliedEvents));
+        return entries.size() <= BATCH_ENTRIES_MAX;
     }
 
     /**
@@ -259,9 +270,11 @@ final class DailyDraw {
      * the start of the entry's period to before the draw or to an earlier day.
      */
     private boolean isShortNotice(DrawEntry effectiveEntry) {
+        if (!context.has(Behaviour.DISPLACED_REQUESTS)) {
+            return false;
+        }
         Slot slot = effectiveEntry.criteria().slot();
-        if (!context.has(Behaviour.DISPLACED_REQUESTS)
-                || !slot.start().isBefore(context.now().plus(WINNER_LEAD_TIME_MIN))) {
+        if (!slot.start().isBefore(context.now().plus(WINNER_LEAD_TIME_MIN))) {
             return false;
         }
         Calendar calendar = openTimes.calendar(effectiveEntry.area());
@@ -299,22 +312,28 @@ final class DailyDraw {
 
     private DrawPriority priorityAfter(DrawEntry effectiveEntry, Outcome outcome) {
         DrawPriority before = priority(effectiveEntry);
-        if (outcome instanceof Outcome.ReservedSeveral(List<Reservation> won)) {
-            return context.has(Behaviour.INTERRUPTED_STAYS_EXCUSED)
-                    ? before.spendOn(won.getFirst().id())
-                    : before.reset();
-        }
-        if (!(outcome instanceof Outcome.WaitlistJoined)) {
-            return before;
-        }
+        return switch (outcome) {
+            case Outcome.ReservedSeveral(List<Reservation> won) -> priorityAfterWin(before, won.getFirst());
+            case Outcome.WaitlistJoined _ -> priorityAfterLoss(before, effectiveEntry);
+            default -> before;
+        };
+    }
+
+    private DrawPriority priorityAfterWin(DrawPriority before, Reservation won) {
+        return context.has(Behaviour.INTERRUPTED_STAYS_EXCUSED) ? before.spendOn(won.id()) : before.reset();
+    }
+
+    private DrawPriority priorityAfterLoss(DrawPriority before, DrawEntry effectiveEntry) {
         Instant drawTime = state.draws().dueTime(effectiveEntry.area(), effectiveEntry.day());
         if (SeatPreferences.wasUnavoidableLoss(state, effectiveEntry.criteria(), drawTime)) {
             return before.withLoss();
         }
+        return hasLostAccessibleDesk(effectiveEntry, drawTime) ? before.withAccessibleLoss() : before;
+    }
+
+    private boolean hasLostAccessibleDesk(DrawEntry effectiveEntry, Instant drawTime) {
         return context.has(Behaviour.ACCESSIBLE_DESKS_FIRST)
-                        && SeatPreferences.wasUnavoidableAccessibleLoss(state, effectiveEntry.criteria(), drawTime)
-                ? before.withAccessibleLoss()
-                : before;
+                && SeatPreferences.wasUnavoidableAccessibleLoss(state, effectiveEntry.criteria(), drawTime);
     }
 
     private SeatCriteria withoutErasedGuests(SeatCriteria criteria) {

@@ -7,6 +7,7 @@ import dlsms.core.model.state.DrawBook;
 import dlsms.core.model.value.Behaviour;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Optional;
 
 /** How the daily draw affects the checks of a request. */
@@ -26,16 +27,19 @@ final class DrawChecks {
                 : Optional.empty();
     }
 
+    /** Returns whether the draw for the first or the last opening day of the request is in progress. */
     private static boolean isInProgress(BookingAttempt attempt) {
-        DrawBook book = attempt.context().state().draws();
-        String branch = attempt.seat().branch();
-        return book.isInProgress(
-                        branch, OpeningPeriods.lastOpeningDay(attempt.calendar(), attempt.slot()), attempt.now())
-                || attempt.context().has(Behaviour.PER_DAY_RULE_CHECKS)
-                        && book.isInProgress(
-                                branch,
-                                attempt.calendar().openingDay(attempt.slot().start()),
-                                attempt.now());
+        LocalDate lastDay = OpeningPeriods.lastOpeningDay(attempt.calendar(), attempt.slot());
+        if (!attempt.context().has(Behaviour.PER_DAY_RULE_CHECKS)) {
+            return isInProgress(attempt, lastDay);
+        }
+        return isInProgress(attempt, lastDay)
+                || isInProgress(
+                        attempt, attempt.calendar().openingDay(attempt.slot().start()));
+    }
+
+    private static boolean isInProgress(BookingAttempt attempt, LocalDate day) {
+        return attempt.context().state().draws().isInProgress(attempt.seat().branch(), day, attempt.now());
     }
 
     /**

@@ -97,10 +97,11 @@ final class DrawEntryRules {
      * Below level 4 it is instead the period's last opening day, which is the day that is being drawn.
      */
     static LocalDate requestedDay(RuleContext context, DrawEntry entry) {
+        if (!context.has(Behaviour.PER_DAY_RULE_CHECKS)) {
+            return entry.day();
+        }
         Calendar calendar = context.state().calendars().at(entry.area());
-        return context.has(Behaviour.PER_DAY_RULE_CHECKS)
-                ? calendar.openingDay(entry.requestedSlot(calendar.zone()).start())
-                : entry.day();
+        return calendar.openingDay(entry.requestedSlot(calendar.zone()).start());
     }
 
     static Optional<DrawEntry> findEntryForDay(RuleContext context, UserId user, LocalDate day) {

@@ -60,7 +60,7 @@ final class RepeatingDrawEntries {
                 .user(previousEntry.user())
                 .flatMap(user -> user.lifecycle().expiresAt());
         LocalDate previousDay = DrawEntryRules.requestedDay(context, previousEntry);
-        boolean notifiesChanges = context.has(Behaviour.DISPLACED_REQUESTS);
+
         for (int days = 1; days <= SKIPPED_DAYS_MAX; days++) {
             LocalDate day = previousDay.plusDays(days);
             Optional<DrawEntry> otherEntry = DrawEntryRules.findEntryForDay(context, previousEntry.user(), day)
@@ -89,29 +89,33 @@ final class RepeatingDrawEntries {
                         nextEntry.get());
                 return events;
             }
-            if (notifiesChanges && events.isEmpty()) {
-                update(Cause.DRAW_SKIPPED, previousEntry.withPeriod(requestedSlot, times, zone));
-            }
+            notifyOfFirstSkippedDay(previousEntry, times);
         }
         return removeEntry(Cause.DRAW_STOPPED);
     }
 
-    /**
-     * Assigns the entry to the draw for these times. From level 4 on, its period is shortened to the part that is open.
-     */
+    private void notifyOfFirstSkippedDay(DrawEntry previousEntry, LocalPeriod times) {
+        if (context.has(Behaviour.DISPLACED_REQUESTS) && events.isEmpty()) {
+            update(Cause.DRAW_SKIPPED, previousEntry.withPeriod(times.toSlot(zone), times, zone));
+        }
+    }
+
+    /** Assigns the entry to the draw for these times. */
     private Optional<DrawEntry> assignToDraw(DrawEntry previousEntry, LocalPeriod times) {
-        Optional<DrawEntry> draft = context.has(Behaviour.DISPLACED_REQUESTS)
-                ? openTimes
-                        .longestOpenPart(previousEntry.criteria(), times.toSlot(zone))
-                        .map(part -> previousEntry.withPeriod(part, times, zone))
-                : Optional.of(previousEntry.forDraw(
-                        previousEntry.criteria().withSlot(times.toSlot(zone)),
-                        previousEntry.area(),
-                        previousEntry.day()));
-        return draft.flatMap(entry -> DrawEntryRules.assignToDraw(context, entry, entry.criteria())
-                        instanceof Outcome.Changed(DrawEntry nextEntry)
-                ? Optional.of(nextEntry)
-                : Optional.empty());
+        return withOpenPartOf(previousEntry, times)
+                .flatMap(entry -> DrawEntryRules.assignToDraw(context, entry, entry.criteria())
+                                instanceof Outcome.Changed(DrawEntry nextEntry)
+                        ? Optional.of(nextEntry)
+                        : Optional.empty());
+    }
+
+    /** Returns the entry for the part of these times that is open. */
+    private Optional<DrawEntry> withOpenPartOf(DrawEntry entry, LocalPeriod times) {
+        Slot slot = times.toSlot(zone);
+        if (!context.has(Behaviour.DISPLACED_REQUESTS)) {
+            return Optional.of(entry.forDraw(entry.criteria().withSlot(slot), entry.area(), entry.day()));
+        }
+        return openTimes.longestOpenPart(entry.criteria(), slot).map(part -> entry.withPeriod(part, times, zone));
     }
 
     private void update(Cause cause, DrawEntry nextEntry) {
