@@ -100,19 +100,7 @@ final class ArrivalRules {
         AccountDetails details = user.get().details();
         Optional<Passage> latestPassage = details.history().passage();
         if (!latestPassage.stream().allMatch(passage::isNewerThan)) {
-            boolean isLateEntry = passage.entered()
-                    && latestPassage.get().isNewerThan(passage)
-                    && context.has(Behaviour.UNORDERED_PASSAGES);
-            var partialDecision = new PartialDecision();
-            List<LibraryEvent> effects = new ArrayList<>();
-            if (isLateEntry) {
-                effects.addAll(applyLateEntry(context, command, latestPassage.get(), partialDecision));
-                effects.addAll(
-                        RemovedGuests.applyPassage(context, command.user(), passage, Stream.empty(), partialDecision));
-            }
-            return new Decision(
-                    effects.isEmpty() ? new Outcome.Done() : new Outcome.ReservedSeveral(changedReservations(effects)),
-                    List.copyOf(effects));
+            return decideOutdatedPassage(context, command, latestPassage.get());
         }
         User after = user.get().with(details.with(details.history().with(passage)));
         var partialDecision = new PartialDecision();
@@ -147,6 +135,21 @@ final class ArrivalRules {
         Stream<Reservation> unchanged = candidates.stream().filter(each -> !isChanged(each, effects));
         events.addAll(RemovedGuests.applyPassage(context, command.user(), passage, unchanged, partialDecision));
         return new Decision(new Outcome.ReservedSeveral(changedReservations(effects)), List.copyOf(events));
+    }
+
+    /** Handles a passage that is no newer than the user's latest one. Only an earlier entry has an effect. */
+    private Decision decideOutdatedPassage(
+            RuleContext context, PresenceCommand.PassGate command, Passage latestPassage) {
+        Passage passage = command.passage();
+        if (!context.has(Behaviour.UNORDERED_PASSAGES) || !passage.entered() || !latestPassage.isNewerThan(passage)) {
+            return Decision.of(new Outcome.Done());
+        }
+        var partialDecision = new PartialDecision();
+        List<LibraryEvent> effects = new ArrayList<>(applyLateEntry(context, command, latestPassage, partialDecision));
+        effects.addAll(RemovedGuests.applyPassage(context, command.user(), passage, Stream.empty(), partialDecision));
+        return new Decision(
+                effects.isEmpty() ? new Outcome.Done() : new Outcome.ReservedSeveral(changedReservations(effects)),
+                List.copyOf(effects));
     }
 
     /**
@@ -299,20 +302,8 @@ final class ArrivalRules {
                             .ifPresent(events::add);
                 case NO_SHOW -> {
                     if (isWithinCheckInWindow(context, arrival, each) || wasPresentBeforeRelease(arrival, each)) {
-                        boolean shouldRestore = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
-                                ? context.now().isBefore(each.slot().end())
-                                : isWithinCheckInWindow(context, arrival, each);
-                        Optional<Reservation> replacement = shouldRestore
-                                ? SeatRestorationRules.restoreAfterNoShow(context, arrival, each, restoredReservations)
-                                : Optional.empty();
-                        replacement.ifPresent(restoredReservations::add);
-                        if (context.has(Behaviour.NO_SHOW_WITHDRAWAL)) {
-                            Reservation excused = each.with(Status.CANCELLED);
-                            events.add(LibraryEvent.Changed.updated(
-                                    Cause.NO_SHOW_WITHDRAWN,
-                                    each,
-                                    replacement.isEmpty() ? excused : Stays.markContinued(context, excused)));
-                        }
+                        restoreMissedSeat(context, arrival, each, restoredReservations)
+                                .ifPresent(events::add);
                         NoShowRules.withdrawNoShow(context, each, partialDecision)
                                 .ifPresent(events::add);
                     }
@@ -330,6 +321,32 @@ final class ArrivalRules {
         }
         restoredReservations.forEach(each -> events.add(LibraryEvent.Changed.added(Cause.GIVEN_AGAIN, each)));
         return List.copyOf(events);
+    }
+
+    /**
+     * Gives a seat back if it was released although the user had come. Returns the event that withdraws the no-show
+     * from the missed reservation.
+     *
+     * @param restored the reservations that the same command restores; this method adds to the list
+     */
+    private Optional<LibraryEvent> restoreMissedSeat(
+            RuleContext context, Arrival arrival, Reservation missed, List<Reservation> restored) {
+        if (!context.has(Behaviour.NO_SHOW_WITHDRAWAL)) {
+            if (isWithinCheckInWindow(context, arrival, missed)) {
+                SeatRestorationRules.restoreAfterNoShow(context, arrival, missed, restored)
+                        .ifPresent(restored::add);
+            }
+            return Optional.empty();
+        }
+        Optional<Reservation> replacement = context.now().isBefore(missed.slot().end())
+                ? SeatRestorationRules.restoreAfterNoShow(context, arrival, missed, restored)
+                : Optional.empty();
+        replacement.ifPresent(restored::add);
+        Reservation excused = missed.with(Status.CANCELLED);
+        return Optional.of(LibraryEvent.Changed.updated(
+                Cause.NO_SHOW_WITHDRAWN,
+                missed,
+                replacement.isEmpty() ? excused : Stays.markContinued(context, excused)));
     }
 
     /** Returns whether the user came back from a break before the seat was released. */

@@ -44,9 +44,14 @@ public final class BookingRuleChecks {
         Optional<BookingRules> before = ruleBook.get(scope, command.terms());
         return ruleBook.recordNumberFor(scope, command.terms())
                 .map(number -> new BookingRules(number, scope, command.values(), command.terms(), new TreeMap<>()))
-                .map(after -> context.has(Behaviour.RULE_TERMS) ? after.withChangeTimes(before, context.now()) : after)
+                .map(after -> withChangeTimes(context, before, after))
                 .map(after -> Decision.ofSettings(Cause.BOOKING_RULES_SET, before, after, after.isEmpty()))
                 .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.RECORD_NUMBER_MAX)));
+    }
+
+    private static BookingRules withChangeTimes(
+            RuleContext context, Optional<BookingRules> before, BookingRules after) {
+        return context.has(Behaviour.RULE_TERMS) ? after.withChangeTimes(before, context.now()) : after;
     }
 
     /**
@@ -136,10 +141,15 @@ public final class BookingRuleChecks {
                 attempt.seat().id())) {
             return checkMaxLength(context.state(), attempt.rules(), attempt.calendar(), stay, 0);
         }
+        return checkMaxLengthWithExtraTime(attempt, stay);
+    }
+
+    private static Optional<Outcome.Rejected> checkMaxLengthWithExtraTime(BookingAttempt attempt, Slot stay) {
+        if (!attempt.context().has(Behaviour.CONTINUATION_CHECKS)) {
+            return Optional.empty();
+        }
         int extraMinutes = attempt.rules().value(BookingRule.EXTRA_MINUTES).orElse(0);
-        return context.has(Behaviour.CONTINUATION_CHECKS)
-                ? checkMaxLength(context.state(), attempt.rules(), attempt.calendar(), stay, extraMinutes)
-                : Optional.empty();
+        return checkMaxLength(attempt.context().state(), attempt.rules(), attempt.calendar(), stay, extraMinutes);
     }
 
     private static Optional<Outcome.Rejected> checkMaxLength(
@@ -162,11 +172,7 @@ public final class BookingRuleChecks {
             return Optional.empty();
         }
         int step = rules.get(BookingRule.START_STEP_MINUTES);
-        // The permitted start times are counted from local midnight. Below level 2 they are counted from midnight in
-        // UTC.
-        Instant nextValidStart = state.has(Behaviour.LOCAL_START_STEPS)
-                ? calendar.nextStep(slot.start(), step)
-                : nextValidStartInUtc(slot.start(), step);
+        Instant nextValidStart = nextValidStart(state, calendar, slot.start(), step);
         return nextValidStart.equals(slot.start())
                 ? Optional.empty()
                 : Optional.of(Refusal.START_BETWEEN_STEPS.rejected(step).retryableFrom(nextValidStart));
@@ -180,10 +186,12 @@ public final class BookingRuleChecks {
                 : Optional.empty();
     }
 
-    private static Instant nextValidStartInUtc(Instant start, int minutes) {
-        Duration step = Duration.ofMinutes(minutes);
-        long millisPastStep = start.toEpochMilli() % step.toMillis();
-        return millisPastStep == 0 ? start : start.minusMillis(millisPastStep).plus(step);
+    /** Returns the first permitted start time from a moment on. These times are counted from local midnight. */
+    private static Instant nextValidStart(LibraryState state, Calendar calendar, Instant start, int stepMinutes) {
+        if (!state.has(Behaviour.LOCAL_START_STEPS)) {
+            return LegacyLimits.nextValidStartInUtc(start, stepMinutes);
+        }
+        return calendar.nextStep(start, stepMinutes);
     }
 
     /**
@@ -192,17 +200,10 @@ public final class BookingRuleChecks {
      * @param slot the whole time of the request, or the time that it adds to a reservation
      */
     static Optional<Outcome.Rejected> checkSimultaneousSeats(BookingAttempt attempt, Slot slot) {
-        if (attempt.context().has(Behaviour.SEAT_LIMIT_OF_HELD_SEATS)) {
-            return SimultaneousSeatLimit.check(attempt, slot);
+        if (!attempt.context().has(Behaviour.SEAT_LIMIT_OF_HELD_SEATS)) {
+            return LegacyLimits.checkSimultaneousSeats(attempt, slot);
         }
-        return attempt.rules().value(BookingRule.SEATS_AT_A_TIME_MAX).flatMap(max -> {
-            List<Slot> overlappingSlots = openReservationSlots(attempt.now(), attempt.otherReservations())
-                    .filter(slot::overlaps)
-                    .toList();
-            return overlappingSlots.size() >= max
-                    ? Optional.of(Refusal.HAS_SEAT_THEN.rejected(overlappingSlots.getFirst()))
-                    : Optional.empty();
-        });
+        return SimultaneousSeatLimit.check(attempt, slot);
     }
 
     static Optional<Outcome.Rejected> checkOpenReservations(BookingAttempt attempt) {
@@ -248,7 +249,7 @@ public final class BookingRuleChecks {
     }
 
     /** Returns the slots of the open reservations, ordered by their end. */
-    private static Stream<Slot> openReservationSlots(Instant now, List<LiveReservation> reservations) {
+    static Stream<Slot> openReservationSlots(Instant now, List<LiveReservation> reservations) {
         return reservations.stream()
                 .map(LiveReservation::toReservation)
                 .filter(each -> each.status().isOpen() && each.slot().end().isAfter(now))

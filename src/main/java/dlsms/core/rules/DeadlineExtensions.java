@@ -97,13 +97,15 @@ final class DeadlineExtensions {
         Reservation extendedReservation = deadline.isAfter(currentDeadline)
                 ? reservation.withCheckInDeadline(Optional.of(deadline))
                 : reservation;
-        boolean isLate = context.has(Behaviour.LATE_CONFIRMATION_EXCUSES_HOST)
-                && later(deadline, currentDeadline).isBefore(context.now().plus(window));
-        return isLate
-                ? extendedReservation.with(extendedReservation
-                        .details()
-                        .with(extendedReservation.party().withConfirmedLate(true)))
-                : extendedReservation;
+        boolean isLate = later(deadline, currentDeadline).isBefore(context.now().plus(window));
+        return isLate ? markConfirmedLate(context, extendedReservation) : extendedReservation;
+    }
+
+    private static Reservation markConfirmedLate(RuleContext context, Reservation room) {
+        if (!context.has(Behaviour.LATE_CONFIRMATION_EXCUSES_HOST)) {
+            return room;
+        }
+        return room.with(room.details().with(room.party().withConfirmedLate(true)));
     }
 
     private static boolean hasStarted(RuleContext context, Reservation reservation) {

@@ -86,12 +86,15 @@ final class Displacement {
                         List<Slot> openSlots =
                                 placeCloses ? OpeningPeriods.openParts(hours, remainder) : List.of(remainder);
                         affectedReservations.add(new AffectedReservation(each, after, openParts(after, openSlots)));
-                    } else if (context.has(Behaviour.DISPLACED_REQUESTS)
-                            && changesLocalTimes(oldHours, hours, each.slot())) {
+                    } else if (isAffectedByZoneChange(oldHours, hours, each)) {
                         zoneChangedReservations.add(each);
                     }
                 });
         return this;
+    }
+
+    private boolean isAffectedByZoneChange(Calendar before, Calendar after, Reservation reservation) {
+        return context.has(Behaviour.DISPLACED_REQUESTS) && changesLocalTimes(before, after, reservation.slot());
     }
 
     static boolean changesLocalTimes(Calendar before, Calendar after, Slot slot) {
@@ -104,13 +107,12 @@ final class Displacement {
      * whole slot was open before.
      */
     private boolean becomesClosed(Calendar before, Calendar after, Slot slot) {
-        if (after.isOpen(slot.start(), slot.end())) {
-            return false;
+        if (!context.has(Behaviour.PARTIAL_DISPLACEMENT)) {
+            return !after.isOpen(slot.start(), slot.end()) && before.isOpen(slot.start(), slot.end());
         }
-        return context.has(Behaviour.PARTIAL_DISPLACEMENT)
-                ? OpeningPeriods.openParts(before, slot).stream()
-                        .anyMatch(part -> !after.isOpen(part.start(), part.end()))
-                : before.isOpen(slot.start(), slot.end());
+        return !after.isOpen(slot.start(), slot.end())
+                && OpeningPeriods.openParts(before, slot).stream()
+                        .anyMatch(part -> !after.isOpen(part.start(), part.end()));
     }
 
     private static List<Slot> openParts(Seat seat, List<Slot> slots) {
@@ -171,10 +173,12 @@ final class Displacement {
      * only the first part.
      */
     private Optional<Slot> findLongestUsablePart(AffectedReservation each) {
+        if (!context.has(Behaviour.PARTIAL_DISPLACEMENT)) {
+            return Optional.empty();
+        }
         Instant from = context.notBeforeNow(each.reservation().slot().start());
         return each.openParts().stream()
-                .filter(part -> context.has(Behaviour.PARTIAL_DISPLACEMENT)
-                        && part.length().compareTo(USABLE_DURATION_MIN) >= 0)
+                .filter(part -> part.length().compareTo(USABLE_DURATION_MIN) >= 0)
                 .filter(part -> !isCheckedIn(each.reservation()) || part.start().equals(from))
                 .reduce((best, next) -> next.lengthMicros() > best.lengthMicros() ? next : best);
     }

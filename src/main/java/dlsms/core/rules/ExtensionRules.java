@@ -7,6 +7,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.Seat;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
@@ -51,13 +52,16 @@ final class ExtensionRules {
         return context.state().waitlist().all().stream()
                 .filter(entry -> entry.notified().isEmpty() && !entry.user().equals(attempt.user()))
                 .filter(entry -> entry.seat().map(seat.id()::equals).orElseGet(() -> entry.isForPlaceOf(seat)))
-                .filter(entry -> !context.has(Behaviour.EXTENSIONS_IGNORE_BARRED_WAITERS)
-                        || UserRules.checkMayReserve(context, entry.user(), seat)
-                                .isEmpty())
+                .filter(entry -> !isBarred(context, entry, seat))
                 .anyMatch(entry -> entry.requestedPeriod()
                         .map(addedSlot::overlaps)
                         .orElseGet(
                                 () -> entry.desired().map(addedSlot::contains).orElse(true)));
+    }
+
+    private static boolean isBarred(RuleContext context, WaitlistEntry entry, Seat seat) {
+        return context.has(Behaviour.EXTENSIONS_IGNORE_BARRED_WAITERS)
+                && UserRules.checkMayReserve(context, entry.user(), seat).isPresent();
     }
 
     static Optional<Outcome.Rejected> checkExtensionCount(BookingAttempt attempt) {

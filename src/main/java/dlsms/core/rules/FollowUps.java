@@ -68,7 +68,13 @@ final class FollowUps {
             refundOrConsumePriority(cause, after, after.user());
             after.party().guests().forEach(guest -> refundOrConsumePriority(cause, after, guest.user()));
         }
-        if (!before.status().isOpen() || !context.has(Behaviour.PARTY_PRESENCE)) {
+        if (before.status().isOpen()) {
+            updatePartyPresence(cause, before, after);
+        }
+    }
+
+    private void updatePartyPresence(Cause cause, Reservation before, Reservation after) {
+        if (!context.has(Behaviour.PARTY_PRESENCE)) {
             return;
         }
         if (cause == Cause.COMPLETED) {

@@ -38,11 +38,10 @@ final class GuestChecks {
     }
 
     private static Optional<Outcome.Rejected> check(RuleContext context, Seat seat, SeatRequest request) {
-        // Below level 3 the rules for users did not apply to guests.
-        RuleContext guestContext = context.has(Behaviour.RULES_BIND_GUESTS)
-                ? context
-                : new RuleContext(context.state(), Actor.SYSTEM, context.now());
-        return Eligibility.checkAll(guestContext, seat, request);
+        if (!context.has(Behaviour.RULES_BIND_GUESTS)) {
+            return Eligibility.checkAll(new RuleContext(context.state(), Actor.SYSTEM, context.now()), seat, request);
+        }
+        return Eligibility.checkAll(context, seat, request);
     }
 
     /** Refuses a host's request if a confirmed guest is not available at the new time. */
@@ -77,19 +76,24 @@ final class GuestChecks {
                                 : attempt.addedSlot());
     }
 
-    /** Refuses a guest who has another meeting at the same time. Below level 3 meetings of the same host are exempt. */
+    /** Refuses a guest who has another meeting at the same time.  */
     static Optional<Outcome.Rejected> checkNoOtherMeeting(BookingAttempt attempt) {
         LibraryState state = attempt.context().state();
         Stream<Reservation> hostedMeetings = state.reservationsOf(attempt.user()).stream()
                 .filter(each -> each.status().isOpen() && !each.party().guests().isEmpty());
         return Stream.concat(attempt.confirmedMeetings(), hostedMeetings)
-                .filter(each -> attempt.context().has(Behaviour.RULES_BIND_GUESTS)
-                        ? !attempt.request().isSameStay(each)
-                        : !each.user().equals(attempt.replacedReservation().user()))
+                .filter(each -> !isSameMeeting(attempt, each))
                 .map(Reservation::slot)
                 .filter(attempt.slot()::overlaps)
                 .findFirst()
                 .map(Refusal.GUEST_BUSY::rejected);
+    }
+
+    private static boolean isSameMeeting(BookingAttempt attempt, Reservation meeting) {
+        if (!attempt.context().has(Behaviour.RULES_BIND_GUESTS)) {
+            return meeting.user().equals(attempt.replacedReservation().user());
+        }
+        return attempt.request().isSameStay(meeting);
     }
 
     /**

@@ -18,8 +18,11 @@ final class KnownPresence {
      * the start of the whole stay, because the user may still be on a break that began at the old seat.
      */
     static Optional<Instant> stayCheckInTime(RuleContext context, Reservation reservation) {
+        if (!context.has(Behaviour.PARTY_PRESENCE)) {
+            return reservation.checkedIn();
+        }
         Instant start = reservation.staySlot().start();
-        boolean isMoved = start.isBefore(reservation.slot().start()) && context.has(Behaviour.PARTY_PRESENCE);
+        boolean isMoved = start.isBefore(reservation.slot().start());
         return reservation.checkedIn().map(time -> isMoved ? start : time);
     }
 
@@ -38,8 +41,8 @@ final class KnownPresence {
     }
 
     static boolean isTracked(RuleContext context, Reservation room) {
-        return !room.party().guests().isEmpty()
-                && context.has(Behaviour.PARTY_PRESENCE)
+        return context.has(Behaviour.PARTY_PRESENCE)
+                && !room.party().guests().isEmpty()
                 && !room.party().confirmedGuests().isEmpty();
     }
 

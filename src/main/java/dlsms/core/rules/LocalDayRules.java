@@ -23,11 +23,14 @@ final class LocalDayRules {
      * and a usage limit applies.
      */
     static boolean countsElapsedTime(RuleContext context, Reservation reservation) {
-        Reservation remainingPart = reservation.withSlot(context.remainingSlot(reservation.slot()));
         return reservation.status() == Reservation.Status.CHECKED_IN
-                && (UsageLimits.hasUsageLimit(context.rules(reservation))
-                        || context.has(Behaviour.PER_DAY_RULE_CHECKS)
-                                && UsageLimits.hasUsageLimit(context.rules(remainingPart)));
+                && (UsageLimits.hasUsageLimit(context.rules(reservation)) || hasUsageLimitToday(context, reservation));
+    }
+
+    private static boolean hasUsageLimitToday(RuleContext context, Reservation reservation) {
+        return context.has(Behaviour.PER_DAY_RULE_CHECKS)
+                && UsageLimits.hasUsageLimit(
+                        context.rules(reservation.withSlot(context.remainingSlot(reservation.slot()))));
     }
 
     static Optional<Outcome.Rejected> checkOpeningHours(BookingAttempt attempt) {
@@ -64,13 +67,17 @@ final class LocalDayRules {
             return Optional.empty();
         }
         int days = rules.get(BookingRule.AHEAD_DAYS_MAX);
-        LocalDate day = context.has(Behaviour.ADVANCE_LIMIT_BY_LAST_OPENING_DAY)
-                ? calendar.openingDay(moment)
-                : calendar.day(moment);
-        Instant opensAt = rules.releaseTime(calendar, day).orElseThrow();
+        Instant opensAt = rules.releaseTime(calendar, requestedDay(context, calendar, moment))
+                .orElseThrow();
         return context.now().isBefore(opensAt)
                 ? Optional.of(Refusal.DAY_NOT_OPEN_YET.rejected(days).retryableFrom(opensAt))
                 : Optional.empty();
+    }
+
+    private static LocalDate requestedDay(RuleContext context, Calendar calendar, Instant moment) {
+        return context.has(Behaviour.ADVANCE_LIMIT_BY_LAST_OPENING_DAY)
+                ? calendar.openingDay(moment)
+                : calendar.day(moment);
     }
 
     /**

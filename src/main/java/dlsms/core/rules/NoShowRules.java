@@ -168,19 +168,23 @@ final class NoShowRules {
         suspensions.removeIf(
                 each -> !each.end().plus(SUSPENSION_ESCALATION_PERIOD).isAfter(context.now()));
         Instant until = context.now().plus(suspensionLength(rules, suspensions.size()));
-        if (context.has(Behaviour.LONGER_SUSPENSION_STAYS)
-                && before.activeSuspensionEnd(until).isPresent()) {
+        if (isSuspendedLonger(context, before, until)) {
             return before;
         }
         if (rules.textValue(BookingRule.FURTHER_PAUSE_DAYS).isPresent()) {
             suspensions.add(new Slot(context.now(), until));
         }
         return new Penalties(
-                before.place(),
-                List.of(),
-                Optional.of(until),
-                suspensions,
-                context.has(Behaviour.SUSPENSION_KEEPS_ITS_NO_SHOWS) ? before.noShows() : List.of());
+                before.place(), List.of(), Optional.of(until), suspensions, suspensionCauses(context, before));
+    }
+
+    private static boolean isSuspendedLonger(RuleContext context, Penalties penalties, Instant until) {
+        return context.has(Behaviour.LONGER_SUSPENSION_STAYS)
+                && penalties.activeSuspensionEnd(until).isPresent();
+    }
+
+    private static List<Instant> suspensionCauses(RuleContext context, Penalties penalties) {
+        return context.has(Behaviour.SUSPENSION_KEEPS_ITS_NO_SHOWS) ? penalties.noShows() : List.of();
     }
 
     /**

@@ -221,7 +221,7 @@ final class OfferRules {
                 && state.draws()
                         .drawTime(Scope.of(seat), OpeningPeriods.lastOpeningDay(context.calendar(seat), freeSlot))
                         .isPresent();
-        if (!hasDailyDraw && !(seat.isAccessible() && context.has(Behaviour.ACCESSIBLE_DESKS_FIRST))) {
+        if (!hasDailyDraw && !SeatChooser.isOfferedLast(context, seat)) {
             return Optional.empty();
         }
         return state.waitlist()

@@ -18,11 +18,7 @@ final class OfferWithdrawals {
 
     /** Withdraws the offers of a seat that has been closed. Their users keep their positions on the waitlist. */
     static List<LibraryEvent> withdrawOffers(RuleContext context, Seat changedSeat) {
-        boolean hoursDiffer = context.has(Behaviour.AREA_CHANGE_APPLIES_HOURS)
-                && context.state()
-                        .seat(changedSeat.id())
-                        .filter(old -> context.calendar(old) != context.calendar(changedSeat))
-                        .isPresent();
+        boolean hoursDiffer = getsOtherHours(context, changedSeat);
         return withdrawOffers(
                 context,
                 changedSeat.id(),
@@ -30,6 +26,14 @@ final class OfferWithdrawals {
                         || (entry.requestedPeriod().isPresent()
                                 ? changedSeat.isClosed(remainder)
                                 : changedSeat.isClosedThroughout(remainder)));
+    }
+
+    private static boolean getsOtherHours(RuleContext context, Seat changedSeat) {
+        return context.has(Behaviour.AREA_CHANGE_APPLIES_HOURS)
+                && context.state()
+                        .seat(changedSeat.id())
+                        .filter(old -> context.calendar(old) != context.calendar(changedSeat))
+                        .isPresent();
     }
 
     /**

@@ -68,16 +68,21 @@ final class PartyChecks {
         }
         var named = new LinkedHashSet<Guest>();
         return requestedParty.guests().stream()
-                // Below level 3 a user may appear in the guest list only once.
-                .map(guest -> context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
-                        ? guest.withoutAnswer()
-                        : Guest.invited(guest.user(), false))
+                .map(guest -> uniqueEntry(context, guest))
                 .filter(guest -> guest.user().equals(host)
                         || !named.add(guest)
                         || context.state().user(guest.user()).isEmpty())
                 .map(Guest::user)
                 .findFirst()
                 .map(guest -> Refusal.GUEST_UNKNOWN.rejected("guest", guest.toString()));
+    }
+
+    /** Returns the part of a guest's entry that may appear in the list only once: the user and their identifier. */
+    private static Guest uniqueEntry(RuleContext context, Guest guest) {
+        if (!context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)) {
+            return Guest.invited(guest.user(), false);
+        }
+        return guest.withoutAnswer();
     }
 
     /**

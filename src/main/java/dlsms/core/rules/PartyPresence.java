@@ -3,7 +3,6 @@ package dlsms.core.rules;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
@@ -182,8 +181,7 @@ final class PartyPresence {
      * @param endedReservation the reservation that has just ended, in its state before completion
      */
     static Optional<LibraryEvent> checkInNextReservation(RuleContext context, Reservation endedReservation) {
-        if (!context.has(Behaviour.PARTY_PRESENCE)
-                || endedReservation.isAway()
+        if (endedReservation.isAway()
                 || isCheckedInWithoutArrival(endedReservation)
                 || !context.seatOf(endedReservation).isShared()) {
             return Optional.empty();

@@ -21,10 +21,14 @@ final class PlaceRules {
     static Decision change(RuleContext context, LibraryCommand.ChangePlace command) {
         return context.withResolvedScope(
                 command.scope(),
-                // Below level 2 only branches and areas have details.
-                scope -> scope.branch().isEmpty() && !context.has(Behaviour.LIBRARY_DETAILS)
-                        ? Decision.of(Refusal.BRANCH_UNKNOWN.rejected())
-                        : change(context, Cause.PLACE_CHANGED, command.change(), scope));
+                scope -> mayHaveDetails(context, scope)
+                        ? change(context, Cause.PLACE_CHANGED, command.change(), scope)
+                        : Decision.of(Refusal.BRANCH_UNKNOWN.rejected()));
+    }
+
+    /** Below level 2 only branches and areas have details. */
+    private static boolean mayHaveDetails(RuleContext context, Scope scope) {
+        return context.has(Behaviour.LIBRARY_DETAILS) || !scope.branch().isEmpty();
     }
 
     static Decision change(RuleContext context, Cause cause, PlaceDetails.Change change, Scope scope) {

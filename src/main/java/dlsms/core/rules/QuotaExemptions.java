@@ -64,11 +64,14 @@ final class QuotaExemptions {
      * is {@linkplain #isExempt exempt}.
      */
     static Slot countedSlot(BookingAttempt attempt) {
+        if (!attempt.context().has(Behaviour.CONTINUATION_CHECKS)) {
+            return attempt.slot();
+        }
         boolean staysAtSeat = attempt.path() == BookingPath.EXTEND
                 || attempt.path() == BookingPath.UNDO
                 || attempt.path() == BookingPath.RESTORE
                         && attempt.request().replaced().isPresent();
-        return staysAtSeat && attempt.context().has(Behaviour.CONTINUATION_CHECKS)
+        return staysAtSeat
                 ? exemptUntil(attempt.replacedReservation())
                         .map(attempt.slot()::from)
                         .orElse(attempt.slot())
@@ -111,8 +114,10 @@ final class QuotaExemptions {
 
     /** Returns the details of a reservation after its extension to {@code slot}. */
     static ReservationDetails detailsAfterExtension(RuleContext context, Reservation old, Slot slot) {
+        if (!context.has(Behaviour.CONTINUATION_CHECKS)) {
+            return old.details();
+        }
         boolean keepsDetails = !old.details().uncounted()
-                || !context.has(Behaviour.CONTINUATION_CHECKS)
                 || context.actor().isStaff()
                 || isExemptWalkInAllowed(context, context.seatOf(old), old, slot);
         return keepsDetails ? old.details() : old.details().withUncounted(false).withCountedFrom(exemptUntil(old));

@@ -204,10 +204,13 @@ final class ReservationChangeRules {
                 context,
                 from,
                 QuotaExemptions.carryOverExemption(context, from, Stays.asContinuation(context, from, target)));
-        boolean isStillAway = from.isAway()
-                && context.has(Behaviour.PARTY_PRESENCE)
+        return isStillAway(context, from) ? carryOverBreak(from, continuation) : continuation;
+    }
+
+    private static boolean isStillAway(RuleContext context, Reservation from) {
+        return context.has(Behaviour.PARTY_PRESENCE)
+                && from.isAway()
                 && !context.actor().user().equals(from.user());
-        return isStillAway ? carryOverBreak(from, continuation) : continuation;
     }
 
     /** Carries a break, or a report that the seat is empty, over to the new seat. */

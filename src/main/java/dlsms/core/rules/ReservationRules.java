@@ -94,13 +94,20 @@ final class ReservationRules {
             }
             created.add(Parties.withPartyAndAnswer(context, next, command.party()));
         }
-        if (context.has(Behaviour.RESERVATION_SERIES) && created.size() > 1) {
-            Optional<ReservationId> series = Optional.of(created.getFirst().id());
-            created.replaceAll(each -> each.with(each.details().withSeries(series)));
-        }
+        List<Reservation> series = asSeries(context, created);
         return new Decision(
-                new Outcome.ReservedSeveral(List.copyOf(created)),
-                creationEvents(context, Cause.RESERVED, created, new PartialDecision()));
+                new Outcome.ReservedSeveral(series),
+                creationEvents(context, Cause.RESERVED, series, new PartialDecision()));
+    }
+
+    private static List<Reservation> asSeries(RuleContext context, List<Reservation> created) {
+        if (!context.has(Behaviour.RESERVATION_SERIES) || created.size() <= 1) {
+            return List.copyOf(created);
+        }
+        Optional<ReservationId> series = Optional.of(created.getFirst().id());
+        return created.stream()
+                .map(each -> each.with(each.details().withSeries(series)))
+                .toList();
     }
 
     /** Returns the events that add new reservations and end the offers that they accept. */
@@ -168,8 +175,11 @@ final class ReservationRules {
                 && (present.isCheckedInByGate()
                         || present.details().noCheckIn()
                         || !present.party().confirmedGuests().isEmpty()
-                        || context.has(Behaviour.PARTY_PRESENCE)
-                                && context.seatOf(present).isShared());
+                        || isAtSharedSeat(context, present));
+    }
+
+    private static boolean isAtSharedSeat(RuleContext context, Reservation present) {
+        return context.has(Behaviour.PARTY_PRESENCE) && context.seatOf(present).isShared();
     }
 
     /** Checks the user in or ends their break, unless they are present already. */
@@ -196,9 +206,8 @@ final class ReservationRules {
     private static Decision checkIn(RuleContext context, Reservation reservation, Optional<Proof> suppliedProof) {
         Instant earliestCheckIn = BookingRuleChecks.earliestCheckIn(context, reservation);
         if (context.now().isBefore(earliestCheckIn)) {
-            var early = Refusal.TOO_EARLY_TO_CHECK_IN.rejected();
             return Decision.of(
-                    context.has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? early.retryableFrom(earliestCheckIn) : early);
+                    context.forLevel(Refusal.TOO_EARLY_TO_CHECK_IN.rejected().retryableFrom(earliestCheckIn)));
         }
         if (!context.now().isBefore(reservation.slot().end())) {
             return Decision.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected());

@@ -141,11 +141,14 @@ record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) 
         return state.calendars().at(seat);
     }
 
-    /** Refuses a slot that would be invalid for every seat. At level 0 the refusal has no retry time. */
+    /** Refuses a slot that would be invalid for every seat. */
     Optional<Outcome.Rejected> checkSlot(Policy policy, Seat seat, Slot slot) {
-        return policy.checkSlot(slot, calendar(seat), now)
-                .map(refusal ->
-                        has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? refusal : refusal.retryableFrom(Optional.empty()));
+        return policy.checkSlot(slot, calendar(seat), now).map(this::forLevel);
+    }
+
+    /** Returns the refusal as this level gives it. At level 0 it has no retry time. */
+    Outcome.Rejected forLevel(Outcome.Rejected refusal) {
+        return has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? refusal : refusal.retryableFrom(Optional.empty());
     }
 
     /** Returns the stored spelling of a branch name. Level 0 uses names as typed. */

@@ -16,7 +16,6 @@ import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -106,11 +105,13 @@ final class SeatChangeRules {
      * unchanged. These events must directly follow the seat's own event.
      */
     static List<LibraryEvent> notifyLoanHolders(RuleContext context, Seat before, Seat after) {
+        if (!context.has(Behaviour.LOAN_CLOSURE_NOTICES)) {
+            return List.of();
+        }
         LoanBook book = context.state().loans();
         return after
                 .closureAddedSince(before)
-                .filter(closure -> context.has(Behaviour.LOAN_CLOSURE_NOTICES)
-                        && closure.end().isAfter(context.now()))
+                .filter(closure -> closure.end().isAfter(context.now()))
                 .map(context::remainingSlot)
                 .filter(closure -> after.lentPeriodIn(closure).isPresent())
                 .stream()
@@ -123,34 +124,21 @@ final class SeatChangeRules {
                 .toList();
     }
 
-    /**
-     * Returns the candidate replacement seats used below level 4: the area's other seats with the same features,
-     * nearest number first.
-     */
-    static List<Seat> equivalentSeats(LibraryState state, Seat closed) {
-        return state.seats().stream()
-                .filter(seat -> seat.branch().equals(closed.branch())
-                        && seat.area().equals(closed.area())
-                        && !seat.id().equals(closed.id())
-                        && seat.canReplace(closed))
-                .sorted(Comparator.comparingInt(seat -> Math.abs(seat.number() - closed.number())))
-                .toList();
-    }
-
     private Optional<Reservation> relocate(RuleContext context, Reservation from, List<Reservation> newReservations) {
         var request = SeatRequest.replacing(BookingPath.MOVE, from, context.remainingSlot(from.slot()))
                 .withUncommitted(newReservations);
-        Predicate<Seat> isFree = seat -> isFree(context.state(), seat, request);
-        Optional<Seat> replacementSeat = context.has(Behaviour.UNIFIED_SEAT_RANKING)
-                ? SeatChooser.findReplacement(context, from, isFree)
-                : equivalentSeats(context.state(), context.seatOf(from)).stream()
-                        .filter(isFree)
-                        .findFirst();
-        return replacementSeat
+        return findReplacement(context, from, seat -> isFree(context.state(), seat, request))
                 .map(seat -> changeRules.continueAtNewSeat(
                         context, from, NewReservations.build(context, seat.id(), request)))
                 // A user who is on a break returns to the new seat, with the same deadline.
                 .map(target -> from.isAway() ? target.withCheckInDeadline(from.checkInDeadline()) : target);
+    }
+
+    private static Optional<Seat> findReplacement(RuleContext context, Reservation from, Predicate<Seat> isFree) {
+        if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
+            return LegacyReplacements.afterClosure(context, context.seatOf(from), isFree);
+        }
+        return SeatChooser.findReplacement(context, from, isFree);
     }
 
     private static boolean isFree(LibraryState state, Seat seat, SeatRequest request) {

@@ -153,6 +153,11 @@ final class SeatChooser {
                 rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0) + 1);
     }
 
+    /** Returns whether the seat is offered first to those who ask for an accessible desk, and last to others. */
+    static boolean isOfferedLast(RuleContext context, Seat seat) {
+        return context.has(Behaviour.ACCESSIBLE_DESKS_FIRST) && seat.isAccessible();
+    }
+
     static boolean requestsAccessible(SeatPreference preference) {
         return preference.features().contains(ACCESSIBLE_FEATURE_NAME);
     }

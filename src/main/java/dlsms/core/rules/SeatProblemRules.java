@@ -19,7 +19,6 @@ import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -39,12 +38,7 @@ final class SeatProblemRules {
 
     private static final Duration REPORT_LIMIT_PERIOD = Duration.ofDays(1);
 
-    /**
-     * How long a seat that was reported as occupied is assumed to stay occupied.
-     *
-     * <p>Below level 4, seats store no reports. Instead, a seat is not used as a replacement for this long after the
-     * reporter has left it.
-     */
+    /** How long a seat that was reported as occupied is assumed to stay occupied. */
     private static final Duration OCCUPIED_DURATION = Duration.ofHours(1);
 
     private final ReservationRules reservationRules;
@@ -72,16 +66,33 @@ final class SeatProblemRules {
             Reservation reported = present.with(present.details().with(new SeatProblem(command.kind(), context.now())));
             Decision reportDecision =
                     checkInDecision.with(LibraryEvent.Changed.updated(Cause.PROBLEM_REPORTED, present, reported));
-            if (!context.has(Behaviour.SEAT_REPORTS)) {
-                return relocate(context, reported).precededBy(reportDecision.events());
-            }
-            return checkReportLimit(context)
-                    .map(Decision::of)
-                    .orElseGet(() -> relocate(context, reported)
-                            .precededBy(reportDecision
-                                    .followedBy(openReport(context, reported, command.kind()))
-                                    .events()));
+            return completeReport(context, reported, command.kind(), reportDecision);
         });
+    }
+
+    /** Stores the report with the seat, and moves the reporter to another seat. */
+    private Decision completeReport(
+            RuleContext context, Reservation reported, SeatProblem.Kind kind, Decision reportDecision) {
+        var request = SeatRequest.replacing(BookingPath.RELOCATE, reported, context.remainingSlot(reported.slot()));
+        Predicate<Seat> isFree =
+                seat -> Eligibility.checkAll(context, seat, request).isEmpty();
+        var partial = new PartialDecision();
+        if (!context.has(Behaviour.SEAT_REPORTS)) {
+            return relocate(
+                            context,
+                            request,
+                            LegacyReplacements.afterReport(context, context.seatOf(reported), isFree),
+                            partial)
+                    .precededBy(reportDecision.events());
+        }
+        partial.markReported(reported.seat());
+        return checkReportLimit(context)
+                .map(Decision::of)
+                .orElseGet(() -> relocate(
+                                context, request, SeatChooser.findReplacement(context, reported, isFree), partial)
+                        .precededBy(reportDecision
+                                .followedBy(openReport(context, reported, kind))
+                                .events()));
     }
 
     private static List<Instant> recentReports(RuleContext context, User user) {
@@ -195,54 +206,13 @@ final class SeatProblemRules {
                 .toList());
     }
 
-    private Decision relocate(RuleContext context, Reservation from) {
-        var request = SeatRequest.replacing(BookingPath.RELOCATE, from, context.remainingSlot(from.slot()));
-        Predicate<Seat> isFree =
-                seat -> Eligibility.checkAll(context, seat, request).isEmpty();
-        var partial = new PartialDecision();
-        if (context.has(Behaviour.SEAT_REPORTS)) {
-            partial.markReported(from.seat());
-        }
-        Optional<Seat> replacementSeat = context.has(Behaviour.UNIFIED_SEAT_RANKING)
-                ? SeatChooser.findReplacement(context, from, isFree)
-                : findLegacyReplacement(context, context.seatOf(from), isFree);
+    private Decision relocate(
+            RuleContext context, SeatRequest request, Optional<Seat> replacementSeat, PartialDecision partial) {
+        Reservation from = request.replaced().orElseThrow();
         return replacementSeat
                 .map(seat -> changeRules.continueAtNewSeat(
                         context, from, NewReservations.build(context, seat.id(), request)))
                 .map(target -> changeRules.completeMove(context, from, target, partial))
                 .orElseGet(() -> Decision.of(new Outcome.Changed(from)));
-    }
-
-    private static Optional<Seat> findLegacyReplacement(RuleContext context, Seat currentSeat, Predicate<Seat> isFree) {
-        return SeatChangeRules.equivalentSeats(context.state(), currentSeat).stream()
-                .sorted(Comparator.comparing((Seat seat) -> !currentSeat.canReplace(seat))
-                        .thenComparingLong(seat -> squaredDistance(currentSeat, seat)))
-                .filter(seat -> isFree.test(seat) && !wasReported(context, seat))
-                .findFirst();
-    }
-
-    /** Returns the squared distance on the floor plan. Seats without a position come last. */
-    private static long squaredDistance(Seat one, Seat replacementSeat) {
-        return one.details()
-                .position()
-                .flatMap(from -> replacementSeat
-                        .details()
-                        .position()
-                        .map(to -> square(from.x() - to.x()) + square(from.y() - to.y())))
-                .orElse(Long.MAX_VALUE);
-    }
-
-    private static long square(long value) {
-        return value * value;
-    }
-
-    private static boolean wasReported(RuleContext context, Seat seat) {
-        return context
-                .state()
-                .schedule(seat.id())
-                .orElseThrow()
-                .reservationsEndingAfter(context.now().minus(OCCUPIED_DURATION), Integer.MAX_VALUE)
-                .stream()
-                .anyMatch(each -> each.details().problem().isPresent());
     }
 }

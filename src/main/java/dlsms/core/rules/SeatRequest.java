@@ -76,8 +76,10 @@ record SeatRequest(
 
     /** Returns the reservation that this request continues, if it has started. Always empty below level 3. */
     Optional<Reservation> startedStay(RuleContext context) {
-        return replaced.filter(old ->
-                context.has(Behaviour.LINKED_STAYS) && !old.slot().start().isAfter(context.now()));
+        if (!context.has(Behaviour.LINKED_STAYS)) {
+            return Optional.empty();
+        }
+        return replaced.filter(old -> !old.slot().start().isAfter(context.now()));
     }
 
     /** Returns whether the reservation belongs to the stay that the request continues. */
@@ -94,14 +96,18 @@ record SeatRequest(
         if (!path.countsOtherReservations() || context.actor().isStaff()) {
             return List.of();
         }
-        // From level 2 on, the reservations are needed if any place limits simultaneous seats. The user may already
-        // hold a seat in that place, and its limit then applies to this request too.
+
         boolean needsReservations = rules.has(BookingRule.OPEN_RESERVATIONS_MAX)
                 || rules.has(BookingRule.SEATS_AT_A_TIME_MAX)
                 || UsageLimits.hasUsageLimit(rules)
-                || context.has(Behaviour.SEAT_LIMIT_OF_HELD_SEATS)
-                        && context.state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX);
+                || mayHoldLimitedSeat(context);
         return needsReservations ? otherReservations(context.state()) : List.of();
+    }
+
+    /** Returns whether any place limits simultaneous seats. That limit applies here too while the user holds one. */
+    private static boolean mayHoldLimitedSeat(RuleContext context) {
+        return context.has(Behaviour.SEAT_LIMIT_OF_HELD_SEATS)
+                && context.state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX);
     }
 
     private List<LiveReservation> otherReservations(LibraryState state) {

@@ -5,10 +5,10 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
-import dlsms.core.model.SeatProblem;
 import dlsms.core.model.Stay;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import java.util.List;
 import java.util.Optional;
 
@@ -69,10 +69,7 @@ final class SeatRestorationRules {
     private static Optional<Reservation> tryRestore(
             RuleContext context, Arrival arrival, Reservation original, SeatRequest request) {
         Slot remainder = request.slot();
-        // Below level 3, restoring a seat ignores the user's booking limits.
-        RuleContext checkContext = context.has(Behaviour.NO_SHOW_WITHDRAWAL)
-                ? context.asUser(original.user())
-                : new RuleContext(context.state(), Actor.SYSTEM, context.now());
+
         boolean canRestore = !context.state()
                         .accounts()
                         .getOrPlaceholder(original.user())
@@ -81,7 +78,7 @@ final class SeatRestorationRules {
                 && context.state().offersOf(original.seat()).stream()
                         .noneMatch(entry -> entry.offer().orElseThrow().slot().overlaps(remainder))
                 && !hasReplacement(context, arrival, original, remainder)
-                && Eligibility.checkAll(checkContext, context.seatOf(original), request)
+                && Eligibility.checkAll(contextForChecks(context, original.user()), context.seatOf(original), request)
                         .isEmpty();
         if (!canRestore) {
             return Optional.empty();
@@ -89,13 +86,26 @@ final class SeatRestorationRules {
         Reservation replacement = Stays.asContinuation(
                         context, original, NewReservations.build(context, original.seat(), request))
                 .checkedInAt(context.now(), Optional.of(arrival.proof()));
-        // The user gets the same seat back, so copy their problem report. With the report, they can still leave without
-        // a penalty.
-        Optional<SeatProblem> problem = original.details().problem();
-        if (problem.isPresent() && context.has(Behaviour.SEAT_REPORTS)) {
-            replacement = replacement.with(replacement.details().with(problem.get()));
+        return Optional.of(arrival.markPresent(context, withProblemOf(context, original, replacement)));
+    }
+
+    /** Returns the context in which the user's booking limits are checked. Below level 3 they are ignored. */
+    private static RuleContext contextForChecks(RuleContext context, UserId user) {
+        if (!context.has(Behaviour.NO_SHOW_WITHDRAWAL)) {
+            return new RuleContext(context.state(), Actor.SYSTEM, context.now());
         }
-        return Optional.of(arrival.markPresent(context, replacement));
+        return context.asUser(user);
+    }
+
+    /** Copies the user's problem report, because they get the same seat back and may still leave without a penalty. */
+    private static Reservation withProblemOf(RuleContext context, Reservation original, Reservation replacement) {
+        if (!context.has(Behaviour.SEAT_REPORTS)) {
+            return replacement;
+        }
+        return original.details()
+                .problem()
+                .map(problem -> replacement.with(replacement.details().with(problem)))
+                .orElse(replacement);
     }
 
     /** Returns whether the seat was already restored, or the user has since reserved another seat for that time. */

@@ -142,9 +142,10 @@ final class SeatSearch {
      * includes a room's capacity, so that a smaller room comes before a nearer one.
      */
     private double cost(Seat centre, Seat seat, Picture.File floorPlan) {
-        boolean ranksBySize = context.has(Behaviour.UNIFIED_SEAT_RANKING)
-                && seat.isRoom()
-                && !seat.id().equals(centre.id());
+        if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
+            return centre.distanceTo(seat, floorPlan);
+        }
+        boolean ranksBySize = seat.isRoom() && !seat.id().equals(centre.id());
         return centre.distanceTo(seat, floorPlan)
                 + (ranksBySize ? RANKING_COST_PER_PERSON * seat.details().people() : 0);
     }

@@ -42,10 +42,7 @@ final class SimultaneousSeatLimit {
                         concurrent.slot(), seatLimit(attempt.context().rules(concurrent))));
             }
         }
-        if (attempt.context().has(Behaviour.RULES_BIND_GUESTS)
-                && attempt.context().state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX)) {
-            heldSeats.addAll(seatsHeldAsGuest(attempt, slot));
-        }
+        heldSeats.addAll(seatsHeldAsGuest(attempt, slot));
         if (heldSeats.isEmpty()) {
             return Optional.empty();
         }
@@ -64,6 +61,10 @@ final class SimultaneousSeatLimit {
     /** Returns the other meetings in the slot that the user has confirmed as a guest. */
     private static List<HeldSeat> seatsHeldAsGuest(BookingAttempt attempt, Slot slot) {
         RuleContext context = attempt.context();
+        if (!context.has(Behaviour.RULES_BIND_GUESTS)
+                || !context.state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX)) {
+            return List.of();
+        }
         return attempt.confirmedMeetings()
                 .filter(room -> room.slot().overlaps(slot)
                         && room.slot().end().isAfter(attempt.now())

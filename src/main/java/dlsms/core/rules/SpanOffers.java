@@ -21,6 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -129,11 +130,9 @@ final class SpanOffers {
     }
 
     private SortedMap<SeatId, Slot> freedSlotsFor(SeatId seat) {
-        return isOfferedLast(context.state().seat(seat).orElseThrow()) ? freedAccessibleSlots : freedSlots;
-    }
-
-    private boolean isOfferedLast(Seat seat) {
-        return seat.isAccessible() && context.has(Behaviour.ACCESSIBLE_DESKS_FIRST);
+        return SeatChooser.isOfferedLast(context, context.state().seat(seat).orElseThrow())
+                ? freedAccessibleSlots
+                : freedSlots;
     }
 
     /** Returns the next notification. Apply it to the state before calling this again. */
@@ -218,7 +217,7 @@ final class SpanOffers {
                         period,
                         span -> isFree(seat, span),
                         List.of(
-                                entry -> isOfferedLast(seat)
+                                entry -> SeatChooser.isOfferedLast(context, seat)
                                         && SeatChooser.requestsAccessible(entry)
                                         && !lowPriorityUsers.contains(entry.user())
                                         && isEligible(context, seat, entry),
@@ -226,7 +225,7 @@ final class SpanOffers {
                                 entry -> lowPriorityUsers.contains(entry.user()) && isEligible(context, seat, entry)))
                 .map(entry -> {
                     Slot span = entry.requestedPeriod().orElseThrow();
-                    Seat offeredSeat = isOfferedLast(seat)
+                    Seat offeredSeat = SeatChooser.isOfferedLast(context, seat)
                             ? findFreeSeat(entry, span)
                                     .filter(other -> !other.isAccessible())
                                     .orElse(seat)
@@ -249,19 +248,17 @@ final class SpanOffers {
 
     /** Returns the first free seat that the entry's user may have. */
     private Optional<Seat> findFreeSeat(WaitlistEntry entry, Slot span) {
-        if (context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
-            return span.end().isAfter(context.now())
-                    ? SeatChooser.findForWaitlistEntry(
-                            context,
-                            entry,
-                            context.remainingSlot(span),
-                            seat -> isFree(seat, span) && isEligible(context, seat, entry))
-                    : Optional.empty();
+        Slot remainder = context.remainingSlot(span);
+        Predicate<Seat> isUsable = seat -> isFree(seat, span) && isEligible(context, seat, entry);
+        if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
+            SeatIndex index = context.state().seatIndex();
+            return index.seats(index.filterPossiblyFree(seatNumbers(context.state(), entry), remainder))
+                    .filter(isUsable)
+                    .findFirst();
         }
-        SeatIndex index = context.state().seatIndex();
-        return index.seats(index.filterPossiblyFree(seatNumbers(context.state(), entry), context.remainingSlot(span)))
-                .filter(seat -> isFree(seat, span) && isEligible(context, seat, entry))
-                .findFirst();
+        return span.end().isAfter(context.now())
+                ? SeatChooser.findForWaitlistEntry(context, entry, remainder, isUsable)
+                : Optional.empty();
     }
 
     /** Returns whether the seat is open, unreserved and not offered for the rest of the period. */

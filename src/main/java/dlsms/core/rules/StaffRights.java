@@ -90,15 +90,21 @@ final class StaffRights {
      * used, because the role may have changed between proposing and applying the command.
      */
     private static Rights rightsOf(LibraryState state, User user) {
-        if (state.has(Behaviour.CREDENTIAL_ORIGINS)
-                && user.role() == Role.STAFF
-                && MachineAccountIds.isProgram(user.studentId())) {
-            // A program with a full-staff account normally sends its commands with the staff role, and this result is
-            // then unused. Its commands lack that role once the person who issued its API key has been blocked or
-            // erased. In that case the program loses its administrative permissions.
-            return user.rights().withoutAdministration();
+        if (!state.has(Behaviour.RIGHTS_FOLLOW_ACCOUNT)) {
+            return Rights.of(Role.STUDENT, user.assignment());
         }
-        return state.has(Behaviour.RIGHTS_FOLLOW_ACCOUNT) ? user.rights() : Rights.of(Role.STUDENT, user.assignment());
+        return losesAdministration(state, user) ? user.rights().withoutAdministration() : user.rights();
+    }
+
+    /**
+     * A program with a full-staff account normally sends its commands with the staff role, and its rights are then not
+     * looked up. Its commands lack that role once the person who issued its API key has been blocked or erased. In that
+     * case the program loses its administrative permissions.
+     */
+    private static boolean losesAdministration(LibraryState state, User user) {
+        return state.has(Behaviour.CREDENTIAL_ORIGINS)
+                && user.role() == Role.STAFF
+                && MachineAccountIds.isProgram(user.studentId());
     }
 
     /** Returns whether a command for a branch needs a manager's rights rather than those of desk staff. */

@@ -61,10 +61,7 @@ final class UndoRules {
         var request = SeatRequest.replacing(BookingPath.UNDO, old, remainder);
         Reservation continuation =
                 Stays.asContinuation(context, old, NewReservations.build(context, old.seat(), request));
-        continuation = continuation.with(continuation.details().with(withoutErasedGuests(context, old.party())));
-        if (context.has(Behaviour.CONTINUATION_CHECKS) && old.checkedIn().isEmpty()) {
-            continuation = Parties.recountConfirmations(context, continuation);
-        }
+        continuation = withRemainingGuests(context, old, continuation);
         Optional<Proof> proof = ProofRules.strongestProof(context, continuation, suppliedProof);
         Reservation resumed = old.checkedIn().isPresent()
                 ? PartyPresence.withPresence(
@@ -81,6 +78,15 @@ final class UndoRules {
                 .or(() -> old.checkedIn().flatMap(any -> ProofRules.check(context, resumed, proof)))
                 .map(Decision::of)
                 .orElseGet(() -> completeUndo(context, old, resumed));
+    }
+
+    /** Gives the continuation the old party. Before the check-in, it is pending again if too few guests remain. */
+    private static Reservation withRemainingGuests(RuleContext context, Reservation old, Reservation continuation) {
+        Reservation room = continuation.with(continuation.details().with(withoutErasedGuests(context, old.party())));
+        if (!context.has(Behaviour.CONTINUATION_CHECKS)) {
+            return room;
+        }
+        return old.checkedIn().isEmpty() ? Parties.recountConfirmations(context, room) : room;
     }
 
     /**

@@ -38,23 +38,33 @@ final class UserRules {
         };
     }
 
-    /**
-     * Applies a change to an account. From level 3 on, blocking a privileged account also disables its rights. An
-     * account that was blocked before level 3 keeps its rights.
-     */
+    /** Applies a change to an account. */
     static User applyChange(RuleContext context, UserChange change, User before) {
-        User after = (context.has(Behaviour.STORED_SPELLING_IN_ASSIGNMENTS)
-                        ? withResolvedBranchNames(context, change)
-                        : change)
-                .applyTo(before);
-        boolean isLegacyBlock =
-                isBlockedStaff(before) && !before.details().access().rightsBlocked();
-        boolean blocksRights = context.has(Behaviour.BLOCK_WITHHOLDS_RIGHTS) && isBlockedStaff(after) && !isLegacyBlock;
+        User after = withStoredSpelling(context, change).applyTo(before);
         AccountAccess access = countIdentifierChanges(context, before, after)
-                .withRightsBlocked(blocksRights)
+                .withRightsBlocked(blocksRights(context, before, after))
                 .withEmailUntrusted(before.details().access().emailUntrusted() && haveSameEmail(before, after));
         return CredentialRules.revokeStaleCredentials(
                 context, before, after.with(after.details().with(access)));
+    }
+
+    private static UserChange withStoredSpelling(RuleContext context, UserChange change) {
+        return context.has(Behaviour.STORED_SPELLING_IN_ASSIGNMENTS)
+                ? withResolvedBranchNames(context, change)
+                : change;
+    }
+
+    /**
+     * Returns whether a block also disables the account's rights. An account that was blocked before level 3 keeps its
+     * rights.
+     */
+    private static boolean blocksRights(RuleContext context, User before, User after) {
+        if (!context.has(Behaviour.BLOCK_WITHHOLDS_RIGHTS)) {
+            return false;
+        }
+        boolean isLegacyBlock =
+                isBlockedStaff(before) && !before.details().access().rightsBlocked();
+        return isBlockedStaff(after) && !isLegacyBlock;
     }
 
     private static boolean haveSameEmail(User before, User after) {
@@ -70,13 +80,14 @@ final class UserRules {
      */
     private static AccountAccess countIdentifierChanges(RuleContext context, User before, User after) {
         AccountAccess access = after.details().access();
+        if (!context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)) {
+            return access;
+        }
         String email = before.details().profile().get(ProfileField.EMAIL);
         boolean idChanged = !TypedText.areEquivalent(before.studentId(), after.studentId());
         boolean emailChanged = !email.isEmpty()
                 && !TypedText.areEquivalent(email, after.details().profile().get(ProfileField.EMAIL));
-        return context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)
-                ? access.withIdentifierChanges(idChanged, emailChanged)
-                : access;
+        return access.withIdentifierChanges(idChanged, emailChanged);
     }
 
     static UserChange withResolvedBranchNames(RuleContext context, UserChange change) {

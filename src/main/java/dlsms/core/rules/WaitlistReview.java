@@ -87,8 +87,14 @@ final class WaitlistReview {
             }
         } else if (changed.record() instanceof Seat seat) {
             collectOfferHolders(seat.id());
-        } else if (changed.cause() == Cause.USER_CHANGED && context.has(Behaviour.DISPLACED_REQUESTS)) {
-            usersToReview.add(((User) changed.record()).id());
+        } else if (changed.cause() == Cause.USER_CHANGED) {
+            collectChangedUser((User) changed.record());
+        }
+    }
+
+    private void collectChangedUser(User user) {
+        if (context.has(Behaviour.DISPLACED_REQUESTS)) {
+            usersToReview.add(user.id());
         }
     }
 
