@@ -7,12 +7,14 @@ landed_commit() {
     fail 2 "there is no main branch of a remote; say since which commit: --changed COMMIT"
 }
 
-# Prints the packages that have changed since a commit, and those whose tests read all sources. Prints * if a change can
-# affect any package. Usage: changed_packages COMMIT
+# Prints the packages that have changed since a commit, and those whose tests read all sources. The layers of the rules
+# count as one package, because their tests run through all of them. Prints * if a change can affect any package.
+# Usage: changed_packages COMMIT
 changed_packages() {
   {
     printf '%s\n' arch release
     { git diff --name-only --no-renames "$1"; git ls-files --others --exclude-standard; } | sed -En '
+      s@^src/(main|test)/java/dlsms/core/rules/.*@core/rules@p
       s@^src/(main|test)/java/dlsms/(.+)/[^/]+$@\2@p
       s@^src/main/resources/dlsms/pages/.*@pages@p
       s@^(nginx[.]conf|compose/.*)@front@p

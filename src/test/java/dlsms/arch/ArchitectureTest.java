@@ -126,6 +126,18 @@ class ArchitectureTest {
     private static final Set<String> PURE_PACKAGES = Set.of(
             "raft", "rules", "model", "model.command", "model.state", "model.value", "hours", "lot", "time", "hash");
 
+    /** Other classes of the rules are public only because a higher layer needs them. */
+    private static final Set<String> RULE_ENTRY_POINTS = Set.of(
+            "LibraryRules",
+            "Decision",
+            "BookingRuleChecks",
+            "SlotRules",
+            "DoorAccess",
+            "DisplacedRequests",
+            "ImportConflicts",
+            "RuleTrial",
+            "ExpiredPersonalData");
+
     private final PackageTable table = PackageTable.read();
     // The classes under test, imported once because that takes longer than all the tests. Of the generated code only
     // the service stubs are read, because it is many times larger than ours. The field is not static, so that later
@@ -158,6 +170,15 @@ class ArchitectureTest {
                         && !home(to).equals(home(from))
                         && !(home(to).equals("threads") && !pure(from))
                         && !table.importsOf(home(from)).contains(home(to))))
+                .isEmpty();
+    }
+
+    @Test
+    void codeOutsideTheRulesUsesOnlyTheirEntryPoints() {
+        assertThat(violations((from, to) -> ours(to)
+                        && home(to).equals("rules")
+                        && !home(from).equals("rules")
+                        && !RULE_ENTRY_POINTS.contains(to.getName().replaceAll(".*\\.|\\$.*", ""))))
                 .isEmpty();
     }
 
@@ -277,9 +298,10 @@ class ArchitectureTest {
                 || target.isPrimitive();
     }
 
+    /** Returns the class's row in the table. The layers of the rules share one; {@link RuleLayersTest} checks them. */
     private static String home(JavaClass target) {
-        String name = target.getPackageName().substring(BASE.length());
-        return name.startsWith("wire") ? "wire" : PackageTable.shortName(name);
+        String name = PackageTable.shortName(target.getPackageName().substring(BASE.length()));
+        return name.replaceFirst("^(wire|rules)\\..*", "$1");
     }
 
     private static Optional<String> library(JavaClass target) {
@@ -289,7 +311,7 @@ class ArchitectureTest {
                 .findFirst();
     }
 
-    private static Set<String> reachable(String start, Map<String, Set<String>> imports) {
+    static Set<String> reachable(String start, Map<String, Set<String>> imports) {
         var reached = new HashSet<String>();
         var open = new ArrayList<>(imports.get(start));
         while (!open.isEmpty()) {

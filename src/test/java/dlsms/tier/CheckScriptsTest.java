@@ -34,6 +34,7 @@ class CheckScriptsTest {
     @ParameterizedTest
     @CsvSource({
         "src/main/java/dlsms/core/rules/LibraryRules.java, arch core/rules release",
+        "src/main/java/dlsms/core/rules/context/Stays.java, arch core/rules release",
         "src/test/java/dlsms/sim/ControlledCluster.java, arch release sim",
         "src/main/resources/dlsms/pages/app.js, arch pages release",
         "nginx.conf, arch front release",

@@ -14,6 +14,7 @@ import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.seating.SeatPreferences;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;

@@ -35,6 +35,8 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
+import dlsms.core.rules.eligibility.BookingRuleChecks;
+import dlsms.core.rules.seating.SeatPreferences;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

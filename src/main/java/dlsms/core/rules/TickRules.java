@@ -5,6 +5,14 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.rules.administration.SeatProblemRules;
+import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.context.PartialDecision;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.loans.LoanTicks;
+import dlsms.core.rules.presence.DeadlineExtensions;
+import dlsms.core.rules.reservations.DueDeadlines;
+import dlsms.core.rules.waitlist.OfferRules;
 import java.util.ArrayList;
 import java.util.List;
 

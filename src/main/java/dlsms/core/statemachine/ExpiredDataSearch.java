@@ -9,7 +9,7 @@ import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
-import dlsms.core.rules.ExpiredPersonalData;
+import dlsms.core.rules.administration.ExpiredPersonalData;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -12,7 +12,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.UserId;
-import dlsms.core.rules.Decision;
+import dlsms.core.rules.context.Decision;
 import dlsms.core.storage.AppliedState;
 import dlsms.core.storage.LibraryRecords;
 import dlsms.core.storage.RememberedRequest;

@@ -9,7 +9,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.TextRule;
-import dlsms.core.rules.DoorAccess;
+import dlsms.core.rules.presence.DoorAccess;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.service.Call;
 import dlsms.service.Failure;

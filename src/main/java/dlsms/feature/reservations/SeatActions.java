@@ -11,7 +11,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
-import dlsms.core.rules.SlotRules;
+import dlsms.core.rules.eligibility.SlotRules;
 import dlsms.service.Call;
 import dlsms.service.DryRun;
 import dlsms.service.Failure;

@@ -19,7 +19,7 @@ import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TextRule;
-import dlsms.core.rules.BookingRuleChecks;
+import dlsms.core.rules.eligibility.BookingRuleChecks;
 import dlsms.feature.settings.ChangePreview;
 import dlsms.integration.cache.AnswerCache;
 import dlsms.service.Call;

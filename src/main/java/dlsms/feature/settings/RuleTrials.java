@@ -21,7 +21,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.Level;
 import dlsms.core.rules.LibraryRules;
-import dlsms.core.rules.RuleTrial;
+import dlsms.core.rules.administration.RuleTrial;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;

@@ -37,28 +37,28 @@ import java.util.stream.Stream;
  * A test library at the newest level, with five students and the branches and areas used in docs/using/rules. The clock
  * starts on Monday, 2 March 2026, at 08:00 UTC.
  */
-final class Campus {
+public final class Campus {
 
-    static final SeatId DESK = new SeatId(1);
-    static final SeatId OTHER_DESK = new SeatId(2);
-    static final SeatId TABLE = new SeatId(3);
-    static final SeatId OTHER_TABLE = new SeatId(4);
-    static final SeatId ROOM = new SeatId(5);
-    static final SeatId OTHER_ROOM = new SeatId(6);
-    static final SeatId DOCTORAL_DESK = new SeatId(7);
-    static final SeatId ANNEX_DESK = new SeatId(8);
-    static final SeatId ANNEX_ROOM = new SeatId(9);
+    public static final SeatId DESK = new SeatId(1);
+    public static final SeatId OTHER_DESK = new SeatId(2);
+    public static final SeatId TABLE = new SeatId(3);
+    public static final SeatId OTHER_TABLE = new SeatId(4);
+    public static final SeatId ROOM = new SeatId(5);
+    public static final SeatId OTHER_ROOM = new SeatId(6);
+    public static final SeatId DOCTORAL_DESK = new SeatId(7);
+    public static final SeatId ANNEX_DESK = new SeatId(8);
+    public static final SeatId ANNEX_ROOM = new SeatId(9);
 
     private static final int ROOM_PEOPLE = 6;
 
-    final Library library = Library.open();
-    final Student ann = new Student(library, new UserId(1));
-    final Student ben = new Student(library, new UserId(2));
-    final Student cem = register("Cem");
-    final Student dana = register("Dana");
-    final Student eli = register("Eli");
+    public final Library library = Library.open();
+    public final Student ann = new Student(library, new UserId(1));
+    public final Student ben = new Student(library, new UserId(2));
+    public final Student cem = register("Cem");
+    public final Student dana = register("Dana");
+    public final Student eli = register("Eli");
 
-    Campus() {
+    public Campus() {
         Stream.of("Groups", "Groups", "Rooms", "Rooms", "Doctoral").forEach(area -> addSeat("Main", area));
         Stream.of("Hall", "Hall").forEach(area -> addSeat("Annex", area));
         Stream.of(ROOM, OTHER_ROOM, ANNEX_ROOM)
@@ -70,26 +70,26 @@ final class Campus {
         return new Student(library, made.user().id());
     }
 
-    void addSeat(String branch, String area) {
+    public void addSeat(String branch, String area) {
         library.does(new LibraryCommand.AddSeat(branch, area, false, false, false));
     }
 
-    void changes(SeatId seat, SeatChange change) {
+    public void changes(SeatId seat, SeatChange change) {
         assertThat(library.does(new LibraryCommand.ChangeSeat(seat, change, LibraryCommand.WhenReserved.REFUSE)))
                 .isInstanceOf(Outcome.Changed.class);
     }
 
     /** Sets booking rules from JSON, as staff. See {@link RuleFiles#commands} for the format. */
-    void sets(String json) {
+    public void sets(String json) {
         RuleFiles.commands(json).forEach(set -> assertThat(library.does(set)).isInstanceOf(Outcome.Changed.class));
     }
 
-    Outcome decides(Reservation reservation, boolean approves) {
+    public Outcome decides(Reservation reservation, boolean approves) {
         return library.does(new PartyCommand.DecideApproval(reservation.id(), approves));
     }
 
     /** Parses a time of today, such as {@code 09:30}, or a date and time, such as {@code 2026-03-09 09:30}. */
-    Instant at(String time) {
+    public Instant at(String time) {
         String[] parts = time.split(" ");
         LocalDate day =
                 parts.length == 1 ? LocalDate.ofInstant(library.now(), ZoneOffset.UTC) : LocalDate.parse(parts[0]);
@@ -97,7 +97,7 @@ final class Campus {
     }
 
     /** Returns the slot from {@code time} (see {@link #at}) to the next occurrence of the time of day {@code until}. */
-    Slot from(String time, String until) {
+    public Slot from(String time, String until) {
         Instant start = at(time);
         Instant end =
                 start.atOffset(ZoneOffset.UTC).with(LocalTime.parse(until)).toInstant();
@@ -105,18 +105,18 @@ final class Campus {
     }
 
     /** Advances the clock to {@code time} (see {@link #at}), then processes all deadlines that have passed. */
-    void waitsUntil(String time) {
+    public void waitsUntil(String time) {
         waitsUntil(at(time));
     }
 
-    void waitsUntil(Instant moment) {
+    public void waitsUntil(Instant moment) {
         assertThat(moment).isAfterOrEqualTo(library.now());
         library.waitUntil(moment);
         library.tick();
     }
 
     /** Reserves the seat for the student, checks in on time and advances the clock to the end of the slot. */
-    void uses(Student student, SeatId seat, Slot slot) {
+    public void uses(Student student, SeatId seat, Slot slot) {
         Reservation made = accepted(student.reserves(seat, slot));
         waitsUntil(slot.start());
         accepted(student.checksIn(made));
@@ -124,7 +124,7 @@ final class Campus {
     }
 
     /** Advances the clock to the next draw, and serves it. */
-    void draws() {
+    public void draws() {
         library.waitUntil(Collections.max(
                 List.of(library.now(), library.state.draws().nextDueTime().orElseThrow())));
         while (library.state.draws().isDue(library.now())) {
@@ -133,7 +133,7 @@ final class Campus {
     }
 
     /** Reports a passage through a gate of the main branch. */
-    Outcome passes(Student student, boolean enters, String time) {
+    public Outcome passes(Student student, boolean enters, String time) {
         List<ReservationId> recent = library.reservations().stream()
                 .filter(each -> each.user().equals(student.id()))
                 .map(Reservation::id)
@@ -143,7 +143,7 @@ final class Campus {
     }
 
     /** Imports an open reservation from another system. */
-    Reservation imports(Student student, SeatId seat, Slot slot) {
+    public Reservation imports(Student student, SeatId seat, Slot slot) {
         var row = new ImportReservations.Row(
                 student.id(),
                 seat,
@@ -159,31 +159,31 @@ final class Campus {
     }
 
     /** Returns the student's open reservations. */
-    List<Reservation> open(Student student) {
+    public List<Reservation> open(Student student) {
         return library.state.reservationsOf(student.id()).stream()
                 .filter(each -> each.status().isOpen())
                 .toList();
     }
 
     /** Returns the causes of all changes so far, in order. */
-    List<Cause> causes() {
+    public List<Cause> causes() {
         return library.events.stream()
                 .flatMap(event -> event.recordChange().stream())
                 .map(LibraryEvent.Changed::cause)
                 .toList();
     }
 
-    Reservation.Status status(Reservation reservation) {
+    public Reservation.Status status(Reservation reservation) {
         return library.status(reservation).orElseThrow();
     }
 
     /** Returns a preference for an area of the main branch, or for the whole branch if the name is empty. */
-    static SeatPreference anyIn(String area, String... features) {
+    public static SeatPreference anyIn(String area, String... features) {
         return new SeatPreference(Optional.empty(), new Scope("Main", area), List.of(features), Optional.empty());
     }
 
     /** Returns the reservation of an outcome, and fails if it has none. */
-    static Reservation accepted(Outcome outcome) {
+    public static Reservation accepted(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Reserved(Reservation made) -> made;
             case Outcome.CheckedIn(Reservation there) -> there;
@@ -193,7 +193,7 @@ final class Campus {
         };
     }
 
-    static Outcome.Rejected refused(Refusal why, Outcome outcome) {
+    public static Outcome.Rejected refused(Refusal why, Outcome outcome) {
         assertThat(outcome)
                 .isInstanceOfSatisfying(
                         Outcome.Rejected.class, no -> assertThat(no.refusal()).isEqualTo(why));

@@ -51,7 +51,7 @@ public final class DailyDrawGenerator implements CommandGenerator {
     }
 
     /** Returns the commands for a library whose seats are drawn at 18:00 on the day before. */
-    static List<LibraryCommand> setup(int users, int seats) {
+    public static List<LibraryCommand> setup(int users, int seats) {
         List<LibraryCommand> commands = new ArrayList<>(List.of(new LibraryCommand.RaiseLevel(Level.NEWEST, 0)));
         IntStream.rangeClosed(1, users)
                 .forEach(
@@ -131,7 +131,7 @@ public final class DailyDrawGenerator implements CommandGenerator {
         };
     }
 
-    SeatCriteria criteria(UserId user, Slot slot) {
+    public SeatCriteria criteria(UserId user, Slot slot) {
         return new SeatCriteria(
                 user,
                 slot,

@@ -18,6 +18,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.StaffRole;
+import dlsms.core.rules.eligibility.BookingRuleChecks;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

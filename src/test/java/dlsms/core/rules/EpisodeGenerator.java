@@ -16,7 +16,7 @@ import net.jqwik.api.Tuple;
  * the lists also contain episodes: staff set the rules of one topic, a student reserves, and further steps act on that
  * reservation.
  */
-final class EpisodeGenerator {
+public final class EpisodeGenerator {
 
     /** The time from the test's first morning to a morning at the end of the month, in units of five minutes. */
     private static final int DELAY_TO_END_OF_MONTH = 29 * 288;
@@ -62,7 +62,7 @@ final class EpisodeGenerator {
     private EpisodeGenerator() {}
 
     /** Returns step lists that first raise the level, open three rooms and make user 3 a doctoral student. */
-    static Arbitrary<List<Step>> lists(int max) {
+    public static Arbitrary<List<Step>> lists(int max) {
         List<Tuple.Tuple2<Integer, Kind>> weighted = Stream.of(Kind.values())
                 .filter(kind -> kind != Kind.SET_TERMS && kind != Kind.ACCEPT_TERMS)
                 .map(kind -> Tuple.of(kind.weight == 0 ? 3 : kind.weight, kind))

@@ -45,15 +45,15 @@ import java.util.stream.Stream;
  */
 public final class LendingFixture {
 
-    static final int STUDENTS = 8;
-    static final Actor DANA = new Actor(new UserId(STUDENTS + 1), Role.STAFF, "Dana");
-    static final Actor ELI = new Actor(new UserId(STUDENTS + 2), Role.STAFF, "Eli");
-    static final Duration DAY = Duration.ofDays(1);
-    static final int SEAT_PLACE = 5;
+    public static final int STUDENTS = 8;
+    public static final Actor DANA = new Actor(new UserId(STUDENTS + 1), Role.STAFF, "Dana");
+    public static final Actor ELI = new Actor(new UserId(STUDENTS + 2), Role.STAFF, "Eli");
+    public static final Duration DAY = Duration.ofDays(1);
+    public static final int SEAT_PLACE = 5;
 
     public final Library library;
 
-    LendingFixture() {
+    public LendingFixture() {
         this(Policy.DEFAULT);
     }
 
@@ -94,12 +94,12 @@ public final class LendingFixture {
                         !(each instanceof LoanPlace place && place.seat().isPresent()));
     }
 
-    LoanBook book() {
+    public LoanBook book() {
         return library.state.loans();
     }
 
     /** Returns a date range, given as offsets in days from today. */
-    RuleTerms.Days days(int first, int last) {
+    public RuleTerms.Days days(int first, int last) {
         return days(library.now(), first, last);
     }
 
@@ -112,7 +112,7 @@ public final class LendingFixture {
      * Returns allocation terms: applications close after one day, the public number appears on day 2 and its substitute
      * on day 4, and loans run from day 30 to day 150.
      */
-    AllocationTerms terms(List<Integer> places, AllocationTerms.Applicants applicants) {
+    public AllocationTerms terms(List<Integer> places, AllocationTerms.Applicants applicants) {
         return terms(library.now(), places, applicants);
     }
 
@@ -132,25 +132,25 @@ public final class LendingFixture {
     }
 
     /** Announces an allocation that is open to everyone and gives the group "PhD" a weight of 3. */
-    Outcome announce(Integer... places) {
+    public Outcome announce(Integer... places) {
         var applicants = new AllocationTerms.Applicants(List.of(), true, new TreeMap<>(Map.of("PhD", 3)));
         return library.does(new AllocationCommand.Announce(terms(List.of(places), applicants), false));
     }
 
     /** Submits the student's application to allocation 1. Without wishes, the student accepts any place. */
-    Outcome apply(int student, Integer... wishes) {
+    public Outcome apply(int student, Integer... wishes) {
         return by(student, new AllocationCommand.Apply(1, "T" + student, List.of(wishes), wishes.length == 0));
     }
 
-    Outcome by(int student, LibraryCommand command) {
+    public Outcome by(int student, LibraryCommand command) {
         return library.does(Library.student(student), command);
     }
 
-    Outcome withReason(String reason, LibraryCommand command) {
+    public Outcome withReason(String reason, LibraryCommand command) {
         return library.does(DANA.withReason(reason), command);
     }
 
-    void setGroup(int student, String group) {
+    public void setGroup(int student, String group) {
         library.does(joinsGroup(student, group));
     }
 
@@ -160,7 +160,7 @@ public final class LendingFixture {
     }
 
     /** Advances the clock, and runs a tick at each deadline on the way. */
-    void advance(Duration time) {
+    public void advance(Duration time) {
         Instant end = library.now().plus(time);
         for (int ticks = 0;
                 library.state.nextDeadline().filter(due -> !due.isAfter(end)).isPresent();
@@ -174,7 +174,7 @@ public final class LendingFixture {
     }
 
     /** Advances two days and draws allocation 1 with a public number that orders the tickets by student id. */
-    void draw() {
+    public void draw() {
         advance(DAY.multipliedBy(2));
         List<Application> wanted = book().applications(1)
                 .all()
@@ -189,11 +189,11 @@ public final class LendingFixture {
         advance(Duration.ZERO);
     }
 
-    Outcome accept(int student, boolean keep) {
+    public Outcome accept(int student, boolean keep) {
         return by(student, new AllocationCommand.Accept(1, new UserId(student), 0, keep));
     }
 
-    Allocation allocation() {
+    public Allocation allocation() {
         return book().allocation(1).orElseThrow();
     }
 
@@ -201,12 +201,12 @@ public final class LendingFixture {
         return book().applications(1).of(new UserId(student)).orElseThrow();
     }
 
-    Loan loan(int student) {
+    public Loan loan(int student) {
         return book().loansOf(new UserId(student)).toList().getLast();
     }
 
     /** Returns the status and place of each application to allocation 1, ordered by student. */
-    List<String> queue() {
+    public List<String> queue() {
         return book().applications(1)
                 .nonAnonymized()
                 .map(each -> each.leaving()
@@ -217,11 +217,11 @@ public final class LendingFixture {
     }
 
     /** Returns the name of the refusal, or "done". */
-    static String resultOf(Outcome outcome) {
+    public static String resultOf(Outcome outcome) {
         return outcome instanceof Outcome.Rejected why ? why.refusal().name() : "done";
     }
 
-    long count(Cause cause) {
+    public long count(Cause cause) {
         return library.events.stream()
                 .flatMap(event -> event.recordChange().stream())
                 .filter(changed -> changed.cause() == cause)

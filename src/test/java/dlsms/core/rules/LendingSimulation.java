@@ -7,7 +7,7 @@ import java.util.Random;
 /** Applies the commands of a {@link LendingGenerator} to a {@link LendingFixture}, and lets time pass. */
 public final class LendingSimulation {
 
-    static final Policy POLICY = LendingGenerator.POLICY;
+    public static final Policy POLICY = LendingGenerator.POLICY;
 
     public final LendingFixture fixture;
 

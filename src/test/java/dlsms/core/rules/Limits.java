@@ -10,15 +10,15 @@ public final class Limits {
 
     private Limits() {}
 
-    static Policy users(int max) {
+    public static Policy users(int max) {
         return of(max, UNLIMITED, UNLIMITED, UNLIMITED);
     }
 
-    static Policy seats(int max) {
+    public static Policy seats(int max) {
         return of(UNLIMITED, max, UNLIMITED, UNLIMITED);
     }
 
-    static Policy liveReservations(int max) {
+    public static Policy liveReservations(int max) {
         return of(UNLIMITED, UNLIMITED, max, UNLIMITED);
     }
 
@@ -27,7 +27,7 @@ public final class Limits {
      *
      * @param max the entries per user; the total limit is twice this number
      */
-    static Policy waitlist(int max) {
+    public static Policy waitlist(int max) {
         return of(UNLIMITED, UNLIMITED, UNLIMITED, max);
     }
 
@@ -48,7 +48,7 @@ public final class Limits {
     }
 
     /** Returns a policy with limits that random commands can reach. */
-    static Policy forProperties() {
+    public static Policy forProperties() {
         return new Policy(
                 Duration.ofHours(24), Duration.ofDays(1), Duration.ofMinutes(15), 6, 6, 20, 9, 4, 3, UNLIMITED, 2, 9);
     }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Builds messaging commands from a small set of ids, so that random commands often affect the same message. */
-final class MessageSteps {
+public final class MessageSteps {
 
     private static final String EMAIL = "ann@uni.example";
 
@@ -86,7 +86,7 @@ final class MessageSteps {
      *
      * @param before the expected position of the previous such command, which may be wrong
      */
-    static LibraryCommand queue(Instant now, int before, int user) {
+    public static LibraryCommand queue(Instant now, int before, int user) {
         return new MessagingCommand.QueueMessages(
                 before == 0 ? Optional.empty() : Optional.of(new NoticeId(before, 0)),
                 Optional.of(new MessageProgress(new NoticeId(before + 1, 0), now)),
@@ -98,7 +98,7 @@ final class MessageSteps {
         return new Webhook(name, "https://sms.uni.example/seats", "whsec_c2VjcmV0", now, "");
     }
 
-    static LibraryCommand settle(Instant now, int number) {
+    public static LibraryCommand settle(Instant now, int number) {
         return new MessagingCommand.SettleMessages(
                 List.of(number + "-1-mail"),
                 List.of("unknown"),

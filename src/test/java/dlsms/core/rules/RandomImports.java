@@ -16,11 +16,11 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /** Generates imports of level 3, which add past or future rows, replace a recent reservation, or only withdraw one. */
-final class RandomImports {
+public final class RandomImports {
 
     private RandomImports() {}
 
-    static ImportReservations next(Step step, LibraryState state, Instant now, Random random) {
+    public static ImportReservations next(Step step, LibraryState state, Instant now, Random random) {
         int last = state.lastIds().reservation();
         var withdrawn = new ReservationId(Math.max(1, last - random.nextInt(-2, 4)));
         return new ImportReservations(

@@ -15,6 +15,7 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.context.Decision;
 import dlsms.process.ReleasedVersion;
 import dlsms.tier.Tier;
 import java.time.Duration;

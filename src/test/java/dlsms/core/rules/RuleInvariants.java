@@ -26,6 +26,11 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.accounts.UserRules;
+import dlsms.core.rules.context.PartialDecision;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.waitlist.OfferChecks;
+import dlsms.core.rules.waitlist.OfferRules;
 import dlsms.engine.raft.LogPosition;
 import dlsms.wire.command.EventsRecord;
 import java.util.ArrayList;
@@ -39,7 +44,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The invariants of the rules. {@link LibraryProperties} checks them against correct and deliberately faulty rules. */
-final class RuleInvariants {
+public final class RuleInvariants {
 
     private static final Set<Refusal> LIMIT_REFUSALS = EnumSet.of(
             Refusal.HAS_SEAT_THEN,
@@ -306,17 +311,17 @@ final class RuleInvariants {
     }
 
     /** Returns a library with the correct rules, after the {@link #setup} commands. */
-    static Library library() {
+    public static Library library() {
         return libraryAt(Level.NEWEST);
     }
 
-    static Library libraryAt(Level level) {
+    public static Library libraryAt(Level level) {
         var library = new Library(Limits.forProperties(), level);
         applySetup(library::does);
         return library;
     }
 
-    static Outcome run(Library library, Step step) {
+    public static Outcome run(Library library, Step step) {
         step.waitIn(library);
         return library.does(step.toActor(), step.command(library.now(), library.state.lastIds()));
     }

@@ -6,6 +6,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.RuleTextFormat;
+import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.eligibility.Requirement;
 import dlsms.docs.GeneratedPage;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -18,7 +18,7 @@ public final class SeatCommands {
         return Stream.of(Step.Kind.values()).map(kind -> of(kind, now)).toList();
     }
 
-    static LibraryCommand of(Step.Kind kind, Instant now) {
+    public static LibraryCommand of(Step.Kind kind, Instant now) {
         return new Step(kind, 0, 0, 1, 1, 1, 2).command(now, LAST_IDS);
     }
 }

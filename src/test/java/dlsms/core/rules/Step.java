@@ -55,10 +55,10 @@ import net.jqwik.api.Tuple;
  * @param from the time from now to the start of a slot or desired time, in units of five minutes
  * @param length a duration, in units of five minutes
  */
-record Step(Kind kind, int delayUnits, int actor, int user, int seat, int from, int length) {
+public record Step(Kind kind, int delayUnits, int actor, int user, int seat, int from, int length) {
 
     /** The kinds of step, each with its relative frequency. */
-    enum Kind {
+    public enum Kind {
         RESERVE(20),
         CHECK_IN(18),
         JOIN(7),
@@ -136,7 +136,7 @@ record Step(Kind kind, int delayUnits, int actor, int user, int seat, int from, 
         SET_TERMS(0),
         ACCEPT_TERMS(0);
 
-        final int weight;
+        public final int weight;
 
         Kind(int weight) {
             this.weight = weight;
@@ -147,7 +147,7 @@ record Step(Kind kind, int delayUnits, int actor, int user, int seat, int from, 
     private static final int SEATS = 4;
 
     /** Returns step lists that use few users, seats and hours, so that the commands often conflict. */
-    static Arbitrary<List<Step>> lists(int max) {
+    public static Arbitrary<List<Step>> lists(int max) {
         return steps().list().ofMinSize(max / 4).ofMaxSize(max);
     }
 
@@ -185,12 +185,12 @@ record Step(Kind kind, int delayUnits, int actor, int user, int seat, int from, 
         return Arbitraries.frequency(weighted);
     }
 
-    Actor toActor() {
+    public Actor toActor() {
         return actor == 0 ? Library.STAFF : Library.student(actor);
     }
 
     /** Lets the time before the step pass. Before an {@link Kind#OUTAGE} step the cluster is down. */
-    void waitIn(Library library) {
+    public void waitIn(Library library) {
         if (kind == Kind.OUTAGE) {
             library.outage(delay());
         } else {
@@ -198,7 +198,7 @@ record Step(Kind kind, int delayUnits, int actor, int user, int seat, int from, 
         }
     }
 
-    Duration delay() {
+    public Duration delay() {
         return minutes(kind == Kind.OUTAGE ? 1 + Math.floorMod(from + length, 7) : delayUnits);
     }
 
@@ -207,7 +207,7 @@ record Step(Kind kind, int delayUnits, int actor, int user, int seat, int from, 
      *
      * @param last the highest ids assigned so far
      */
-    LibraryCommand command(Instant now, LastIds last) {
+    public LibraryCommand command(Instant now, LastIds last) {
         var newest = new ReservationId(last.reservation() - Math.floorMod(length, 2));
         return switch (kind) {
             case REGISTER ->

@@ -22,27 +22,27 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A test user who acts on their own behalf, and so is subject to the booking rules. */
-record Student(Library library, UserId id) {
+public record Student(Library library, UserId id) {
 
-    Outcome does(LibraryCommand command) {
+    public Outcome does(LibraryCommand command) {
         return library.does(Library.student(id.value()), command);
     }
 
     /** Adds the user to a group, acting as staff. */
-    void joins(String group) {
+    public void joins(String group) {
         library.does(new LibraryCommand.ChangeUser(
                 id, UserChange.ofBasicFields(Optional.empty(), Optional.empty(), Optional.of(group))));
     }
 
-    Outcome reserves(SeatId seat, Slot slot, Student... guests) {
+    public Outcome reserves(SeatId seat, Slot slot, Student... guests) {
         return does(new LibraryCommand.Reserve(id, seat, slot, false, party(0, guests)));
     }
 
-    Outcome reservesFor(int people, SeatId seat, Slot slot) {
+    public Outcome reservesFor(int people, SeatId seat, Slot slot) {
         return does(new LibraryCommand.Reserve(id, seat, slot, false, party(people)));
     }
 
-    Outcome reservesSeveral(SeatId seat, Slot... slots) {
+    public Outcome reservesSeveral(SeatId seat, Slot... slots) {
         return does(new LibraryCommand.ReserveSeveral(
                 id,
                 Stream.of(slots)
@@ -50,52 +50,52 @@ record Student(Library library, UserId id) {
                         .toList()));
     }
 
-    SeatCriteria criteria(Slot slot, SeatPreference... preferences) {
+    public SeatCriteria criteria(Slot slot, SeatPreference... preferences) {
         return new SeatCriteria(id, slot, List.of(preferences), PartyRequest.ALONE);
     }
 
     /** Reserves any seat that fits, or else joins the waitlist. */
-    Outcome reservesAny(Slot slot, SeatPreference... preferences) {
+    public Outcome reservesAny(Slot slot, SeatPreference... preferences) {
         return does(new LibraryCommand.ReserveAny(criteria(slot, preferences), 1, true));
     }
 
-    Outcome entersDraw(Slot slot, SeatPreference... preferences) {
+    public Outcome entersDraw(Slot slot, SeatPreference... preferences) {
         return does(new DrawCommand.EnterDraw(criteria(slot, preferences), List.of()));
     }
 
-    Outcome sitsDown(SeatId seat, Instant end) {
+    public Outcome sitsDown(SeatId seat, Instant end) {
         return does(new LibraryCommand.SitDown(id, seat, end));
     }
 
-    Outcome checksIn(Reservation reservation) {
+    public Outcome checksIn(Reservation reservation) {
         return does(new LibraryCommand.CheckIn(reservation.id()));
     }
 
-    Outcome stepsAway(Reservation reservation) {
+    public Outcome stepsAway(Reservation reservation) {
         return does(new LibraryCommand.StepAway(reservation.id()));
     }
 
-    Outcome changesEnd(Reservation reservation, Instant end) {
+    public Outcome changesEnd(Reservation reservation, Instant end) {
         return does(new LibraryCommand.ChangeEnd(reservation.id(), end));
     }
 
-    Outcome moves(Reservation reservation, SeatId seat) {
+    public Outcome moves(Reservation reservation, SeatId seat) {
         return does(new LibraryCommand.Move(reservation.id(), seat));
     }
 
-    Outcome checksOut(Reservation reservation) {
+    public Outcome checksOut(Reservation reservation) {
         return does(new LibraryCommand.End(reservation.id()));
     }
 
-    Outcome reports(Reservation reservation) {
+    public Outcome reports(Reservation reservation) {
         return does(new LibraryCommand.ReportProblem(reservation.id(), SeatProblem.Kind.OCCUPIED, Optional.empty()));
     }
 
-    Outcome undoes(Reservation reservation) {
+    public Outcome undoes(Reservation reservation) {
         return does(new LibraryCommand.Undo(reservation.id(), Optional.empty()));
     }
 
-    Outcome cancels(Reservation reservation) {
+    public Outcome cancels(Reservation reservation) {
         return does(new LibraryCommand.Cancel(reservation.id()));
     }
 
@@ -104,23 +104,23 @@ record Student(Library library, UserId id) {
      *
      * @param people the party size, or 0 to count the host and the guests
      */
-    Outcome comesWith(Reservation reservation, int people, Student... guests) {
+    public Outcome comesWith(Reservation reservation, int people, Student... guests) {
         return does(new PartyCommand.ChangeParty(reservation.id(), party(people, guests)));
     }
 
-    Outcome confirms(Reservation reservation) {
+    public Outcome confirms(Reservation reservation) {
         return does(new PartyCommand.AnswerInvitation(reservation.id(), id, true));
     }
 
-    Outcome declines(Reservation reservation) {
+    public Outcome declines(Reservation reservation) {
         return does(new PartyCommand.AnswerInvitation(reservation.id(), id, false));
     }
 
-    WaitlistEntry waitsFor(SeatId seat) {
+    public WaitlistEntry waitsFor(SeatId seat) {
         return library.waits(id.value(), seat.value());
     }
 
-    AccountDetails details() {
+    public AccountDetails details() {
         return library.state.user(id).orElseThrow().details();
     }
 

@@ -5,7 +5,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Calendars;
-import dlsms.core.rules.Decision;
+import dlsms.core.rules.context.Decision;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ChangeList;
 import dlsms.feature.imports.table.DisplacedCounter;

@@ -4,7 +4,7 @@ import dlsms.core.model.command.ImportReservations.Row;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.UserId;
-import dlsms.core.rules.ImportConflicts;
+import dlsms.core.rules.administration.ImportConflicts;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.ImportProgress;

@@ -3,8 +3,8 @@ package dlsms.feature.imports.table;
 import dlsms.core.model.Cause;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.WaitlistId;
-import dlsms.core.rules.Decision;
-import dlsms.core.rules.DisplacedRequests;
+import dlsms.core.rules.administration.DisplacedRequests;
+import dlsms.core.rules.context.Decision;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -5,7 +5,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.rules.Decision;
+import dlsms.core.rules.context.Decision;
 import dlsms.integration.sheet.SheetFile;
 import java.util.ArrayList;
 import java.util.BitSet;

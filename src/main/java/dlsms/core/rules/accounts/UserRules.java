@@ -1,0 +1,234 @@
+package dlsms.core.rules.accounts;
+
+import dlsms.core.model.AccountAccess;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.MessagePreferences;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Profile;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.PushSubscription;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.context.RuleContext;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** Changes accounts, and checks whether their users may reserve. */
+public final class UserRules {
+
+    private UserRules() {}
+
+    public static Decision decide(RuleContext context, LibraryCommand.MessageSettingsCommand command) {
+        return switch (command) {
+            case LibraryCommand.ChooseMessages choose -> setMessagePreferences(context, choose);
+            case LibraryCommand.Subscribe subscribe -> subscribe(context, subscribe);
+            case LibraryCommand.MarkAddress mark -> setBounceStatus(context, mark);
+        };
+    }
+
+    /** Applies a change to an account. */
+    public static User applyChange(RuleContext context, UserChange change, User before) {
+        User after = withStoredSpelling(context, change).applyTo(before);
+        AccountAccess access = countIdentifierChanges(context, before, after)
+                .withRightsBlocked(blocksRights(context, before, after))
+                .withEmailUntrusted(before.details().access().emailUntrusted() && haveSameEmail(before, after));
+        return CredentialRules.revokeStaleCredentials(
+                context, before, after.with(after.details().with(access)));
+    }
+
+    private static UserChange withStoredSpelling(RuleContext context, UserChange change) {
+        return context.has(Behaviour.STORED_SPELLING_IN_ASSIGNMENTS)
+                ? withResolvedBranchNames(context, change)
+                : change;
+    }
+
+    /**
+     * Returns whether a block also disables the account's rights. An account that was blocked before level 3 keeps its
+     * rights.
+     */
+    private static boolean blocksRights(RuleContext context, User before, User after) {
+        if (!context.has(Behaviour.BLOCK_WITHHOLDS_RIGHTS)) {
+            return false;
+        }
+        boolean isLegacyBlock =
+                isBlockedStaff(before) && !before.details().access().rightsBlocked();
+        return isBlockedStaff(after) && !isLegacyBlock;
+    }
+
+    private static boolean haveSameEmail(User before, User after) {
+        return before.details()
+                .profile()
+                .get(ProfileField.EMAIL)
+                .equals(after.details().profile().get(ProfileField.EMAIL));
+    }
+
+    /**
+     * Counts changes of the user's student ID and email address, from level 3 on. The counts show whether an identifier
+     * has changed since a host invited the user by it. Such a host must not see the new value.
+     */
+    private static AccountAccess countIdentifierChanges(RuleContext context, User before, User after) {
+        AccountAccess access = after.details().access();
+        if (!context.has(Behaviour.GUEST_ENTRY_PER_IDENTIFIER)) {
+            return access;
+        }
+        String email = before.details().profile().get(ProfileField.EMAIL);
+        boolean idChanged = !TypedText.areEquivalent(before.studentId(), after.studentId());
+        boolean emailChanged = !email.isEmpty()
+                && !TypedText.areEquivalent(email, after.details().profile().get(ProfileField.EMAIL));
+        return access.withIdentifierChanges(idChanged, emailChanged);
+    }
+
+    public static UserChange withResolvedBranchNames(RuleContext context, UserChange change) {
+        return change.withAssignment(change.assignment()
+                .map(assignment ->
+                        assignment.withBranchesRenamed(context.state().places()::resolveBranch)));
+    }
+
+    private static boolean isBlockedStaff(User user) {
+        return user.details().isBlocked() && user.isPrivileged();
+    }
+
+    /**
+     * If the change assigns a card to the user, returns the other accounts that have the same card. Always empty below
+     * level 3.
+     */
+    public static List<User> holdersOfNewCard(RuleContext context, User user, UserChange change) {
+        String card = change.texts().getOrDefault(ProfileField.CARD, "");
+        return context.has(Behaviour.UNIQUE_CARDS)
+                        && !TypedText.areEquivalent(card, user.details().card())
+                ? context.state().accounts().findByCard(card)
+                : List.of();
+    }
+
+    public static Decision signOut(RuleContext context, LibraryCommand.SignOut command) {
+        if (!context.actor().mayActFor(command.user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        return updateUser(context, command.user(), Cause.SIGNED_OUT, context::signOutEverywhere);
+    }
+
+    private static Decision setMessagePreferences(RuleContext context, LibraryCommand.ChooseMessages command) {
+        if (!context.actor().mayActFor(command.user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        return updateUser(context, command.user(), Cause.MESSAGES_CHOSEN, before -> {
+            SortedMap<ProfileField, String> texts = new TreeMap<>(command.texts());
+            String storedPreferences = before.details().profile().get(ProfileField.MESSAGES);
+            texts.computeIfPresent(
+                    ProfileField.MESSAGES, (field, text) -> MessagePreferences.merge(storedPreferences, text));
+            User changed = applyChange(context, UserChange.NONE.with(texts), before);
+            User after = command.pageLanguage()
+                    .map(changed.details().profile()::withPageLanguage)
+                    .map(profile -> changed.with(changed.details().with(profile)))
+                    .orElse(changed);
+            AccountAccess access = after.details().access();
+            boolean isUntrusted =
+                    command.withoutPassword() && (access.emailUntrusted() || !haveSameEmail(before, after));
+            // The user has entered a code that was sent to this address, which proves that it works.
+            return texts.containsKey(ProfileField.EMAIL)
+                    ? after.with(
+                            after.details().withBounce(Optional.empty()).with(access.withEmailUntrusted(isUntrusted)))
+                    : after;
+        });
+    }
+
+    private static Decision setBounceStatus(RuleContext context, LibraryCommand.MarkAddress command) {
+        if (!context.actor().mayActFor(command.user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        Optional<Instant> bouncedAt = command.bounces() ? Optional.of(context.now()) : Optional.empty();
+        Cause cause = command.bounces() ? Cause.MAIL_BOUNCED : Cause.MESSAGES_CHOSEN;
+        return context.state()
+                .user(command.user())
+                .filter(user -> !changesBounceStatus(command, user.details().profile()))
+                .map(same -> Decision.of(new Outcome.Changed(same.withoutSecrets())))
+                .orElseGet(() -> updateUser(
+                        context,
+                        command.user(),
+                        cause,
+                        before -> before.with(before.details().withBounce(bouncedAt))));
+    }
+
+    private static boolean changesBounceStatus(LibraryCommand.MarkAddress command, Profile profile) {
+        return !command.email().isEmpty()
+                && profile.get(ProfileField.EMAIL).equals(command.email())
+                && profile.bouncedAt().isPresent() != command.bounces();
+    }
+
+    private static Decision subscribe(RuleContext context, LibraryCommand.Subscribe command) {
+        if (!context.actor().mayActFor(command.user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        return updateUser(
+                context,
+                command.user(),
+                Cause.MESSAGES_CHOSEN,
+                before -> before.with(withSubscription(context, before.details(), command)));
+    }
+
+    private static AccountDetails withSubscription(
+            RuleContext context, AccountDetails before, LibraryCommand.Subscribe command) {
+        return command.keys()
+                .map(keys -> before.with(new PushSubscription(command.endpoint(), keys, context.now())))
+                .orElseGet(() -> before.withSubscriptions(before.subscriptions().stream()
+                        .filter(each -> !each.endpoint().equals(command.endpoint()))
+                        .toList()));
+    }
+
+    /** Changes an account. The caller has checked the actor's permission. */
+    public static Decision updateUser(RuleContext context, UserId id, Cause cause, UnaryOperator<User> change) {
+        return context.state()
+                .user(id)
+                .map(before -> {
+                    User after = change.apply(before);
+                    return Decision.of(
+                            new Outcome.Changed(after.withoutSecrets()),
+                            LibraryEvent.Changed.updated(cause, before, after));
+                })
+                .orElseGet(() -> Decision.of(Refusal.ACCOUNT_UNKNOWN.rejected()));
+    }
+
+    /** Refuses a user who is blocked, or whose suspension covers the seat. */
+    public static Optional<Outcome.Rejected> checkMayReserve(RuleContext context, UserId id, Seat seat) {
+        Optional<User> user = context.state().user(id);
+        if (user.isEmpty()) {
+            return Optional.empty();
+        }
+        AccountDetails details = user.get().details();
+        Optional<Outcome.Rejected> refusal = checkMayReserve(details, context.now());
+        return refusal.isPresent() || details.history().localPenalties().isEmpty()
+                ? refusal
+                : details.history().localPenalties().stream()
+                        .filter(each -> each.place().contains(seat))
+                        .flatMap(each -> each.activeSuspensionEnd(context.now()).stream())
+                        .max(Comparator.naturalOrder())
+                        .map(until -> Refusal.PAUSED_HERE.rejected().retryableFrom(until));
+    }
+
+    /** Returns whether the user is neither blocked nor suspended in the whole library. */
+    public static boolean mayReserve(User user, Instant now) {
+        return checkMayReserve(user.details(), now).isEmpty();
+    }
+
+    private static Optional<Outcome.Rejected> checkMayReserve(AccountDetails details, Instant now) {
+        return details.isBlocked()
+                ? Optional.of(Refusal.BLOCKED.rejected())
+                : details.pausedUntil()
+                        .filter(now::isBefore)
+                        .map(until -> Refusal.PAUSED.rejected().retryableFrom(until));
+    }
+}

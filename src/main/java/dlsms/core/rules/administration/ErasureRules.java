@@ -1,0 +1,106 @@
+package dlsms.core.rules.administration;
+
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.context.PartialDecision;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.Stays;
+import dlsms.core.rules.loans.LoanRules;
+import dlsms.core.rules.settings.MessageRules;
+import dlsms.core.rules.waitlist.OfferRules;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Erases a user's personal data. The user's number and the past reservations under that number remain. */
+public final class ErasureRules {
+
+    private final Policy policy;
+
+    public ErasureRules(Policy policy) {
+        this.policy = policy;
+    }
+
+    public Decision erase(RuleContext context, LibraryCommand.EraseUser command) {
+        if (context.actor().user().equals(command.user())) {
+            return Decision.of(Refusal.OWN_ACCOUNT.rejected());
+        }
+        Optional<User> user = context.state().user(command.user());
+        List<Reservation> openReservations = context.state().reservationsOf(command.user()).stream()
+                .filter(each -> each.status().isOpen())
+                .toList();
+        if (user.isEmpty()) {
+            return Decision.of(Refusal.ACCOUNT_UNKNOWN.rejected());
+        }
+        if (openReservations.size() > policy.duePerTickMax()) {
+            return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
+        }
+        List<LibraryEvent> events = endReservationsAndWaits(
+                context, openReservations, context.state().waitlistOf(command.user()));
+        // Only clusters from level 2 on have guests, loans and messages.
+        events.addAll(LoanRules.eraseUser(context, command.user()));
+        events.addAll(removeInvitations(context, command.user()));
+        events.addAll(eraseRoomAnswers(context, command.user()));
+        MessageRules.removeMessagesOf(context, command.user()::equals).ifPresent(events::add);
+        LibraryEvent.Changed erasureEvent = erasureEvent(user.get(), context.now());
+        events.add(erasureEvent);
+        return new Decision(new Outcome.Changed(erasureEvent.record()), List.copyOf(events));
+    }
+
+    private static List<LibraryEvent> endReservationsAndWaits(
+            RuleContext context, List<Reservation> openReservations, List<WaitlistEntry> waitlistEntries) {
+        var partial = new PartialDecision();
+        waitlistEntries.forEach(partial::markHandled); // prevents offers to the erased user
+        List<LibraryEvent.Changed> removals = waitlistEntries.stream()
+                .map(entry -> LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, entry))
+                .toList();
+        List<LibraryEvent> events = new ArrayList<>(removals);
+        removals.forEach(removal -> events.addAll(OfferRules.offerAtOnce(context, removal, partial)));
+        for (Reservation reservation : openReservations) {
+            Cause cause = reservation.status() == Reservation.Status.CHECKED_IN ? Cause.ENDED : Cause.CANCELLED;
+            Reservation ended = Stays.vacate(context, reservation).withoutRoomAnswer();
+            events.addAll(
+                    OfferRules.withOffers(context, LibraryEvent.Changed.updated(cause, reservation, ended), partial));
+        }
+        return events;
+    }
+
+    /** Removes the user from all guest lists. The hosts keep their rooms, even if too few guests remain. */
+    private List<LibraryEvent> removeInvitations(RuleContext context, UserId user) {
+        return context.state().parties().invitationsOf(user).stream()
+                .limit(policy.duePerTickMax())
+                .<LibraryEvent>map(room -> LibraryEvent.Changed.updated(
+                        Cause.PARTY_CHANGED,
+                        room,
+                        room.with(room.details().with(room.party().without(user)))))
+                .toList();
+    }
+
+    /**
+     * Removes the answers to room questions from the user's completed reservations in memory. Answers in the stored
+     * history are removed by the state machine when it applies {@link Cause#USER_ERASED}.
+     */
+    static List<LibraryEvent> eraseRoomAnswers(RuleContext context, UserId user) {
+        return context.state().reservationsOf(user).stream()
+                .filter(each -> !each.status().isOpen() && each.hasRoomAnswer())
+                .<LibraryEvent>map(
+                        room -> LibraryEvent.Changed.updated(Cause.PARTY_CHANGED, room, room.withoutRoomAnswer()))
+                .toList();
+    }
+
+    /** Returns the event that erases an account. The event itself contains no personal data. */
+    static LibraryEvent.Changed erasureEvent(User user, Instant now) {
+        User placeholder = User.erasedPlaceholder(user.id(), user.created(), now);
+        return LibraryEvent.Changed.updated(Cause.USER_ERASED, placeholder, placeholder);
+    }
+}

@@ -1,0 +1,164 @@
+package dlsms.core.rules.administration;
+
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.state.Capacity;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.LoanBook;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.context.PartialDecision;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.SeatRequest;
+import dlsms.core.rules.eligibility.NewReservations;
+import dlsms.core.rules.reservations.ReservationChangeRules;
+import dlsms.core.rules.seating.Displacement;
+import dlsms.core.rules.seating.LegacyReplacements;
+import dlsms.core.rules.seating.SeatChooser;
+import dlsms.core.rules.waitlist.OfferRules;
+import dlsms.core.rules.waitlist.OfferWithdrawals;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Changes seats. {@link Displacement} decides what happens to their reservations. */
+public final class SeatChangeRules {
+
+    /** The maximum number of current and future closures of one seat. */
+    public static final int CLOSURES_MAX = 50;
+
+    private final Policy policy;
+    private final ReservationChangeRules changeRules;
+
+    public SeatChangeRules(Policy policy, ReservationChangeRules changeRules) {
+        this.policy = policy;
+        this.changeRules = changeRules;
+    }
+
+    public Decision changeSeat(RuleContext context, LibraryCommand.ChangeSeat command) {
+        Optional<Seat> foundSeat = context.state().seat(command.seat());
+        if (foundSeat.isEmpty()) {
+            return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
+        }
+        Seat before = foundSeat.get();
+        return change(
+                context,
+                before,
+                applyChange(context, before, command.change().withResolvedArea(context::resolveAreaName)),
+                command.whenReserved());
+    }
+
+    Decision change(RuleContext context, Seat before, Seat after, LibraryCommand.WhenReserved whenReserved) {
+        boolean isReinstated =
+                !Capacity.isCounted(context.state(), before) && Capacity.isCounted(context.state(), after);
+        if (isReinstated && !Capacity.hasRoomForSeat(context.state(), policy)) {
+            return Decision.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
+        }
+        Optional<Outcome.Rejected> refusal = check(context, before, after);
+        if (refusal.isPresent()) {
+            return Decision.of(refusal.get());
+        }
+        Displacement displacement = new Displacement(context).addSeatChange(before, after);
+        if (displacement.affectedCount() > 0 && whenReserved == LibraryCommand.WhenReserved.REFUSE) {
+            return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(displacement.affectedCount()));
+        }
+        if (displacement.affectedCount() > policy.duePerTickMax()) {
+            return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
+        }
+        List<LibraryEvent> events = new ArrayList<>(
+                whenReserved == LibraryCommand.WhenReserved.MOVE
+                        ? displacement.createEvents((from, newReservations) -> relocate(context, from, newReservations))
+                        : displacement.createEvents());
+        var changed = LibraryEvent.Changed.updated(Cause.SEAT_CHANGED, before, after);
+        events.add(changed);
+        events.addAll(notifyLoanHolders(context, before, after));
+        events.addAll(OfferWithdrawals.withdrawOffers(context, after));
+        events.addAll(OfferRules.offerAtOnce(context, changed, new PartialDecision()));
+        return new Decision(new Outcome.Changed(after), List.copyOf(events));
+    }
+
+    static Seat applyChange(RuleContext context, Seat before, SeatChange change) {
+        return context.has(Behaviour.MULTIPLE_CLOSURES)
+                ? change.applyTo(before, context.now())
+                : change.applyTo(before);
+    }
+
+    /** Returns a refusal if the change of the seat is not allowed. The seat's reservations are not considered. */
+    static Optional<Outcome.Rejected> check(RuleContext context, Seat before, Seat after) {
+        return after.details().closings().size() > CLOSURES_MAX
+                ? Optional.of(Refusal.limitReached("seatClosuresMax", CLOSURES_MAX))
+                : checkNotLent(context, before, after);
+    }
+
+    /**
+     * Refuses to close a lent seat indefinitely. Staff must instead mark its loan place as out of order, which notifies
+     * the holder.
+     */
+    private static Optional<Outcome.Rejected> checkNotLent(RuleContext context, Seat before, Seat after) {
+        boolean startsMaintenance = after.maintenance() && !before.maintenance();
+        return startsMaintenance
+                ? before.lentPeriodIn(new Slot(context.now(), Instant.MAX)).map(Refusal.SEAT_LENT::rejected)
+                : Optional.empty();
+    }
+
+    /**
+     * Returns an event for each loan that overlaps a new closure, so that its holder is notified. The loan is
+     * unchanged. These events must directly follow the seat's own event.
+     */
+    static List<LibraryEvent> notifyLoanHolders(RuleContext context, Seat before, Seat after) {
+        if (!context.has(Behaviour.LOAN_CLOSURE_NOTICES)) {
+            return List.of();
+        }
+        LoanBook book = context.state().loans();
+        return after
+                .closureAddedSince(before)
+                .filter(closure -> closure.end().isAfter(context.now()))
+                .map(context::remainingSlot)
+                .filter(closure -> after.lentPeriodIn(closure).isPresent())
+                .stream()
+                .flatMap(closure -> book.places().stream()
+                        .filter(place -> place.seat().equals(Optional.of(after.id())))
+                        .flatMap(place -> book.loansAt(place.number()))
+                        .filter(loan -> loan.owner().isPresent()
+                                && loan.heldPeriod().filter(closure::overlaps).isPresent()))
+                .<LibraryEvent>map(loan -> LibraryEvent.Changed.updated(Cause.LENT_SEAT_CLOSED, loan, loan))
+                .toList();
+    }
+
+    private Optional<Reservation> relocate(RuleContext context, Reservation from, List<Reservation> newReservations) {
+        var request = SeatRequest.replacing(BookingPath.MOVE, from, context.remainingSlot(from.slot()))
+                .withUncommitted(newReservations);
+        return findReplacement(context, from, seat -> isFree(context.state(), seat, request))
+                .map(seat -> changeRules.continueAtNewSeat(
+                        context, from, NewReservations.build(context, seat.id(), request)))
+                // A user who is on a break returns to the new seat, with the same deadline.
+                .map(target -> from.isAway() ? target.withCheckInDeadline(from.checkInDeadline()) : target);
+    }
+
+    private static Optional<Seat> findReplacement(RuleContext context, Reservation from, Predicate<Seat> isFree) {
+        if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
+            return LegacyReplacements.afterClosure(context, context.seatOf(from), isFree);
+        }
+        return SeatChooser.findReplacement(context, from, isFree);
+    }
+
+    private static boolean isFree(LibraryState state, Seat seat, SeatRequest request) {
+        return !seat.isClosed(request.slot())
+                && state.findOverlapping(seat.id(), request.slot()).isEmpty()
+                && state.heldOffers(seat.id(), request.slot()).findAny().isEmpty()
+                && request.uncommittedReservations().stream()
+                        .noneMatch(each ->
+                                each.seat().equals(seat.id()) && each.slot().overlaps(request.slot()));
+    }
+}

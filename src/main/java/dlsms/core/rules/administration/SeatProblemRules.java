@@ -1,0 +1,229 @@
+package dlsms.core.rules.administration;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.SeatReport;
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.context.PartialDecision;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.SeatRequest;
+import dlsms.core.rules.eligibility.Eligibility;
+import dlsms.core.rules.eligibility.NewReservations;
+import dlsms.core.rules.reservations.ReservationChangeRules;
+import dlsms.core.rules.reservations.ReservationRules;
+import dlsms.core.rules.seating.LegacyReplacements;
+import dlsms.core.rules.seating.SeatChooser;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Rules for reports that a seat is occupied or broken. The reporter moves to the nearest equivalent seat, regardless of
+ * their limits. From level 4 on, the report is stored with the seat.
+ */
+public final class SeatProblemRules {
+
+    /**
+     * The maximum number of reports per user within {@link #REPORT_LIMIT_PERIOD}, so that nobody can block all seats of
+     * a room with false reports.
+     */
+    static final int REPORTS_MAX = 3;
+
+    private static final Duration REPORT_LIMIT_PERIOD = Duration.ofDays(1);
+
+    /** How long a seat that was reported as occupied is assumed to stay occupied. */
+    private static final Duration OCCUPIED_DURATION = Duration.ofHours(1);
+
+    private final ReservationRules reservationRules;
+    private final ReservationChangeRules changeRules;
+    private final SeatChangeRules seatChangeRules;
+
+    public SeatProblemRules(
+            ReservationRules reservationRules, ReservationChangeRules changeRules, SeatChangeRules seatChangeRules) {
+        this.reservationRules = reservationRules;
+        this.seatChangeRules = seatChangeRules;
+        this.changeRules = changeRules;
+    }
+
+    /**
+     * Reports a seat problem. Only a user who is present can notice a problem, so a report must meet the conditions of
+     * a check-in.
+     */
+    public Decision report(RuleContext context, LibraryCommand.ReportProblem command) {
+        var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_MOVE, status -> !status.isOpen());
+        return reservationRules.checkAndChange(context, command.reservation(), statusCheck, existing -> {
+            Decision checkInDecision = ReservationRules.ensurePresent(context, existing, command.proof());
+            if (!(checkInDecision.outcome() instanceof Outcome.CheckedIn(Reservation present))) {
+                return checkInDecision;
+            }
+            Reservation reported = present.with(present.details().with(new SeatProblem(command.kind(), context.now())));
+            Decision reportDecision =
+                    checkInDecision.with(LibraryEvent.Changed.updated(Cause.PROBLEM_REPORTED, present, reported));
+            return completeReport(context, reported, command.kind(), reportDecision);
+        });
+    }
+
+    /** Stores the report with the seat, and moves the reporter to another seat. */
+    private Decision completeReport(
+            RuleContext context, Reservation reported, SeatProblem.Kind kind, Decision reportDecision) {
+        var request = SeatRequest.replacing(BookingPath.RELOCATE, reported, context.remainingSlot(reported.slot()));
+        Predicate<Seat> isFree =
+                seat -> Eligibility.checkAll(context, seat, request).isEmpty();
+        var partial = new PartialDecision();
+        if (!context.has(Behaviour.SEAT_REPORTS)) {
+            return relocate(
+                            context,
+                            request,
+                            LegacyReplacements.afterReport(context, context.seatOf(reported), isFree),
+                            partial)
+                    .precededBy(reportDecision.events());
+        }
+        partial.markReported(reported.seat());
+        return checkReportLimit(context)
+                .map(Decision::of)
+                .orElseGet(() -> relocate(
+                                context, request, SeatChooser.findReplacement(context, reported, isFree), partial)
+                        .precededBy(reportDecision
+                                .followedBy(openReport(context, reported, kind))
+                                .events()));
+    }
+
+    private static List<Instant> recentReports(RuleContext context, User user) {
+        return user.details().history().problemReportTimes().stream()
+                .filter(context.now().minus(REPORT_LIMIT_PERIOD)::isBefore)
+                .toList();
+    }
+
+    private static Optional<User> findNonStaffReporter(RuleContext context) {
+        return context.actor().isStaff()
+                ? Optional.empty()
+                : context.state().user(context.actor().user());
+    }
+
+    private static Optional<Outcome.Rejected> checkReportLimit(RuleContext context) {
+        return findNonStaffReporter(context)
+                .map(user -> recentReports(context, user))
+                .filter(reportTimes -> reportTimes.size() >= REPORTS_MAX)
+                .map(reportTimes -> Refusal.TOO_MANY_REPORTS
+                        .rejected(REPORTS_MAX)
+                        .retryableFrom(reportTimes.getFirst().plus(REPORT_LIMIT_PERIOD)));
+    }
+
+    /** Returns the events that open the seat's report and count it towards the reporter's limit. */
+    private static List<LibraryEvent> openReport(RuleContext context, Reservation reported, SeatProblem.Kind kind) {
+        Seat seat = context.seatOf(reported);
+        Instant end = kind == SeatProblem.Kind.BROKEN
+                ? endOfDay(context, seat)
+                : context.now().plus(OCCUPIED_DURATION);
+        SeatReport report = seat.details()
+                .report()
+                .filter(open -> open.period().end().isAfter(end))
+                .orElse(new SeatReport(kind, new Slot(context.now(), end)));
+        List<LibraryEvent> events = new ArrayList<>();
+        events.add(LibraryEvent.Changed.updated(Cause.SEAT_REPORTED, seat, seat.with(Optional.of(report))));
+        findNonStaffReporter(context).ifPresent(user -> {
+            List<Instant> times = Stream.concat(recentReports(context, user).stream(), Stream.of(context.now()))
+                    .toList();
+            events.add(LibraryEvent.Changed.updated(
+                    Cause.USE_COUNTED, user, user.with(user.details().history().withProblemReportTimes(times))));
+        });
+        return events;
+    }
+
+    private static Instant endOfDay(RuleContext context, Seat seat) {
+        Calendar calendar = context.calendar(seat);
+        return calendar.startOfOpeningDay(calendar.openingDay(context.now()).plusDays(1));
+    }
+
+    /** Ends a seat's report. Ending one that is already over succeeds. */
+    public Decision endReport(RuleContext context, LibraryCommand.EndSeatReport command) {
+        Optional<Seat> existing = context.state().seat(command.seat());
+        if (existing.isEmpty()) {
+            return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
+        }
+        Seat seat = existing.get();
+        if (seat.details().report().isEmpty()) {
+            return Decision.of(command.closeForToday() ? Refusal.NO_OPEN_REPORT.rejected() : new Outcome.Changed(seat));
+        }
+        Seat after = seat.with(Optional.empty());
+        if (!command.closeForToday()) {
+            return Decision.of(new Outcome.Changed(after), reportEndedEvent(seat));
+        }
+        var closure = new SeatDetails.Closure(
+                new Slot(context.now(), endOfDay(context, seat)),
+                context.actor().reason());
+        return seatChangeRules.change(
+                context,
+                seat,
+                SeatChange.builder().closing(closure).build().applyTo(after, context.now()),
+                LibraryCommand.WhenReserved.MOVE);
+    }
+
+    private static LibraryEvent reportEndedEvent(Seat reported) {
+        return LibraryEvent.Changed.updated(Cause.SEAT_REPORT_ENDED, reported, reported.with(Optional.empty()));
+    }
+
+    /** Returns the events that close expired reports. */
+    public static List<LibraryEvent> expireReports(RuleContext context, int max) {
+        return context.state().seatIndex().reportedSeats().stream()
+                .filter(seat ->
+                        !seat.details().report().orElseThrow().period().end().isAfter(context.now()))
+                .limit(max)
+                .map(SeatProblemRules::reportEndedEvent)
+                .toList();
+    }
+
+    /**
+     * Closes the problem reports of seats at which the command checked somebody in. A check-in by a gate doesn't count,
+     * because it doesn't show that the seat is usable.
+     */
+    public static Decision withReportsEnded(RuleContext context, LibraryCommand command, Decision decision) {
+        boolean isAtSeat = command instanceof LibraryCommand.CheckIn
+                || command instanceof LibraryCommand.SitDown
+                || command instanceof LibraryCommand.Move
+                || command instanceof PresenceCommand.Arrive;
+        if (!isAtSeat || !context.has(Behaviour.SEAT_REPORTS)) {
+            return decision;
+        }
+        return decision.followedBy(decision.events().stream()
+                .flatMap(event -> event.recordChange().stream())
+                .filter(changed ->
+                        changed.cause() == Cause.CHECKED_IN || changed.before().isEmpty())
+                .filter(changed -> changed.record() instanceof Reservation target
+                        && target.status() == Reservation.Status.CHECKED_IN
+                        && !target.isAway())
+                .map(changed -> context.seatOf((Reservation) changed.record()))
+                .filter(seat -> seat.details().report().isPresent())
+                .distinct()
+                .map(SeatProblemRules::reportEndedEvent)
+                .toList());
+    }
+
+    private Decision relocate(
+            RuleContext context, SeatRequest request, Optional<Seat> replacementSeat, PartialDecision partial) {
+        Reservation from = request.replaced().orElseThrow();
+        return replacementSeat
+                .map(seat -> changeRules.continueAtNewSeat(
+                        context, from, NewReservations.build(context, seat.id(), request)))
+                .map(target -> changeRules.completeMove(context, from, target, partial))
+                .orElseGet(() -> Decision.of(new Outcome.Changed(from)));
+    }
+}

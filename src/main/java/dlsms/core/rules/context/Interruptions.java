@@ -1,0 +1,99 @@
+package dlsms.core.rules.context;
+
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import java.time.Instant;
+
+/**
+ * Marks a stay as interrupted when the library or a fault takes a part of it away. No other class changes the mark.
+ * It stores an excuse whose cause can't be seen later; {@code Excuse.INTERRUPTED} says what it waives.
+ */
+public final class Interruptions {
+
+    private Interruptions() {}
+
+    /** Marks a reservation that a closure or a loan has shortened or cancelled. */
+    public static Reservation afterDisplacement(RuleContext context, Reservation reservation) {
+        return withMark(reservation, context.has(Behaviour.PARTIAL_DISPLACEMENT));
+    }
+
+    /**
+     * Marks a reservation whose local times have changed before its check-in. An imported reservation is not marked,
+     * because a later import can replace it only if it is unchanged.
+     */
+    public static Reservation afterTimeZoneChange(Reservation reservation) {
+        boolean isAffected = reservation.status() == Reservation.Status.CONFIRMED
+                && reservation.details().source().isEmpty();
+        return isAffected ? withMark(reservation, true) : reservation;
+    }
+
+    /** Marks a reservation that was won in a draw too shortly before its start. */
+    public static Reservation afterDrawAtShortNotice(Reservation won) {
+        return withMark(won, true);
+    }
+
+    /** Marks a reservation whose seat was released by mistake, and can't be given back. */
+    public static Reservation afterFailedRestoration(Reservation released) {
+        return withMark(released, true);
+    }
+
+    /** Marks a stay that is given up after its user reported a problem with the seat, if at least half of it remains. */
+    static Reservation afterRelinquishing(RuleContext context, Reservation before, Reservation ended) {
+        if (!context.has(Behaviour.SEAT_REPORTS)) {
+            return ended;
+        }
+        Slot stay = before.staySlot();
+        boolean isUnusable = before.details().problem().isPresent()
+                && 2 * context.remainingSlot(stay).lengthMicros() >= stay.lengthMicros();
+        return isUnusable ? withMark(ended, true) : ended;
+    }
+
+    /** Clears the mark that {@link #afterRelinquishing} has set, because the user takes the seat back. */
+    static Reservation afterUndo(RuleContext context, Reservation old) {
+        return wasGivenUpAfterSeatReport(context, old) ? withMark(old, false) : old;
+    }
+
+    /**
+     * Marks a stay that staff move after its user reported a problem with the seat. The user may already have left the
+     * library.
+     */
+    public static Reservation afterMove(RuleContext context, Reservation from, Reservation target) {
+        if (!context.has(Behaviour.SEAT_REPORTS)) {
+            return target;
+        }
+        boolean isMovedAfterReport = !context.actor().user().equals(from.user())
+                && from.details()
+                        .problem()
+                        .filter(problem -> problem.time().isBefore(context.now()))
+                        .isPresent();
+        return isMovedAfterReport ? withMark(target, true) : target;
+    }
+
+    /** Returns the reservation that replaces {@code old}, with the mark if it {@linkplain #isInherited inherits} it. */
+    static Reservation inherit(RuleContext context, Reservation old, Reservation continuation) {
+        return withMark(continuation, isInherited(context, old, continuation.slot()));
+    }
+
+    /**
+     * Returns whether the reservation that replaces {@code old} inherits the mark. It doesn't if {@code slot} moves the
+     * stay to a different start time.
+     */
+    public static boolean isInherited(RuleContext context, Reservation old, Slot slot) {
+        Instant start = old.slot().start();
+        return old.details().interrupted()
+                && !wasGivenUpAfterSeatReport(context, old)
+                && !slot.start().isBefore(start)
+                && !slot.start().isAfter(context.notBeforeNow(start));
+    }
+
+    private static boolean wasGivenUpAfterSeatReport(RuleContext context, Reservation old) {
+        return context.has(Behaviour.SEAT_REPORTS)
+                && old.details().problem().isPresent()
+                && old.details().stay().relinquishedAt().isPresent();
+    }
+
+    private static Reservation withMark(Reservation reservation, boolean isInterrupted) {
+        return reservation.with(reservation.details().withInterrupted(isInterrupted));
+    }
+}

@@ -1,0 +1,215 @@
+package dlsms.core.rules.context;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.LiveReservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The actor, the time and the state of a decision. Rules only read the state.
+ *
+ * @param start the start of the reservation being decided, which determines the date-dependent rules that apply
+ */
+public record RuleContext(LibraryState state, Actor actor, Instant now, Instant start) {
+
+    public RuleContext(LibraryState state, Actor actor, Instant now) {
+        this(state, actor, now, now);
+    }
+
+    /** Returns the context for a reservation with this slot. */
+    public RuleContext forSlot(Slot slot) {
+        return slot.start().equals(start) ? this : new RuleContext(state, actor, now, slot.start());
+    }
+
+    /** Returns a reservation's seat. Seats are never removed. */
+    public Seat seatOf(Reservation reservation) {
+        return state.seat(reservation.seat()).orElseThrow();
+    }
+
+    /** Returns the booking rules of a reservation. */
+    public BookingRules rules(Reservation reservation) {
+        return state.seat(reservation.seat())
+                .map(seat -> forSlot(reservation.slot()).rules(seat, reservation.user()))
+                .orElse(BookingRules.NONE);
+    }
+
+    /** Returns the booking rules that the actor must follow. Staff are exempt from all of them. */
+    public BookingRules enforcedRules(Reservation reservation) {
+        return actor.isStaff() ? BookingRules.NONE : rules(reservation);
+    }
+
+    public boolean has(Behaviour behaviour) {
+        return state.has(behaviour);
+    }
+
+    /** Returns whether the user exists. Below level 3 an erased account counts as existing. */
+    public boolean hasAccount(UserId id) {
+        Optional<User> user = state.user(id);
+        return user.isPresent()
+                && !(has(Behaviour.ERASED_ACCOUNTS_ARE_UNKNOWN) && user.get().isErased());
+    }
+
+    /** Returns a copy of the user with all sessions ended. */
+    public User signOutEverywhere(User user) {
+        AccountDetails details = user.details();
+        return user.with(
+                has(Behaviour.SESSION_REVOCATION) ? details.withLaterSignOut(now) : details.withSignOutAt(now));
+    }
+
+    /** Returns the booking rules for a user at a seat. */
+    public BookingRules rules(Seat seat, UserId user) {
+        return state.rules().at(Scope.of(seat).of(User.groupOf(state.user(user))), start);
+    }
+
+    /** Returns the booking rules that the actor must follow. Staff are exempt from all of them. */
+    public BookingRules enforcedRules(Seat seat, UserId user) {
+        return actor.isStaff() ? BookingRules.NONE : rules(seat, user);
+    }
+
+    /** Returns the context with the user as the actor. */
+    public RuleContext asUser(UserId user) {
+        Role role = state.user(user).map(User::role).orElse(Role.STUDENT);
+        return new RuleContext(state, new Actor(user, role, ""), now, start);
+    }
+
+    /** Returns whether both seats take their value for a limit from the same scope. Always true below level 2. */
+    public boolean seatsShareLimit(BookingRule limit, UserId user, SeatId one, SeatId other) {
+        return !has(Behaviour.LIMITS_PER_PLACE)
+                || definingScope(limit, one, user).equals(definingScope(limit, other, user));
+    }
+
+    private Optional<Scope> definingScope(BookingRule limit, SeatId seat, UserId user) {
+        return state.seat(seat).flatMap(found -> definingScope(limit, Scope.of(found), user));
+    }
+
+    /**
+     * Resolves a place name entered by a user to its stored spelling, and passes it to {@code decide}. Refuses an
+     * unknown place.
+     */
+    public Decision withResolvedScope(Scope input, Function<Scope, Decision> decide) {
+        Optional<Scope> found = state.places().find(input);
+        if (found.isEmpty()) {
+            return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
+        }
+        var place = new Scope(found.get().branch(), found.get().area());
+        return state.hasPlace(place) ? decide.apply(found.get()) : Decision.of(Refusal.AREA_UNKNOWN.rejected());
+    }
+
+    /**
+     * Returns the user's reservations that count towards a limit at the seat. These are the reservations in the place
+     * that sets the limit, except in areas that override it. Below level 2 all reservations count.
+     */
+    List<LiveReservation> reservationsCountedTowards(
+            BookingRule limit, Seat seat, UserId user, List<LiveReservation> reservations) {
+        if (reservations.isEmpty()
+                || !has(Behaviour.LIMITS_PER_PLACE)
+                || !state.rules().dependsOnPlace(limit)) {
+            return reservations;
+        }
+        Optional<Scope> place = definingScope(limit, Scope.of(seat), user);
+        return reservations.stream()
+                .filter(each -> definingScope(limit, each.seat(), user).equals(place))
+                .toList();
+    }
+
+    /** Returns the scope that supplies the rule's value for the user in a place. */
+    public Optional<Scope> definingScope(BookingRule rule, Scope place, UserId user) {
+        return state.rules().sourceScope(rule, place.of(User.groupOf(state.user(user))), start);
+    }
+
+    /** Returns the opening hours and time zone of the seat's area. */
+    public Calendar calendar(Seat seat) {
+        return state.calendars().at(seat);
+    }
+
+    /** Refuses a slot that would be invalid for every seat. */
+    public Optional<Outcome.Rejected> checkSlot(Policy policy, Seat seat, Slot slot) {
+        return policy.checkSlot(slot, calendar(seat), now).map(this::forLevel);
+    }
+
+    /** Returns the refusal as this level gives it. At level 0 it has no retry time. */
+    public Outcome.Rejected forLevel(Outcome.Rejected refusal) {
+        return has(Behaviour.EARLIEST_TIME_IN_REFUSALS) ? refusal : refusal.retryableFrom(Optional.empty());
+    }
+
+    /** Returns the stored spelling of a branch name. Level 0 uses names as typed. */
+    public String resolveBranchName(String input) {
+        return has(Behaviour.STORED_PLACE_SPELLING) ? state.places().resolveBranch(input) : input;
+    }
+
+    /** Returns the stored spelling of an area name. Level 0 uses names as typed. */
+    public String resolveAreaName(String input) {
+        return has(Behaviour.STORED_PLACE_SPELLING) ? state.places().resolveArea(input) : input;
+    }
+
+    /**
+     * Moves the slot's start past any reservations of the seat that have already ended. For example, a request for
+     * "now" at 10:00:40 starts at 10:00:00, although the previous user may have left only at 10:00:20.
+     */
+    public Slot trimToFreeTime(SeatId seat, Slot slot) {
+        if (!has(Behaviour.STARTED_SLOTS_ADJUSTED)
+                || !slot.start().isBefore(now)
+                || !slot.end().isAfter(now)) {
+            return slot;
+        }
+        Optional<Instant> previous =
+                state.findOverlapping(seat, slot).map(each -> each.slot().end()).filter(end -> !end.isAfter(now));
+        return previous.isEmpty() ? slot : trimToFreeTime(seat, new Slot(previous.get(), slot.end()));
+    }
+
+    /**
+     * Returns the slot to use for a new reservation. Any time before today is cut off, so that users can't take
+     * advantage of yesterday's rules and quotas. Any {@linkplain #trimToFreeTime time before the seat became free} is
+     * also cut off.
+     */
+    public Slot effectiveSlot(SeatId id, Slot slot) {
+        if (!has(Behaviour.PER_DAY_RULE_CHECKS)
+                || !slot.start().isBefore(now)
+                || !slot.end().isAfter(now)) {
+            return trimToFreeTime(id, slot);
+        }
+        Calendar calendar = state.seat(id).map(this::calendar).orElse(Calendar.ALWAYS_OPEN);
+        return trimToFreeTime(id, slot.from(calendar.startOfOpeningDay(calendar.openingDay(now))));
+    }
+
+    /**
+     * Returns the slot to compare with length limits. A slot that has already started is truncated to whole minutes.
+     */
+    public Slot truncatedIfStarted(Slot slot) {
+        return !has(Behaviour.STARTED_SLOTS_ADJUSTED) || slot.start().isAfter(now) ? slot : slot.truncatedToMinutes();
+    }
+
+    /** Returns the part of a slot that is not in the past. */
+    public Slot remainingSlot(Slot slot) {
+        return new Slot(notBeforeNow(slot.start()), slot.end());
+    }
+
+    /** Returns the earlier of {@code time} and now. Used for times reported by devices, whose clocks may be ahead. */
+    public Instant notAfterNow(Instant time) {
+        return time.isAfter(now) ? now : time;
+    }
+
+    /** Returns the later of {@code start} and now. */
+    public Instant notBeforeNow(Instant start) {
+        return start.isAfter(now) ? start : now;
+    }
+}

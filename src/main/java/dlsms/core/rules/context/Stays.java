@@ -1,0 +1,97 @@
+package dlsms.core.rules.context;
+
+import dlsms.core.model.ImportSource;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Stay;
+import dlsms.core.model.value.Behaviour;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Links the reservations of a {@link Stay}. Below cluster level 3, their only link is that they have the same
+ * {@link ReservationDetails.Origin}.
+ */
+public final class Stays {
+
+    private Stays() {}
+
+    /** Marks a reservation as replaced by another one that continues the stay. */
+    public static Reservation markContinued(RuleContext context, Reservation old) {
+        Stay stay = old.details().stay();
+        return withStay(context, old, new Stay(stay.start(), stay.relinquishedAt(), Optional.empty(), true));
+    }
+
+    /**
+     * Returns a copy of {@code continuation} that belongs to the same stay as {@code old}. The guests, the approval and
+     * the proof of presence are copied from {@code old}.
+     */
+    public static Reservation asContinuation(RuleContext context, Reservation old, Reservation continuation) {
+        Optional<Instant> start = Optional.of(old.staySlot().start()).filter(context.now()::isAfter);
+        // An imported reservation stays exempt from check-in, because its user may not know DL-SMS yet. The exemption
+        // ends once the user changes the reservation personally.
+        boolean keepsCheckInExemption = old.details().source().isPresent()
+                && old.details().noCheckIn()
+                && !context.actor().user().equals(old.user());
+        Optional<Instant> lastArrival = old.isAway() ? old.details().stay().lastArrival() : Optional.empty();
+        ReservationDetails details = ReservationDetails.movedFrom(old.isAway() ? old : old.withoutPenaltyWaiver())
+                .withSource(keepsCheckInExemption ? Optional.of(ImportSource.MOVED) : Optional.empty())
+                .withNoCheckIn(keepsCheckInExemption || continuation.details().noCheckIn());
+        return withStay(
+                context,
+                Interruptions.inherit(context, old, continuation.with(details)),
+                new Stay(start, Optional.empty(), Optional.empty(), false, lastArrival, Optional.empty()));
+    }
+
+    /** Records a cancellation or check-out. Undo is allowed only if the actor is the reservation's own user. */
+    public static Reservation markRelinquished(RuleContext context, Reservation before, Reservation ended) {
+        Optional<Instant> resumableUntil = context.actor().user().equals(before.user())
+                ? Optional.of(before.slot().end())
+                : Optional.empty();
+        return withStay(
+                context,
+                Interruptions.afterRelinquishing(context, before, ended),
+                new Stay(before.details().stay().start(), Optional.of(context.now()), resumableUntil, false));
+    }
+
+    /** Records the latest known arrival, so that outdated gate reports can be recognized. */
+    public static Reservation withArrival(RuleContext context, Reservation target, Instant time) {
+        return context.has(Behaviour.UNORDERED_PASSAGES)
+                ? withStay(context, target, target.details().stay().withLastArrival(time))
+                : target;
+    }
+
+    /**
+     * Records the planned end of a reservation whose seat is released because a break lasted too long. The planned end
+     * is needed to restore the reservation if a delayed gate report shows that the user returned in time.
+     */
+    public static Reservation markReleased(RuleContext context, Reservation away, Reservation ended) {
+        return context.has(Behaviour.UNORDERED_PASSAGES)
+                ? withStay(
+                        context,
+                        ended,
+                        ended.details()
+                                .stay()
+                                .withReleasedUntil(Optional.of(away.slot().end())))
+                : ended;
+    }
+
+    /** Marks a reservation whose cancellation or check-out has been undone. */
+    public static Reservation markUndone(RuleContext context, Reservation old) {
+        return markContinued(context, Interruptions.afterUndo(context, old));
+    }
+
+    private static Reservation withStay(RuleContext context, Reservation reservation, Stay stay) {
+        return context.has(Behaviour.LINKED_STAYS)
+                ? reservation.with(reservation.details().with(stay))
+                : reservation;
+    }
+
+    /**
+     * Returns the reservation after its user has left the seat: ended now if it was checked in, otherwise cancelled.
+     */
+    public static Reservation vacate(RuleContext context, Reservation from) {
+        return from.status() == Status.CHECKED_IN ? from.endedAt(context.now()) : from.with(Status.CANCELLED);
+    }
+}

@@ -1,0 +1,134 @@
+package dlsms.core.rules.eligibility;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.Guest;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Party;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.context.RuleContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Adds a party to a reservation, and keeps its deadlines for confirmations and approval up to date. */
+public final class Parties {
+
+    /** The minimum time for guests to confirm. Without {@code confirm_minutes}, they have until the start. */
+    private static final Duration CONFIRM_TIME_MIN = Duration.ofMinutes(15);
+
+    private Parties() {}
+
+    /** Adds the party and the answer to the room's question to a new reservation. */
+    public static Reservation withPartyAndAnswer(RuleContext context, Reservation made, PartyRequest requestedParty) {
+        return withParty(context, withRoomAnswer(context, made, requestedParty), requestedParty);
+    }
+
+    /** Adds the user's answer to {@link BookingRule#ROOM_QUESTION}, if that rule is set. */
+    public static Reservation withRoomAnswer(RuleContext context, Reservation made, PartyRequest requestedParty) {
+        boolean isAnswered = !requestedParty.roomAnswer().isEmpty()
+                && !context.forSlot(made.slot())
+                        .rules(made)
+                        .textValue(BookingRule.ROOM_QUESTION)
+                        .orElse("")
+                        .isEmpty();
+        return isAnswered ? made.with(made.details().withRoomAnswer(requestedParty.roomAnswer())) : made;
+    }
+
+    /** Adds the party, with the deadlines for confirmations and approval. */
+    private static Reservation withParty(RuleContext context, Reservation made, PartyRequest requestedParty) {
+        if (PartyChecks.needsNoPartyChecks(context, requestedParty)) {
+            return made;
+        }
+        List<BookingRules> dailyRules = PartyChecks.rulesOfEachDay(context, made);
+        int requiredConfirmations = dailyRules.stream()
+                .mapToInt(rules -> rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0))
+                .max()
+                .orElse(0);
+        Optional<Instant> approveBy = dailyRules.stream()
+                .flatMap(rules -> rules.positiveValue(BookingRule.APPROVAL_HOURS).stream())
+                .findFirst()
+                .map(hours -> context.now().plus(Duration.ofHours(hours)));
+        if (requestedParty.isAlone() && requiredConfirmations == 0 && approveBy.isEmpty()) {
+            return made;
+        }
+        Party party = new Party(
+                        1, List.of(), requiredConfirmations, made.party().confirmBy(), approveBy, false)
+                .with(requestedParty.people(), requestedParty.guests(), confirmDeadline(context, made));
+        return made.with(made.details().with(party));
+    }
+
+    /** Applies the new seat's rules for guests and approval. A move by staff keeps the existing approval. */
+    public static Reservation applyRulesOfNewSeat(RuleContext context, Reservation target, boolean isRescheduled) {
+        if (context.actor().isStaff()) {
+            return isRescheduled ? withDeadlineForNewStart(context, target) : target;
+        }
+        Party old = target.party();
+        // A move keeps the confirmation deadline. The deadline is recomputed only if it depends on the start time and
+        // the reservation is rescheduled.
+        boolean keepsDeadline = old.confirmBy().isPresent()
+                && PartyChecks.isEnabledOnAnyDay(context, target, BookingRule.CONFIRMATIONS_MIN)
+                && (!isRescheduled || context.rules(target).has(BookingRule.CONFIRM_MINUTES));
+        Optional<Instant> confirmBy = keepsDeadline ? old.confirmBy() : Optional.empty();
+        var guestsOnly = new Party(old.people(), old.guests(), 0, confirmBy, Optional.empty(), false);
+        Reservation moved = withParty(context, target.with(target.details().with(guestsOnly)), old.toRequest());
+        Party newParty = moved.party().withPresentMembers(old.present()).withConfirmedLate(old.confirmedLate());
+        return newParty.equals(moved.party())
+                ? moved
+                : moved.with(moved.details().with(newParty));
+    }
+
+    /** Recomputes a pending confirmation deadline that depends on the start. The rest of the party is unchanged. */
+    public static Reservation withDeadlineForNewStart(RuleContext context, Reservation room) {
+        Party old = room.party();
+        if (old.confirmBy().isEmpty()
+                || !context.has(Behaviour.CONFIRM_DEADLINE_FOLLOWS_START)
+                || context.rules(room).has(BookingRule.CONFIRM_MINUTES)) {
+            return room;
+        }
+        var party = new Party(
+                old.people(),
+                old.guests(),
+                old.confirmationsNeeded(),
+                Optional.of(confirmDeadline(context, room)),
+                old.approveBy(),
+                old.approved(),
+                old.confirmedLate(),
+                old.present(),
+                old.guestLeftLast(),
+                old.guestRemoval());
+        return room.with(room.details().with(party));
+    }
+
+    public static Instant confirmDeadline(RuleContext context, Reservation reservation) {
+        Instant earliest = context.now().plus(CONFIRM_TIME_MIN);
+        Instant start = reservation.slot().start();
+        return context.rules(reservation)
+                .value(BookingRule.CONFIRM_MINUTES)
+                .map(minutes -> context.now().plus(Duration.ofMinutes(minutes)))
+                .orElse(start.isAfter(earliest) ? start : earliest);
+    }
+
+    /** Returns the reservation, marked as pending if too few of its guests have confirmed. */
+    public static Reservation recountConfirmations(RuleContext context, Reservation room) {
+        return withGuests(context, room, room.party().guests());
+    }
+
+    /** Returns the event that declines an invitation automatically on a guest's behalf. */
+    public static LibraryEvent declineEvent(RuleContext context, Reservation room, UserId guest) {
+        return LibraryEvent.Changed.updated(
+                Cause.GUEST_DECLINED,
+                room,
+                withGuests(context, room, room.party().guestsWithAnswer(guest, false)));
+    }
+
+    private static Reservation withGuests(RuleContext context, Reservation room, List<Guest> guests) {
+        Party party = room.party();
+        return room.with(room.details().with(party.with(party.people(), guests, confirmDeadline(context, room))));
+    }
+}

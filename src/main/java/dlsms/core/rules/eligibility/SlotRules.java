@@ -1,0 +1,180 @@
+package dlsms.core.rules.eligibility;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.RuleTextFormat;
+import dlsms.core.model.Seat;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.context.BookingAttempt;
+import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.OpeningPeriods;
+import dlsms.core.rules.context.RuleContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Checks fixed time slots and length steps. */
+public final class SlotRules {
+
+    private SlotRules() {}
+
+    static Optional<Outcome.Rejected> check(BookingAttempt attempt) {
+        // The remainder of a moved or resumed reservation may have any length.
+        boolean isRemainder = attempt.request().replaced().isPresent()
+                && attempt.path() != BookingPath.EXTEND
+                && !attempt.slot().start().isAfter(attempt.now());
+        return isRemainder
+                ? checkFixedSlots(
+                        attempt.context().state(), attempt.rules(), attempt.calendar(), attempt.slot(), attempt.now())
+                : checkAsNew(attempt);
+    }
+
+    static Optional<Outcome.Rejected> checkAsNew(BookingAttempt attempt) {
+        return check(attempt.context().state(), attempt.rules(), attempt.calendar(), attempt.slot(), attempt.now());
+    }
+
+    /** Refuses a slot that doesn't match the fixed slots or the length steps. */
+    public static Optional<Outcome.Rejected> check(
+            LibraryState state, BookingRules rules, Calendar calendar, Slot slot, Instant now) {
+        Optional<Outcome.Rejected> slotRefusal = checkFixedSlots(state, rules, calendar, slot, now);
+        return slotRefusal.isPresent() ? slotRefusal : checkLengthStep(state, rules, calendar, slot, now);
+    }
+
+    private static Optional<Outcome.Rejected> checkFixedSlots(
+            LibraryState state, BookingRules rules, Calendar calendar, Slot requestedSlot, Instant now) {
+        return rules.textValue(BookingRule.SLOTS).flatMap(text -> {
+            List<Slot> slots = fixedSlots(state, text, calendar, requestedSlot.start());
+            boolean hasBegun = !requestedSlot.start().isAfter(now);
+            boolean isValid = slots.stream()
+                    .filter(first -> hasBegun
+                            ? first.contains(requestedSlot.start())
+                            : first.start().equals(requestedSlot.start()))
+                    .anyMatch(first -> coversExactly(slots, first.end(), requestedSlot.end()));
+            Optional<Instant> nextSlotStart = slots.stream()
+                    .map(Slot::start)
+                    .filter(start -> !start.isBefore(requestedSlot.start()))
+                    .findFirst();
+            return isValid
+                    ? Optional.empty()
+                    : Optional.of(Refusal.NOT_A_SLOT
+                            .rejected(BookingRule.SLOTS.field(), text)
+                            .retryableFrom(nextSlotStart));
+        });
+    }
+
+    /**
+     * Returns the fixed slots near a moment, in order. From level 3 on, the open parts of a partly closed slot are
+     * included. For example, if the library closes at 16:00, the slot 14:00-18:00 also yields 14:00-16:00.
+     */
+    private static List<Slot> fixedSlots(LibraryState state, String text, Calendar calendar, Instant moment) {
+        List<Slot> fullSlots = periodsAround(text, calendar, moment);
+        return !state.has(Behaviour.PARTLY_OPEN_FIXED_SLOTS)
+                ? fullSlots
+                : fullSlots.stream()
+                        .flatMap(slot ->
+                                Stream.concat(OpeningPeriods.openParts(calendar, slot).stream(), Stream.of(slot)))
+                        .distinct()
+                        .sorted(Slot.ORDER)
+                        .toList();
+    }
+
+    /** Returns whether consecutive slots cover exactly the time between two moments. */
+    private static boolean coversExactly(List<Slot> slots, Instant from, Instant to) {
+        var reachableTimes = new TreeSet<>(List.of(from));
+        slots.stream()
+                .filter(slot -> reachableTimes.contains(slot.start()))
+                .forEachOrdered(slot -> reachableTimes.add(slot.end()));
+        return reachableTimes.contains(to);
+    }
+
+    /** Returns the listed periods on the moment's day and on the days before and after it, in order. */
+    static List<Slot> periodsAround(String periodsText, Calendar calendar, Instant moment) {
+        List<OpenSpan> spans = RuleTextFormat.splitItems(periodsText).stream()
+                .flatMap(item -> RuleTextFormat.parseSpan(item).stream())
+                .toList();
+        LocalDate today = calendar.day(moment);
+        return Stream.of(today.minusDays(1), today, today.plusDays(1))
+                .flatMap(day -> spans.stream()
+                        .map(span -> new Slot(span.start(day, calendar.zone()), span.end(day, calendar.zone()))))
+                .filter(slot -> slot.start().isBefore(slot.end()))
+                .toList();
+    }
+
+    /**
+     * Checks that the length is a multiple of {@code length_step_minutes}. A reservation that starts now may instead
+     * end on a step boundary, counted from 00:00: with 30-minute steps, 10:07 to 11:00 is allowed.
+     */
+    private static Optional<Outcome.Rejected> checkLengthStep(
+            LibraryState state, BookingRules rules, Calendar calendar, Slot slot, Instant now) {
+        if (!rules.has(BookingRule.LENGTH_STEP_MINUTES)) {
+            return Optional.empty();
+        }
+        int step = rules.get(BookingRule.LENGTH_STEP_MINUTES);
+        boolean hasBegun = !slot.start().isAfter(now);
+        Slot measuredSlot = hasBegun ? slot.truncatedToMinutes() : slot;
+        boolean isValid = measuredSlot.lengthMicros() % Micros.ofMinutes(step) == 0
+                || nominalLengthMicros(state, rules, calendar, measuredSlot) % Micros.ofMinutes(step) == 0
+                || hasBegun && calendar.nextStep(slot.end(), step).equals(slot.end());
+        return isValid ? Optional.empty() : Optional.of(Refusal.LENGTH_BETWEEN_STEPS.rejected(step));
+    }
+
+    /** Returns whether both the elapsed and the {@linkplain #nominalLengthMicros nominal} length exceed a limit. */
+    public static boolean isLongerThan(
+            LibraryState state, BookingRules rules, Calendar calendar, Slot slot, int minutes) {
+        long limitMicros = Micros.ofMinutes(minutes);
+        return slot.lengthMicros() > limitMicros && nominalLengthMicros(state, rules, calendar, slot) > limitMicros;
+    }
+
+    /** Returns whether both the elapsed and the {@linkplain #nominalLengthMicros nominal} length are below a limit. */
+    static boolean isShorterThan(LibraryState state, BookingRules rules, Calendar calendar, Slot slot, int minutes) {
+        long limitMicros = Micros.ofMinutes(minutes);
+        return slot.lengthMicros() < limitMicros && nominalLengthMicros(state, rules, calendar, slot) < limitMicros;
+    }
+
+    /**
+     * Returns the wall-clock length where fixed slots apply, and otherwise the elapsed length. A daylight saving change
+     * can make a fixed slot longer or shorter, and users can't adjust the slot to keep it within the length limits.
+     */
+    private static long nominalLengthMicros(LibraryState state, BookingRules rules, Calendar calendar, Slot slot) {
+        return state.has(Behaviour.WALL_CLOCK_SLOT_LENGTHS)
+                        && rules.textValue(BookingRule.SLOTS).isPresent()
+                ? calendar.wallClockDuration(slot.start(), slot.end()).dividedBy(ChronoUnit.MICROS.getDuration())
+                : slot.lengthMicros();
+    }
+
+    /**
+     * Returns the end times to try for a stay that starts or continues at a moment, best first.
+     *
+     * @param after now, or the end of the user's reservation
+     * @param defaultEnds the end times to try if neither slots nor steps are set
+     */
+    public static List<Instant> candidateEnds(
+            LibraryState state, Seat seat, UserId user, Instant after, List<Instant> defaultEnds) {
+        BookingRules rules = new RuleContext(state, Actor.SYSTEM, after).rules(seat, user);
+        Calendar calendar = state.calendars().at(seat);
+        Stream<Instant> slotEnds = rules.textValue(BookingRule.SLOTS).stream()
+                .flatMap(text -> fixedSlots(state, text, calendar, after).stream())
+                .filter(slot -> slot.contains(after))
+                .map(Slot::end);
+        Stream<Instant> stepEnds = rules.value(BookingRule.LENGTH_STEP_MINUTES).stream()
+                .flatMap(step -> Stream.concat(
+                        defaultEnds.stream().map(end -> calendar.nextStep(end, step)),
+                        Stream.of(after.plus(Duration.ofMinutes(step)))));
+        List<Instant> alignedEnds = Stream.concat(slotEnds, stepEnds).distinct().toList();
+        return alignedEnds.isEmpty() ? defaultEnds : alignedEnds;
+    }
+}

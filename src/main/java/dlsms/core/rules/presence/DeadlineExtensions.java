@@ -1,0 +1,182 @@
+package dlsms.core.rules.presence;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.eligibility.LocalDayRules;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Postpones deadlines that nobody could meet: during an outage, while the place was closed, or while a room awaited
+ * approval or guests. Below level 3 no deadline is postponed.
+ *
+ * <p>Deadlines are postponed lazily, so that no single log entry rewrites thousands of records after an outage. The
+ * state stores only when the latest outage ended. Each reservation or offer is updated when a tick or command next
+ * concerns it.
+ */
+public final class DeadlineExtensions {
+
+    private final Policy policy;
+
+    public DeadlineExtensions(Policy policy) {
+        this.policy = policy;
+    }
+
+    /** Returns the reservation with its deadlines postponed where necessary. */
+    public Reservation extendDeadlines(RuleContext context, Reservation reservation) {
+        if (!context.has(Behaviour.FAIR_DEADLINES)) {
+            return reservation;
+        }
+        if (reservation.isAway()) {
+            return postponeTo(reservation, extendedBreakEnd(context, reservation));
+        }
+        if (reservation.status() != Reservation.Status.CONFIRMED) {
+            return reservation;
+        }
+        Reservation extendedReservation = extendPartyDeadlines(context, reservation);
+        if (context.now().isBefore(reservation.slot().start())) {
+            return extendedReservation;
+        }
+        return postponeTo(
+                postponeTo(extendedReservation, extendedCheckInDeadline(context, reservation)),
+                extendedReservation.heldForApprovalUntil().orElse(Instant.EPOCH));
+    }
+
+    /** Returns the entry with its offer extended, or empty if an outage didn't shorten the time to answer. */
+    public Optional<WaitlistEntry> extendDeadlines(RuleContext context, WaitlistEntry entry) {
+        Offer offer = entry.offer().orElseThrow();
+        Instant until = earlier(
+                outageGraceEnd(context, entry.notified().orElseThrow()),
+                offer.slot().end());
+        return until.isAfter(context.now())
+                ? Optional.of(entry.with(Optional.of(new Offer(offer.seat(), offer.slot(), until, offer.held()))))
+                : Optional.empty();
+    }
+
+    /** Returns whether the reservation ended before its user had a full check-in window. */
+    public boolean lackedFullCheckInWindow(RuleContext context, Reservation reservation) {
+        if (!context.has(Behaviour.FAIR_DEADLINES)) {
+            return false;
+        }
+        Instant deadline = policy.seatReleaseTime(reservation).orElseThrow();
+        boolean isExtended = deadline.isAfter(reservation.usableFrom().plus(checkInWindow(context, reservation)));
+        return later(extendedCheckInDeadline(context, reservation), isExtended ? deadline : Instant.EPOCH)
+                .isAfter(reservation.slot().end());
+    }
+
+    /** Starts a new check-in window for a reservation that staff approve after it has started. */
+    public Reservation extendAfterApproval(RuleContext context, Reservation reservation) {
+        return hasStarted(context, reservation)
+                ? reservation.withCheckInDeadline(Optional.of(context.now().plus(checkInWindow(context, reservation))))
+                : reservation;
+    }
+
+    /**
+     * Gives the host a new check-in window when the last guest confirms after the reservation's start.
+     *
+     * <p>The deadline is postponed by at most one window's length in total. Otherwise guests could hold the room
+     * forever by alternately declining and confirming. If this limit leaves the host less than a full window, a no-show
+     * is not penalized.
+     */
+    public Reservation extendAfterConfirmation(RuleContext context, Reservation reservation) {
+        if (!hasStarted(context, reservation)) {
+            return reservation;
+        }
+        Duration window = checkInWindow(context, reservation);
+        Instant windowStart = later(
+                reservation.staySlot().start(),
+                ReservationDetails.Origin.of(reservation).created());
+        Instant deadline = earlier(context.now(), windowStart.plus(window)).plus(window);
+        Instant currentDeadline = policy.seatReleaseTime(reservation).orElseThrow();
+        Reservation extendedReservation = deadline.isAfter(currentDeadline)
+                ? reservation.withCheckInDeadline(Optional.of(deadline))
+                : reservation;
+        boolean isLate = later(deadline, currentDeadline).isBefore(context.now().plus(window));
+        return isLate ? markConfirmedLate(context, extendedReservation) : extendedReservation;
+    }
+
+    private static Reservation markConfirmedLate(RuleContext context, Reservation room) {
+        if (!context.has(Behaviour.LATE_CONFIRMATION_EXCUSES_HOST)) {
+            return room;
+        }
+        return room.with(room.details().with(room.party().withConfirmedLate(true)));
+    }
+
+    private static boolean hasStarted(RuleContext context, Reservation reservation) {
+        return context.has(Behaviour.FAIR_DEADLINES)
+                && context.now().isAfter(reservation.staySlot().start());
+    }
+
+    /** Returns the end of a full check-in window after an outage or a closure, or the epoch if there was neither. */
+    private Instant extendedCheckInDeadline(RuleContext context, Reservation reservation) {
+        Instant from = reservation.usableFrom();
+        Instant until = earlier(
+                policy.seatReleaseTime(reservation).orElseThrow(),
+                reservation.slot().end());
+        Calendar calendar = context.calendar(context.seatOf(reservation));
+        Instant closesAt = calendar.openUntil(from, until);
+        Instant reopensAt = closesAt.isBefore(until)
+                ? calendar.nextOpening(closesAt).orElse(reservation.slot().end())
+                : Instant.EPOCH;
+        Instant checkInPossibleAt = later(reopensAt, context.state().outageEnd());
+        return checkInPossibleAt.isAfter(from)
+                ? checkInPossibleAt.plus(checkInWindow(context, reservation))
+                : Instant.EPOCH;
+    }
+
+    /**
+     * Returns the extended deadline for returning from a break after an outage. This is the end of the outage's grace
+     * period, but no later than one break's length after the end of the outage.
+     */
+    private Instant extendedBreakEnd(RuleContext context, Reservation away) {
+        Instant outageEnd = context.state().outageEnd();
+        return LocalDayRules.breakLength(context, away, outageEnd).map(outageEnd::plus).stream()
+                .reduce(outageGraceEnd(context, Instant.EPOCH), DeadlineExtensions::earlier);
+    }
+
+    private Reservation extendPartyDeadlines(RuleContext context, Reservation reservation) {
+        Instant earliest = outageGraceEnd(context, reservation.created());
+        return reservation.with(reservation.details().with(reservation.party().withDeadlinesNotBefore(earliest)));
+    }
+
+    /**
+     * Returns the end of the grace period after the latest outage, or the epoch if no outage ended after {@code since}.
+     */
+    private Instant outageGraceEnd(RuleContext context, Instant since) {
+        Instant outageEnd = context.state().outageEnd();
+        return outageEnd.isAfter(since) ? outageEnd.plus(policy.noShowGrace()) : Instant.EPOCH;
+    }
+
+    private Duration checkInWindow(RuleContext context, Reservation reservation) {
+        return context.rules(reservation)
+                .positiveValue(BookingRule.CHECK_IN_LATE_MINUTES)
+                .map(Duration::ofMinutes)
+                .orElse(policy.noShowGrace());
+    }
+
+    /**
+     * Postpones the check-in deadline or the end of a break to {@code moment}, but not beyond the reservation's end.
+     */
+    private Reservation postponeTo(Reservation reservation, Instant moment) {
+        Instant deadline = earlier(moment, reservation.slot().end());
+        return deadline.isAfter(policy.seatReleaseTime(reservation).orElseThrow())
+                ? reservation.withCheckInDeadline(Optional.of(deadline))
+                : reservation;
+    }
+
+    private static Instant earlier(Instant one, Instant other) {
+        return one.isBefore(other) ? one : other;
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+}

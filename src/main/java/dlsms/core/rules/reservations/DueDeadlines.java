@@ -1,0 +1,102 @@
+package dlsms.core.rules.reservations;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Party;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.context.PartialDecision;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.Stays;
+import dlsms.core.rules.penalties.NoShowRules;
+import dlsms.core.rules.presence.DeadlineExtensions;
+import dlsms.core.rules.presence.ProofRules;
+import dlsms.core.rules.waitlist.OfferRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies the deadlines of a reservation that have passed: checks it in, releases its seat, or completes it. */
+public final class DueDeadlines {
+
+    private final Policy policy;
+    private final DeadlineExtensions deadlineExtensions;
+
+    public DueDeadlines(Policy policy, DeadlineExtensions deadlineExtensions) {
+        this.policy = policy;
+        this.deadlineExtensions = deadlineExtensions;
+    }
+
+    /** A reservation with its due deadlines applied, and the events that apply them to the state. */
+    public record UpToDateReservation(Reservation reservation, List<LibraryEvent> events) {
+
+        /** Returns the decision with this record's events inserted before its own events. */
+        Decision prependEventsTo(Decision decision) {
+            return decision.precededBy(events);
+        }
+    }
+
+    /**
+     * Applies the due deadlines of one reservation, as a tick would. Commands call this first, so that their result
+     * doesn't depend on whether a tick has already run.
+     */
+    UpToDateReservation applyDueDeadlines(RuleContext context, Reservation reservation) {
+        return applyDueDeadlines(context, reservation, new PartialDecision());
+    }
+
+    public UpToDateReservation applyDueDeadlines(RuleContext context, Reservation before, PartialDecision partial) {
+        List<LibraryEvent> events = new ArrayList<>();
+        Optional<Reservation> autoCheckedIn = ProofRules.tryCheckInByGate(context, before, context.now())
+                .or(() -> checkInAutomatically(context, before));
+        Reservation current = autoCheckedIn.orElseGet(() -> deadlineExtensions.extendDeadlines(context, before));
+        if (!current.equals(before)) {
+            Cause changeCause = autoCheckedIn.isPresent() ? Cause.CHECKED_IN : Cause.DEADLINE_EXTENDED;
+            events.add(LibraryEvent.Changed.updated(changeCause, before, current));
+        }
+        if (policy.nextDeadline(current).stream().allMatch(context.now()::isBefore)) {
+            return new UpToDateReservation(current, events);
+        }
+        Cause cause = causeOfEnd(context, current);
+        Reservation ended = cause == Cause.CHECK_IN_IMPOSSIBLE
+                ? current.with(Status.CANCELLED)
+                : current.applyDeadline(context.now());
+        if (cause == Cause.STAYED_AWAY) {
+            ended = Stays.markReleased(context, current, ended);
+        }
+        var endEvent = LibraryEvent.Changed.updated(cause, current, ended);
+        events.add(endEvent);
+        if (NoShowRules.countsAsNoShow(context, current, cause)) {
+            NoShowRules.recordNoShow(context, current, partial).ifPresent(events::add);
+        }
+        events.addAll(OfferRules.offerAtOnce(context, endEvent, partial));
+        return new UpToDateReservation(ended, events);
+    }
+
+    /**
+     * Automatically checks in a reservation that has started, if no check-in is required. This also applies if staff
+     * removed the check-in requirement after the reservation was made.
+     */
+    private static Optional<Reservation> checkInAutomatically(RuleContext context, Reservation open) {
+        boolean isStarted = open.status() == Status.CONFIRMED
+                && !open.isPending()
+                && !context.now().isBefore(open.slot().start());
+        return isStarted && (open.details().noCheckIn() || context.rules(open).isEnabled(BookingRule.NO_CHECK_IN))
+                ? Optional.of(open.with(open.details().withNoCheckIn(true))
+                        .checkedInAt(context.notAfterNow(open.usableFrom())))
+                : Optional.empty();
+    }
+
+    private Cause causeOfEnd(RuleContext context, Reservation due) {
+        if (due.status() == Status.CHECKED_IN) {
+            return context.now().isBefore(due.slot().end()) ? Cause.STAYED_AWAY : Cause.COMPLETED;
+        }
+        if (due.isPending()) {
+            Party party = due.party();
+            return party.deadline().equals(party.confirmBy()) ? Cause.NOT_CONFIRMED : Cause.NOT_APPROVED;
+        }
+        return deadlineExtensions.lackedFullCheckInWindow(context, due) ? Cause.CHECK_IN_IMPOSSIBLE : Cause.NO_SHOW;
+    }
+}

@@ -1,0 +1,258 @@
+package dlsms.core.rules.reservations;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.OfferResult;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.context.Interruptions;
+import dlsms.core.rules.context.PartialDecision;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.SeatRequest;
+import dlsms.core.rules.context.Stays;
+import dlsms.core.rules.eligibility.BookingRuleChecks;
+import dlsms.core.rules.eligibility.DeadlineRules;
+import dlsms.core.rules.eligibility.Eligibility;
+import dlsms.core.rules.eligibility.ExtensionRules;
+import dlsms.core.rules.eligibility.NewReservations;
+import dlsms.core.rules.eligibility.Parties;
+import dlsms.core.rules.eligibility.QuotaExemptions;
+import dlsms.core.rules.eligibility.SlotRules;
+import dlsms.core.rules.penalties.NoShowRules;
+import dlsms.core.rules.presence.ProofRules;
+import dlsms.core.rules.waitlist.OfferRules;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Rules for changing the end, the seat or the time of an open reservation. */
+public final class ReservationChangeRules {
+
+    private final Policy policy;
+    private final ReservationRules reservationRules;
+
+    public ReservationChangeRules(Policy policy, ReservationRules reservationRules) {
+        this.policy = policy;
+        this.reservationRules = reservationRules;
+    }
+
+    /** Extends or shortens a reservation. A refused extension leaves the reservation unchanged. */
+    public Decision changeEnd(RuleContext context, LibraryCommand.ChangeEnd command) {
+        var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_EXTEND, status -> !status.isOpen());
+        return reservationRules.checkAndChange(context, command.reservation(), statusCheck, found -> {
+            Instant end = found.slot().end();
+            if (command.end().equals(end)) {
+                return Decision.of(new Outcome.Changed(found));
+            }
+            return command.end().isAfter(end)
+                    ? extend(context, found, command.end())
+                    : shorten(context, found, command.end());
+        });
+    }
+
+    private Decision extend(RuleContext context, Reservation reservation, Instant end) {
+        var request = SeatRequest.replacing(
+                BookingPath.EXTEND, reservation, reservation.withEnd(end).slot());
+        return Eligibility.checkAll(context, context.seatOf(reservation), request)
+                .map(Decision::of)
+                .orElseGet(() -> {
+                    Reservation extended = ExtensionRules.extend(context, reservation, end);
+                    List<LibraryEvent> events = new ArrayList<>();
+                    events.add(LibraryEvent.Changed.updated(Cause.EXTENDED, reservation, extended));
+                    events.addAll(OfferRules.endAcceptedOffers(context, List.of(extended), new PartialDecision()));
+                    return new Decision(new Outcome.Changed(extended), List.copyOf(events));
+                });
+    }
+
+    /** Shortens a reservation. The minimum length applies only before check-in, because users can leave at any time. */
+    private static Decision shorten(RuleContext context, Reservation reservation, Instant end) {
+        if (!end.isAfter(reservation.slot().start())) {
+            return Decision.of(Refusal.END_NOT_AFTER_START.rejected());
+        }
+        if (!end.isAfter(context.now())) {
+            return Decision.of(Refusal.ALREADY_OVER.rejected());
+        }
+        Reservation shortenedReservation = reservation.withEnd(end);
+        Optional<Outcome.Rejected> tooShort = reservation.status() == Status.CONFIRMED
+                ? DeadlineRules.checkCancelDeadline(context, reservation)
+                        .or(() -> SlotRules.check(
+                                context.state(),
+                                context.enforcedRules(reservation),
+                                context.calendar(context.seatOf(reservation)),
+                                shortenedReservation.slot(),
+                                context.now()))
+                        .or(() -> BookingRuleChecks.checkMinLength(
+                                context.state(),
+                                context.enforcedRules(reservation),
+                                context.calendar(context.seatOf(reservation)),
+                                context.truncatedIfStarted(shortenedReservation.slot())))
+                : Optional.empty();
+        if (tooShort.isPresent()) {
+            return Decision.of(tooShort.get());
+        }
+        return ReservationRules.withOfferOfFreedTime(
+                context,
+                new Outcome.Changed(shortenedReservation),
+                LibraryEvent.Changed.updated(Cause.SHORTENED, reservation, shortenedReservation));
+    }
+
+    /** Frees the old seat and reserves the new one for the remaining time. Limits ignore the old reservation. */
+    public Decision move(RuleContext context, LibraryCommand.Move command) {
+        var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_MOVE, status -> !status.isOpen());
+        return reservationRules.checkAndChange(context, command.reservation(), statusCheck, found -> {
+            if (command.time().filter(time -> !time.equals(found.slot())).isPresent()) {
+                return reschedule(context, found, command.seat(), command.time().get());
+            }
+            return found.seat().equals(command.seat())
+                    ? Decision.of(new Outcome.Changed(found))
+                    : move(context, found, command);
+        });
+    }
+
+    /** Moves a reservation to an offered seat, and returns the same outcome as a new reservation of that seat would. */
+    public Decision acceptOffer(RuleContext context, LibraryCommand.Reserve command, OfferResult.Move result) {
+        Reservation ownReservation = result.reservation();
+        Optional<Slot> newTime = result.isUpcoming() ? Optional.of(result.period()) : Optional.empty();
+        Decision moveDecision = move(
+                context.forSlot(ownReservation.slot()),
+                new LibraryCommand.Move(ownReservation.id(), command.seat(), Optional.empty(), newTime));
+        if (!(moveDecision.outcome() instanceof Outcome.Changed(Reservation target))) {
+            return moveDecision;
+        }
+        Reservation targetWithAnswer = target.id().equals(ownReservation.id())
+                ? target
+                : Parties.withRoomAnswer(context, target, command.party());
+        List<LibraryEvent> events = new ArrayList<>(moveDecision.events());
+        Collections.replaceAll(
+                events,
+                LibraryEvent.Changed.added(Cause.MOVED, target),
+                LibraryEvent.Changed.added(Cause.MOVED, targetWithAnswer));
+        return new Decision(new Outcome.Reserved(targetWithAnswer), List.copyOf(events));
+    }
+
+    /** Reschedules a reservation atomically, if the user could cancel it and reserve the new time. */
+    private Decision reschedule(RuleContext context, Reservation from, SeatId targetSeat, Slot time) {
+        if (from.status() != Status.CONFIRMED || !from.slot().start().isAfter(context.now())) {
+            return Decision.of(Refusal.ALREADY_BEGUN.rejected());
+        }
+        Slot slot = time.end().isAfter(context.now()) ? context.remainingSlot(time) : time;
+        var request = SeatRequest.replacing(BookingPath.RESCHEDULE, from, slot);
+        Reservation newReservation = NewReservations.build(context, targetSeat, request);
+        return DeadlineRules.checkCancelDeadline(context, from)
+                .or(() -> ReservationRules.check(context, targetSeat, request))
+                .map(Decision::of)
+                .orElseGet(() -> completeMove(
+                        context,
+                        from,
+                        Parties.applyRulesOfNewSeat(context, continueAtNewSeat(context, from, newReservation), true)));
+    }
+
+    private Decision move(RuleContext context, Reservation from, LibraryCommand.Move command) {
+        SeatId targetSeat = command.seat();
+        var request = SeatRequest.replacing(BookingPath.MOVE, from, context.remainingSlot(from.slot()));
+        Optional<Outcome.Rejected> refusal = ReservationRules.check(context, targetSeat, request)
+                .or(() -> checkMoveDeadline(context, from, targetSeat))
+                .or(() -> NoShowRules.checkMove(context, from, targetSeat));
+        if (refusal.isPresent()) {
+            return Decision.of(refusal.get());
+        }
+        Reservation target = Parties.applyRulesOfNewSeat(
+                context, continueAtNewSeat(context, from, NewReservations.build(context, targetSeat, request)), false);
+        if (from.status() != Status.CHECKED_IN) {
+            return completeMove(context, from, target);
+        }
+        if (!context.actor().isStaff() && target.party().deadline().isPresent()) {
+            return Decision.of(Refusal.RESERVATION_NEEDED.rejected());
+        }
+        return ProofRules.checkMove(context, from, target, command.proof())
+                .map(Decision::of)
+                .orElseGet(() ->
+                        completeMove(context, from, ProofRules.carryOverProof(context, from, target, command.proof())));
+    }
+
+    /** Keeps users from avoiding the cancellation deadline by moving to a place that has none. */
+    private static Optional<Outcome.Rejected> checkMoveDeadline(
+            RuleContext context, Reservation from, SeatId targetSeat) {
+        Optional<Outcome.Rejected> tooLate = DeadlineRules.checkCancelDeadline(context, from);
+        return tooLate.isPresent()
+                        && !context.seatsShareLimit(
+                                BookingRule.CANCEL_BEFORE_MINUTES, from.user(), from.seat(), targetSeat)
+                ? tooLate
+                : Optional.empty();
+    }
+
+    private Decision completeMove(RuleContext context, Reservation from, Reservation target) {
+        return completeMove(context, from, target, new PartialDecision());
+    }
+
+    public Decision completeMove(RuleContext context, Reservation from, Reservation target, PartialDecision partial) {
+        var vacated = LibraryEvent.Changed.updated(
+                Cause.MOVED, from, Stays.markContinued(context, Stays.vacate(context, from)));
+        List<LibraryEvent> events = new ArrayList<>();
+        events.add(vacated);
+        events.addAll(ReservationRules.creationEvents(context, Cause.MOVED, List.of(target), partial));
+        events.addAll(OfferRules.offerAtOnce(context, vacated, partial));
+        return new Decision(new Outcome.Changed(target), List.copyOf(events));
+    }
+
+    /** Returns the reservation at the new seat. It is checked in if the old one was. */
+    public Reservation continueAtNewSeat(RuleContext context, Reservation from, Reservation newReservation) {
+        Reservation target = from.status() == Status.CHECKED_IN
+                ? newReservation.checkedInAt(context.now())
+                : newReservation.withCheckInDeadline(checkInDeadline(context, from, newReservation));
+        if (!context.has(Behaviour.MOVES_CONTINUE_STAYS)) {
+            return target;
+        }
+        Reservation continuation = Interruptions.afterMove(
+                context,
+                from,
+                QuotaExemptions.carryOverExemption(context, from, Stays.asContinuation(context, from, target)));
+        return isStillAway(context, from) ? carryOverBreak(from, continuation) : continuation;
+    }
+
+    private static boolean isStillAway(RuleContext context, Reservation from) {
+        return context.has(Behaviour.PARTY_PRESENCE)
+                && from.isAway()
+                && !context.actor().user().equals(from.user());
+    }
+
+    /** Carries a break, or a report that the seat is empty, over to the new seat. */
+    private static Reservation carryOverBreak(Reservation from, Reservation target) {
+        ReservationDetails details =
+                from.details().emptyReport().map(target.details()::with).orElse(target.details());
+        return target.withCheckInDeadline(from.checkInDeadline()).with(details);
+    }
+
+    /**
+     * Returns the check-in deadline after a move. Users get no more time to check in than they had, and no more than
+     * the new seat allows. A user who is moved by staff gets a new check-in window.
+     */
+    private Optional<Instant> checkInDeadline(RuleContext context, Reservation from, Reservation newReservation) {
+        if (from.slot().start().isAfter(context.now())) {
+            return newReservation.checkInDeadline();
+        }
+        if (!context.has(Behaviour.CHECK_IN_DEADLINE_OF_NEW_SEAT)) {
+            return policy.seatReleaseTime(from);
+        }
+        return context.actor().isStaff()
+                ? newReservation.checkInDeadline()
+                : Stream.of(from, newReservation)
+                        .flatMap(each -> policy.seatReleaseTime(each).stream())
+                        .min(Comparator.naturalOrder());
+    }
+}

@@ -1,0 +1,316 @@
+package dlsms.core.rules.reservations;
+
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.Seat;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Proof;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.context.PartialDecision;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.SeatRequest;
+import dlsms.core.rules.context.Stays;
+import dlsms.core.rules.eligibility.BookingRuleChecks;
+import dlsms.core.rules.eligibility.DeadlineRules;
+import dlsms.core.rules.eligibility.Eligibility;
+import dlsms.core.rules.eligibility.LocalDayRules;
+import dlsms.core.rules.eligibility.NewReservations;
+import dlsms.core.rules.eligibility.Parties;
+import dlsms.core.rules.eligibility.PartyChecks;
+import dlsms.core.rules.penalties.NoShowRules;
+import dlsms.core.rules.presence.PartyPresence;
+import dlsms.core.rules.presence.ProofRules;
+import dlsms.core.rules.waitlist.OfferRules;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Rules for reserving, checking in and cancelling. */
+public final class ReservationRules {
+
+    private final Policy policy;
+    private final Function<ReservationId, Optional<Reservation>> pastReservations;
+    private final DueDeadlines dueDeadlines;
+
+    public ReservationRules(
+            Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations, DueDeadlines dueDeadlines) {
+        this.policy = policy;
+        this.pastReservations = pastReservations;
+        this.dueDeadlines = dueDeadlines;
+    }
+
+    public Decision reserve(RuleContext context, LibraryCommand.Reserve command) {
+        Slot slot = command.late() ? command.slot() : context.effectiveSlot(command.seat(), command.slot());
+        return reserve(
+                context, command, new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party()));
+    }
+
+    Decision reserve(RuleContext baseContext, LibraryCommand.Reserve command, SeatRequest request) {
+        RuleContext context = baseContext.forSlot(request.slot());
+        return check(context, command.seat(), request).map(Decision::of).orElseGet(() -> {
+            Reservation reservation = Parties.withPartyAndAnswer(
+                    context, NewReservations.build(context, command.seat(), request), command.party());
+            Optional<Outcome.Rejected> overdueRefusal =
+                    command.late() ? Optional.empty() : checkNotOverdue(context, reservation);
+            return overdueRefusal
+                    .map(Decision::of)
+                    .orElseGet(() -> new Decision(
+                            new Outcome.Reserved(reservation),
+                            creationEvents(context, Cause.RESERVED, List.of(reservation), new PartialDecision())));
+        });
+    }
+
+    /** Refuses a reservation whose check-in deadline has already passed. */
+    Optional<Outcome.Rejected> checkNotOverdue(RuleContext context, Reservation created) {
+        return context.has(Behaviour.LATE_RESERVATIONS_REFUSED) && policy.isCheckInOverdue(created, context.now())
+                ? Optional.of(Refusal.STARTED_TOO_LONG_AGO
+                        .rejected(policy.noShowGrace().toMinutes())
+                        .retryableFrom(context.now()))
+                : Optional.empty();
+    }
+
+    /** Makes several reservations atomically. */
+    public Decision reserveSeveral(RuleContext context, LibraryCommand.ReserveSeveral command) {
+        return reserveSeveral(
+                context,
+                command,
+                slot -> new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party()));
+    }
+
+    /** @param requestFor returns the request for one of the slots */
+    Decision reserveSeveral(
+            RuleContext context, LibraryCommand.ReserveSeveral command, Function<Slot, SeatRequest> requestFor) {
+        if (command.items().size() > LibraryCommand.ReserveSeveral.RESERVATIONS_MAX) {
+            return Decision.of(
+                    Refusal.limitReached("reservationsAtOnceMax", LibraryCommand.ReserveSeveral.RESERVATIONS_MAX));
+        }
+        List<Reservation> created = new ArrayList<>();
+        for (LibraryCommand.SeatTime item : command.items()) {
+            SeatRequest request = requestFor
+                    .apply(context.effectiveSlot(item.seat(), item.slot()))
+                    .withUncommitted(created);
+            Reservation next = NewReservations.build(context, item.seat(), request);
+            Optional<Outcome.Rejected> refused =
+                    check(context, item.seat(), request).or(() -> checkNotOverdue(context, next));
+            if (refused.isPresent()) {
+                return Decision.of(refused.get().withItem(created.size() + 1));
+            }
+            created.add(Parties.withPartyAndAnswer(context, next, command.party()));
+        }
+        List<Reservation> series = asSeries(context, created);
+        return new Decision(
+                new Outcome.ReservedSeveral(series),
+                creationEvents(context, Cause.RESERVED, series, new PartialDecision()));
+    }
+
+    private static List<Reservation> asSeries(RuleContext context, List<Reservation> created) {
+        if (!context.has(Behaviour.RESERVATION_SERIES) || created.size() <= 1) {
+            return List.copyOf(created);
+        }
+        Optional<ReservationId> series = Optional.of(created.getFirst().id());
+        return created.stream()
+                .map(each -> each.with(each.details().withSeries(series)))
+                .toList();
+    }
+
+    /** Returns the events that add new reservations and end the offers that they accept. */
+    static List<LibraryEvent> creationEvents(
+            RuleContext context, Cause cause, List<Reservation> created, PartialDecision partial) {
+        List<LibraryEvent> events = new ArrayList<>();
+        created.forEach(reservation -> events.add(LibraryEvent.Changed.added(cause, reservation)));
+        events.addAll(OfferRules.endAcceptedOffers(context, created, partial));
+        return List.copyOf(events);
+    }
+
+    /**
+     * Checks that the actor may reserve for the user, that the user and the seat exist, and that the request passes
+     * {@link Eligibility}.
+     */
+    static Optional<Outcome.Rejected> check(RuleContext context, SeatId id, SeatRequest request) {
+        if (!context.actor().mayActFor(request.user())) {
+            return Optional.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        if (!context.hasAccount(request.user())) {
+            return Optional.of(Refusal.USER_UNKNOWN.rejected());
+        }
+        Optional<Seat> seat = context.state().seat(id);
+        return seat.isEmpty()
+                ? Optional.of(Refusal.SEAT_UNKNOWN.rejected())
+                : Eligibility.checkAll(context, seat.get(), request);
+    }
+
+    public Decision checkIn(RuleContext context, LibraryCommand.CheckIn command) {
+        var statusCheck = new StatusCheck(Refusal.CANNOT_CHECK_IN, status -> !status.isOpen());
+        return checkAndChange(
+                context, command.reservation(), statusCheck, room -> PartyChecks.isByGuest(context, room), found -> {
+                    if (found.isAway()) {
+                        return endBreak(context, found, command.proof());
+                    }
+                    if (found.status() == Status.CHECKED_IN && acceptsRepeatedCheckIn(context, found)) {
+                        return checkInAgain(context, found, command.proof());
+                    }
+                    return found.status() == Status.CONFIRMED
+                            ? checkIn(context, found, command.proof())
+                            : Decision.of(Refusal.CANNOT_CHECK_IN.rejected(found.status()));
+                });
+    }
+
+    private static Decision checkInAgain(RuleContext context, Reservation present, Optional<Proof> suppliedProof) {
+        UserId member = PartyPresence.memberCheckingIn(context, present);
+        Optional<Outcome.Rejected> proofRefusal =
+                ProofRules.check(context, present, ProofRules.strongestProof(context, present, suppliedProof));
+        if (proofRefusal.isPresent()
+                && ProofRules.isByGuest(context, present)
+                && !present.party().present().contains(member)) {
+            return Decision.of(proofRefusal.get());
+        }
+        Optional<LibraryEvent> joinEvent =
+                proofRefusal.isEmpty() ? PartyPresence.onMemberJoined(context, present, member) : Optional.empty();
+        return new Decision(new Outcome.CheckedIn(present), joinEvent.stream().toList());
+    }
+
+    /**
+     * Returns whether a check-in succeeds although the reservation is already checked in. This is the case if the first
+     * check-in was automatic or made by another party member, because the user may be unaware of it.
+     */
+    private static boolean acceptsRepeatedCheckIn(RuleContext context, Reservation present) {
+        return context.has(Behaviour.REPEATED_CHECK_IN_ACCEPTED)
+                && (present.isCheckedInByGate()
+                        || present.details().noCheckIn()
+                        || !present.party().confirmedGuests().isEmpty()
+                        || isAtSharedSeat(context, present));
+    }
+
+    private static boolean isAtSharedSeat(RuleContext context, Reservation present) {
+        return context.has(Behaviour.PARTY_PRESENCE) && context.seatOf(present).isShared();
+    }
+
+    /** Checks the user in or ends their break, unless they are present already. */
+    public static Decision ensurePresent(RuleContext context, Reservation open, Optional<Proof> suppliedProof) {
+        if (open.status() == Status.CONFIRMED) {
+            return checkIn(context, open, suppliedProof);
+        }
+        return open.isAway() ? endBreak(context, open, suppliedProof) : Decision.of(new Outcome.CheckedIn(open));
+    }
+
+    private static Decision endBreak(RuleContext context, Reservation reservation, Optional<Proof> suppliedProof) {
+        Reservation present = PartyPresence.withPresence(
+                context,
+                Stays.withArrival(context, reservation.withBreakEnded(), context.now()),
+                PartyPresence.memberCheckingIn(context, reservation),
+                true);
+        return ProofRules.checkReturn(context, reservation, suppliedProof)
+                .map(Decision::of)
+                .orElseGet(() -> Decision.of(
+                        new Outcome.CheckedIn(present),
+                        LibraryEvent.Changed.updated(Cause.CAME_BACK, reservation, present)));
+    }
+
+    private static Decision checkIn(RuleContext context, Reservation reservation, Optional<Proof> suppliedProof) {
+        Instant earliestCheckIn = BookingRuleChecks.earliestCheckIn(context, reservation);
+        if (context.now().isBefore(earliestCheckIn)) {
+            return Decision.of(
+                    context.forLevel(Refusal.TOO_EARLY_TO_CHECK_IN.rejected().retryableFrom(earliestCheckIn)));
+        }
+        if (!context.now().isBefore(reservation.slot().end())) {
+            return Decision.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected());
+        }
+        Optional<Proof> proof = ProofRules.strongestProof(context, reservation, suppliedProof);
+        Optional<Outcome.Rejected> refused = PartyChecks.checkNotPending(context, reservation)
+                .or(() -> ProofRules.check(context, reservation, proof));
+        if (refused.isPresent()) {
+            return Decision.of(refused.get());
+        }
+        Reservation checkedIn = PartyPresence.withPresence(
+                context,
+                reservation.checkedInAt(context.now(), proof),
+                PartyPresence.memberCheckingIn(context, reservation),
+                true);
+        return Decision.of(
+                new Outcome.CheckedIn(checkedIn),
+                LibraryEvent.Changed.updated(Cause.CHECKED_IN, reservation, checkedIn));
+    }
+
+    public Decision cancel(RuleContext context, LibraryCommand.Cancel command) {
+        var statusCheck = new StatusCheck(Refusal.CANNOT_CANCEL, status -> !status.isOpen());
+        return checkAndChange(context, command.reservation(), statusCheck, found -> {
+            Optional<Outcome.Rejected> deadlineRefusal = DeadlineRules.checkCancelDeadline(context, found);
+            if (deadlineRefusal.isPresent()) {
+                return Decision.of(deadlineRefusal.get());
+            }
+            Reservation ended = LocalDayRules.countsElapsedTime(context, found)
+                    ? found.endedAt(context.now())
+                    : found.with(Status.CANCELLED);
+            Reservation cancelled = Stays.markRelinquished(context, found, ended);
+            Decision decision = withOfferOfFreedTime(
+                    context,
+                    new Outcome.Cancelled(cancelled),
+                    LibraryEvent.Changed.updated(Cause.CANCELLED, found, cancelled));
+            return NoShowRules.recordLateCancellation(context, found)
+                    .map(decision::with)
+                    .orElse(decision);
+        });
+    }
+
+    /** Returns a decision that also offers the time that its event frees to the waitlist. */
+    static Decision withOfferOfFreedTime(RuleContext context, Outcome outcome, LibraryEvent.Changed event) {
+        return new Decision(outcome, OfferRules.withOffers(context, event, new PartialDecision()));
+    }
+
+    /** The reservation statuses in which a change is forbidden, and the refusal to return in that case. */
+    public record StatusCheck(Refusal refusal, Predicate<Status> isForbidden) {}
+
+    /**
+     * Checks the actor's permission, applies any deadline that has passed, checks the status, and then runs the change.
+     */
+    public Decision checkAndChange(
+            RuleContext context, ReservationId id, StatusCheck statusCheck, Function<Reservation, Decision> change) {
+        return checkAndChange(context, id, statusCheck, any -> false, change);
+    }
+
+    /**
+     * Applies a change that users other than the owner may be allowed to make.
+     *
+     * @param allowsNonOwner whether the actor may change the reservation although it belongs to another user
+     */
+    private Decision checkAndChange(
+            RuleContext context,
+            ReservationId id,
+            StatusCheck statusCheck,
+            Predicate<Reservation> allowsNonOwner,
+            Function<Reservation, Decision> change) {
+        Optional<Reservation> found = find(context, id);
+        if (found.isEmpty()) {
+            return Decision.of(Refusal.RESERVATION_UNKNOWN.rejected());
+        }
+        Reservation reservation = found.get();
+        if (!context.actor().mayActFor(reservation.user()) && !allowsNonOwner.test(reservation)) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        DueDeadlines.UpToDateReservation current = dueDeadlines.applyDueDeadlines(context, reservation);
+        Status status = current.reservation().status();
+        return current.prependEventsTo(
+                statusCheck.isForbidden().test(status)
+                        ? Decision.of(statusCheck.refusal().rejected(status))
+                        : change.apply(current.reservation()));
+    }
+
+    /** Finds a reservation in the state or in the history. */
+    Optional<Reservation> find(RuleContext context, ReservationId id) {
+        return context.state().reservation(id).or(() -> pastReservations.apply(id));
+    }
+}

@@ -1,0 +1,135 @@
+package dlsms.core.rules.seating;
+
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.SeatIndex;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.context.RuleContext;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Validates the preferences in {@link SeatCriteria}, and finds the seats that match them. */
+public final class SeatPreferences {
+
+    private static final SeatRequirements ANY_DESK = new SeatRequirements(List.of(), 1, false);
+
+    private SeatPreferences() {}
+
+    /** Validates the criteria, resolves their place names to the stored spelling, and passes them to {@code decide}. */
+    public static Decision resolve(RuleContext context, SeatCriteria input, Function<SeatCriteria, Decision> decide) {
+        if (!context.actor().mayActFor(input.user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        if (!context.hasAccount(input.user())) {
+            return Decision.of(Refusal.USER_UNKNOWN.rejected());
+        }
+        if (input.preferences().size() > SeatCriteria.PREFERENCES_MAX) {
+            return Decision.of(Refusal.limitReached("preferencesMax", SeatCriteria.PREFERENCES_MAX));
+        }
+        List<SeatPreference> resolvedPreferences = new ArrayList<>();
+        for (SeatPreference each : input.preferences()) {
+            Optional<Scope> place = placeOf(context.state(), each);
+            if (place.isEmpty()) {
+                return Decision.of(
+                        (each.seat().isPresent() ? Refusal.SEAT_UNKNOWN : Refusal.BRANCH_UNKNOWN).rejected());
+            }
+            if (context.state().seatIndex().seatsIn(place.get()).isEmpty()) {
+                return Decision.of(Refusal.AREA_UNKNOWN.rejected());
+            }
+            resolvedPreferences.add(each.withPlace(place.get()));
+            if (!place.get()
+                    .branch()
+                    .equals(resolvedPreferences.getFirst().place().branch())) {
+                return Decision.of(Refusal.PREFERENCES_IN_TWO_BRANCHES.rejected());
+            }
+        }
+        return resolvedPreferences.isEmpty()
+                ? Decision.of(Refusal.SEAT_OR_BRANCH_NEEDED.rejected())
+                : decide.apply(input.with(resolvedPreferences));
+    }
+
+    /** Returns the preference's place in its stored spelling, or empty if the seat or the branch doesn't exist. */
+    public static Optional<Scope> placeOf(LibraryState state, SeatPreference input) {
+        return input.seat().isPresent()
+                ? state.seat(input.seat().get()).map(Scope::of)
+                : state.places()
+                        .find(input.place())
+                        .filter(place -> !place.branch().isEmpty());
+    }
+
+    /** Returns the requirements that a seat must meet. A single person gets a group room only by asking for one. */
+    public static SeatRequirements requirements(LibraryState state, SeatCriteria criteria, SeatPreference preference) {
+        boolean includesRooms = preference.seat().isPresent()
+                || criteria.party().people() > 1
+                || preference.features().contains(SeatFeature.GROUP_ROOM.fieldName())
+                || state.seatIndex().seatsIn(preference.place(), ANY_DESK).isEmpty();
+        return new SeatRequirements(preference.features(), criteria.party().people(), includesRooms);
+    }
+
+    /** Returns the seats that match a preference, whether they are free or not. */
+    static BitSet matchingSeats(LibraryState state, SeatCriteria criteria, SeatPreference preference) {
+        if (preference.seat().isPresent()) {
+            SeatId id = preference.seat().get();
+            return state.seat(id).orElseThrow().details().retired() ? new BitSet() : SeatIndex.singleton(id);
+        }
+        return state.seatIndex().seatsIn(preference.place(), requirements(state, criteria, preference));
+    }
+
+    /** Lazily returns one matching seat per area, which is enough to look up the area's hours and rules. */
+    public static Stream<Seat> oneSeatPerArea(LibraryState state, SeatCriteria criteria, SeatPreference preference) {
+        return state.seatIndex().firstOfEachArea(matchingSeats(state, criteria, preference));
+    }
+
+    /**
+     * Returns whether the user lost the draw even though they would have accepted any suitable seat. This requires that
+     * the criteria matched all desks of the branch (or all rooms that are large enough), and that somebody else won one
+     * of those seats.
+     */
+    public static boolean wasUnavoidableLoss(LibraryState state, SeatCriteria criteria, Instant drawTime) {
+        var anyRoom = new SeatRequirements(
+                List.of(SeatFeature.GROUP_ROOM.fieldName()), criteria.party().people(), true);
+        return wasUnavoidableLoss(state, criteria, drawTime, List.of(ANY_DESK, anyRoom));
+    }
+
+    /** Returns whether the criteria matched every accessible desk of the branch, and somebody else won one of them. */
+    public static boolean wasUnavoidableAccessibleLoss(LibraryState state, SeatCriteria criteria, Instant drawTime) {
+        return wasUnavoidableLoss(
+                state,
+                criteria,
+                drawTime,
+                List.of(new SeatRequirements(List.of(SeatFeature.ACCESSIBLE.fieldName()), 1, false)));
+    }
+
+    private static boolean wasUnavoidableLoss(
+            LibraryState state, SeatCriteria criteria, Instant drawTime, List<SeatRequirements> kinds) {
+        var branch = new Scope(criteria.preferences().getFirst().place().branch(), "");
+        var acceptedSeats = new BitSet();
+        criteria.preferences().forEach(each -> acceptedSeats.or(matchingSeats(state, criteria, each)));
+        for (SeatRequirements kind : kinds) {
+            BitSet seatsOfKind = state.seatIndex().seatsIn(branch, kind);
+            var excludedSeats = (BitSet) seatsOfKind.clone();
+            excludedSeats.andNot(acceptedSeats);
+            if (excludedSeats.isEmpty()
+                    && seatsOfKind.stream()
+                            .anyMatch(seat -> state.findOverlapping(new SeatId(seat), criteria.slot())
+                                    .filter(reservation ->
+                                            !reservation.created().isBefore(drawTime))
+                                    .isPresent())) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

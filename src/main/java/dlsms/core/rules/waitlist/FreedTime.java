@@ -1,0 +1,241 @@
+package dlsms.core.rules.waitlist;
+
+import dlsms.core.hours.Hours;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.DailyDrawRecord;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.LoanRecord;
+import dlsms.core.model.Offer;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.context.RuleContext;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Time in which a seat has become free. {@link #of} derives it from an event, for both kinds of waitlist entry:
+ * {@link SpanOffers} offers it to entries with a period, and {@link OfferRules} to those without one. The table
+ * {@link Source} lists where the two differ.
+ *
+ * @param slot the time that is offered to an entry without a period
+ * @param searchedSlot the time in which the entries with a period are examined again. It can be longer, because such an
+ *     entry may need the freed time together with time that was already free
+ * @param previousHolder the user who has given up the seat or its offer
+ */
+record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optional<UserId> previousHolder) {
+
+    /** When freed time is offered to the entries without a period. */
+    enum Timing {
+        /**
+         * While the command is decided, by its call of {@link OfferRules#offerAtOnce}. The released levels depend on
+         * this order of events. Closures, loans and imports make no such call.
+         */
+        AT_ONCE,
+        /** After the decision's events have been applied, by {@link OfferRules#offerAfterwards}. */
+        AFTERWARDS,
+        NEVER
+    }
+
+    /**
+     * Why time has become free, and when the entries without a period are offered it. Entries with a period are always
+     * offered it afterwards. A released row never changes without a {@link Behaviour}.
+     *
+     * <p>The end of a closure has no event and no row, so it is offered to nobody.
+     */
+    enum Source {
+        /** A reservation was cancelled, missed, moved, shortened or checked out. */
+        RESERVATION_GIVEN_UP(Timing.AT_ONCE),
+        /** A reservation has reached its end. */
+        RESERVATION_OVER(Timing.NEVER),
+        /** A reservation that was checked in early has ended or become shorter before its start. */
+        EARLY_CHECK_IN_ENDED(Timing.NEVER),
+        /** An offer has expired, or was accepted, declined or withdrawn. */
+        OFFER_ENDED(Timing.AT_ONCE),
+        /** Staff have opened a closed seat. */
+        SEAT_REOPENED(Timing.AT_ONCE),
+        /** The report of a problem with the seat has been closed. */
+        REPORT_ENDED(Timing.AFTERWARDS),
+        /** A seat was added, or changed in any other way. */
+        SEAT_CHANGED(Timing.NEVER),
+        HOURS_CHANGED(Timing.NEVER),
+        RULES_CHANGED(Timing.NEVER);
+
+        private final Timing timingWithoutPeriod;
+
+        Source(Timing timingWithoutPeriod) {
+            this.timingWithoutPeriod = timingWithoutPeriod;
+        }
+    }
+
+    /** Returns the time that an event frees. */
+    static List<FreedTime> of(RuleContext context, LibraryEvent.Changed changed) {
+        return switch (changed.record()) {
+            case Reservation _ -> ofReservation(context, changed);
+            case WaitlistEntry _ -> ofOffer(context, changed);
+            case Seat seat -> ofSeat(context, changed, seat);
+            case OpeningHours hours ->
+                ofPlace(
+                        context,
+                        Source.HOURS_CHANGED,
+                        hours,
+                        affectedPeriod(
+                                changed.before().map(OpeningHours.class::cast),
+                                changed.after().map(OpeningHours.class::cast),
+                                context.now()));
+            case BookingRules rules -> ofPlace(context, Source.RULES_CHANGED, rules, future(context));
+            case User _, PlaceDetails _, LoanRecord _, DailyDrawRecord _, CustomTexts _ -> List.of();
+        };
+    }
+
+    /** Returns whether the entries without a period are offered this time at the given point. */
+    boolean isOffered(Timing timing) {
+        return source.timingWithoutPeriod == timing;
+    }
+
+    private static List<FreedTime> ofReservation(RuleContext context, LibraryEvent.Changed changed) {
+        if (!(changed.before().orElse(null) instanceof Reservation before)
+                || !before.status().isOpen()) {
+            return List.of();
+        }
+        Slot whole = before.slot();
+        Optional<Instant> newEnd = changed.after()
+                .map(Reservation.class::cast)
+                .filter(after -> after.status().isOpen())
+                .map(after -> after.slot().end());
+        if (newEnd.filter(end -> !end.isBefore(whole.end())).isPresent()) {
+            return List.of();
+        }
+        Seat seat = context.seatOf(before);
+        Optional<UserId> holder = Optional.of(before.user());
+        // At a reservation's end, somebody may be waiting for a period that has already started.
+        FreedTime freed = whole.end().isAfter(context.now())
+                ? new FreedTime(
+                        Source.RESERVATION_GIVEN_UP,
+                        seat,
+                        newEnd.map(whole::from).orElse(whole),
+                        whole,
+                        holder)
+                : new FreedTime(Source.RESERVATION_OVER, seat, moment(context), moment(context), holder);
+        return Stream.concat(Stream.of(freed), ofEarlyCheckIn(context, before).stream())
+                .toList();
+    }
+
+    private static Optional<FreedTime> ofEarlyCheckIn(RuleContext context, Reservation ended) {
+        if (!context.has(Behaviour.EARLY_CHECK_IN_HOLDS_SEAT)) {
+            return Optional.empty();
+        }
+        return ended.earlyCheckInPeriod()
+                .map(early -> new FreedTime(
+                        Source.EARLY_CHECK_IN_ENDED, context.seatOf(ended), early, early, Optional.of(ended.user())));
+    }
+
+    private static List<FreedTime> ofOffer(RuleContext context, LibraryEvent.Changed changed) {
+        if (!(changed.before().orElse(null) instanceof WaitlistEntry before)
+                || changed.cause() == Cause.OFFER_EXTENDED) {
+            return List.of();
+        }
+        Optional<Offer> remainingOffer =
+                changed.after().map(WaitlistEntry.class::cast).flatMap(WaitlistEntry::offer);
+        return before.offer().filter(offer -> !remainingOffer.equals(Optional.of(offer))).stream()
+                .map(offer -> new FreedTime(
+                        Source.OFFER_ENDED,
+                        context.state().seat(offer.seat()).orElseThrow(),
+                        offer.slot(),
+                        offer.slot(),
+                        Optional.of(before.user())))
+                .toList();
+    }
+
+    private static List<FreedTime> ofSeat(RuleContext context, LibraryEvent.Changed changed, Seat seat) {
+        if (changed.before().equals(changed.after())) {
+            return List.of();
+        }
+        Seat before = (Seat) changed.before().orElse(seat);
+        Slot future = future(context);
+        if (changed.cause() == Cause.SEAT_REPORT_ENDED) {
+            var reported = new Slot(
+                    context.now(),
+                    before.details().report().orElseThrow().period().end());
+            return List.of(new FreedTime(Source.REPORT_ENDED, seat, reported, future, Optional.empty()));
+        }
+        return List.of(
+                before.isClosed(moment(context)) && !seat.isClosed(moment(context))
+                        ? new FreedTime(
+                                Source.SEAT_REOPENED,
+                                seat,
+                                gapFrom(context, seat, context.now()),
+                                future,
+                                Optional.empty())
+                        : new FreedTime(Source.SEAT_CHANGED, seat, future, future, Optional.empty()));
+    }
+
+    private static List<FreedTime> ofPlace(RuleContext context, Source source, PlaceRecord settings, Slot period) {
+        return context.state().seats().stream()
+                .filter(settings.scope()::contains)
+                .map(seat -> new FreedTime(source, seat, period, period, Optional.empty()))
+                .toList();
+    }
+
+    /**
+     * Returns the period in which the old and new opening hours may differ, or an empty slot if they are the same. If
+     * only special days differ, the period begins a day before the first of them and ends two days after the last.
+     * Otherwise it is all time from now on.
+     */
+    static Slot affectedPeriod(Optional<OpeningHours> before, Optional<OpeningHours> after, Instant now) {
+        Hours old = before.map(OpeningHours::hours).orElse(Hours.NONE);
+        Hours next = after.map(OpeningHours::hours).orElse(Hours.NONE);
+        if (!old.week().equals(next.week())
+                || !before.flatMap(OpeningHours::zone).equals(after.flatMap(OpeningHours::zone))) {
+            return new Slot(now, Instant.MAX);
+        }
+        var days = new TreeSet<>(old.special().keySet());
+        days.addAll(next.special().keySet());
+        days.removeIf(
+                day -> Objects.equals(old.special().get(day), next.special().get(day)));
+        return days.isEmpty()
+                ? new Slot(now, now)
+                : new Slot(
+                        days.first().minusDays(1).atStartOfDay().toInstant(ZoneOffset.UTC),
+                        days.last().plusDays(3).atStartOfDay().toInstant(ZoneOffset.UTC));
+    }
+
+    /** Returns the time from a moment until the seat's next reservation or closure. It is empty if the seat is taken. */
+    static Slot gapFrom(RuleContext context, Seat seat, Instant from) {
+        Stream<Slot> upcomingPeriods = Stream.concat(
+                context.state().schedule(seat.id()).stream()
+                        .flatMap(schedule -> schedule.reservationsEndingAfter(from, 1).stream())
+                        .map(Reservation::slot),
+                seat.details()
+                        .unavailablePeriods()
+                        .filter(closed -> closed.start().isAfter(from)));
+        Instant end =
+                upcomingPeriods.map(Slot::start).min(Comparator.naturalOrder()).orElse(Instant.MAX);
+        Instant latestEnd = from.plus(context.state().policy().reservationMax());
+        return new Slot(from, end.isBefore(latestEnd) ? end : latestEnd);
+    }
+
+    private static Slot moment(RuleContext context) {
+        return new Slot(context.now(), context.now().plus(1, ChronoUnit.MICROS));
+    }
+
+    private static Slot future(RuleContext context) {
+        return new Slot(context.now(), Instant.MAX);
+    }
+}

@@ -1,0 +1,239 @@
+package dlsms.core.rules.waitlist;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.OfferResult;
+import dlsms.core.model.Party;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.PartialDecision;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.SeatRequest;
+import dlsms.core.rules.eligibility.AvailabilityChecks;
+import dlsms.core.rules.eligibility.DeadlineRules;
+import dlsms.core.rules.eligibility.Eligibility;
+import dlsms.core.rules.eligibility.NewReservations;
+import dlsms.core.rules.eligibility.Parties;
+import dlsms.core.rules.eligibility.PartyChecks;
+import dlsms.core.rules.seating.SeatChooser;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Decides what an accepted offer gives: a new reservation, a move of an existing one, or nothing. {@link #resultOf} is
+ * the rule. It is asked at two points, which differ as follows:
+ *
+ * <ul>
+ *   <li>{@link #whenOffering} counts the user's other offers as reservations, and checks that a move would succeed.
+ *   <li>{@link #whenAccepting} ignores other offers, and leaves all refusals to the reservation or the move.
+ * </ul>
+ *
+ * <p>Neither requires that a move covers the period that was offered. Below level 3 limits are ignored.
+ */
+public final class OfferChecks {
+
+    /**
+     * For a waitlist entry without an end time, the minimum number of minutes that the user must be able to reserve. If
+     * the rules set a longer minimum length, that length applies instead.
+     */
+    private static final int USABLE_MINUTES_MIN = 5;
+
+    private OfferChecks() {}
+
+    /** Returns whether the user could reserve the seat, or else move an existing reservation to it. */
+    public static boolean canAcceptOffer(
+            RuleContext context, Seat seat, WaitlistEntry entry, Slot freeSlot, PartialDecision partial) {
+        return !(whenOffering(context, seat, entry, freeSlot, partial) instanceof OfferResult.Unusable);
+    }
+
+    /**
+     * Returns what an offer would give. A user who would have to move gets only one offer for the same time.
+     *
+     * @param freeSlot the time that would be offered
+     */
+    private static OfferResult whenOffering(
+            RuleContext baseContext, Seat seat, WaitlistEntry entry, Slot freeSlot, PartialDecision partial) {
+        if (!baseContext.has(Behaviour.OFFERS_RESPECT_LIMITS)) {
+            return new OfferResult.NewReservation(freeSlot);
+        }
+        RuleContext context = baseContext.asUser(entry.user());
+        Slot requiredSlot = requiredSlot(context, seat, entry, freeSlot);
+        if (!SeatChooser.mayOffer(context, seat, entry, requiredSlot)
+                || AvailabilityChecks.findEarlyOccupancy(context.state(), seat, requiredSlot, entry.user())
+                        .isPresent()) {
+            return new OfferResult.Unusable();
+        }
+        List<Reservation> otherOffers = otherOffersAsReservations(context, entry, partial);
+        OfferResult result = resultOf(
+                context,
+                seat,
+                new SeatRequest(BookingPath.OFFER, entry.user(), requiredSlot).withUncommitted(otherOffers));
+        if (!(result instanceof OfferResult.Move move)) {
+            return result;
+        }
+        var request = SeatRequest.replacing(BookingPath.OFFER, move.reservation(), move.period());
+        boolean isPossible = otherOffers.stream().noneMatch(each -> each.slot().overlaps(requiredSlot))
+                && timeBeyondOffer(context, move, freeSlot).allMatch(part -> isFree(context, seat, part))
+                && isWithinLimits(context, seat, request.withUncommitted(otherOffers))
+                && wouldBeAccepted(context, seat, entry, freeSlot, move);
+        return isPossible ? move : new OfferResult.Unusable();
+    }
+
+    /** Returns what a command to reserve gives. Only a user who comes alone to an offered seat can be moved. */
+    public static OfferResult whenAccepting(RuleContext context, LibraryCommand.Reserve command) {
+        Slot slot = command.slot();
+        if (!context.has(Behaviour.OFFERS_RESPECT_LIMITS)
+                || !isOffered(context, command)
+                || !command.party().isAlone()) {
+            return new OfferResult.NewReservation(slot);
+        }
+        Seat seat = context.state().seat(command.seat()).orElseThrow();
+        return context.checkSlot(context.state().policy(), seat, slot).isPresent()
+                ? new OfferResult.Unusable()
+                : resultOf(context, seat, new SeatRequest(BookingPath.OFFER, command.user(), slot));
+    }
+
+    private static boolean isOffered(RuleContext context, LibraryCommand.Reserve command) {
+        for (WaitlistEntry entry : context.state().offersOf(command.seat())) {
+            if (entry.user().equals(command.user())
+                    && entry.offer().orElseThrow().slot().overlaps(command.slot())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns a new reservation if the user's limits allow it, and otherwise a move of their reservation at that time.
+     * A move never shortens the reservation, and extends it to the requested time only if it hasn't started.
+     */
+    private static OfferResult resultOf(RuleContext context, Seat seat, SeatRequest request) {
+        if (isWithinLimits(context, seat, request)) {
+            return new OfferResult.NewReservation(request.slot());
+        }
+        return ownReservationDuring(context, request.user(), request.slot())
+                .<OfferResult>map(own -> isUpcoming(context, own)
+                        ? new OfferResult.Move(own, request.slot().union(own.slot()), true)
+                        : new OfferResult.Move(own, context.remainingSlot(own.slot()), false))
+                .orElseGet(OfferResult.Unusable::new);
+    }
+
+    /**
+     * Returns whether the command that accepts the offer would make this move. This needs a separate check, because the
+     * moved reservation's period may differ from the waitlist entry's.
+     */
+    private static boolean wouldBeAccepted(
+            RuleContext context, Seat seat, WaitlistEntry entry, Slot freeSlot, OfferResult.Move move) {
+        if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
+            return true;
+        }
+        return canBeTakenByMove(context.forSlot(freeSlot), seat, entry)
+                && timeBeyondOffer(context, move, freeSlot)
+                        .allMatch(part -> AvailabilityChecks.checkNotHeld(context, entry.user(), seat, part)
+                                .isEmpty())
+                && mayMove(context, seat, move);
+    }
+
+    private static boolean mayMove(RuleContext context, Seat seat, OfferResult.Move move) {
+        Reservation own = move.reservation();
+        var request = SeatRequest.replacing(BookingPath.OFFER, own, move.period());
+        boolean changesTime = move.isUpcoming() && !move.period().equals(own.slot());
+        BookingPath path = changesTime ? BookingPath.RESCHEDULE : BookingPath.MOVE;
+        return isWithinLimits(context, seat, SeatRequest.replacing(path, own, move.period()))
+                && PartyChecks.check(context, seat, request, request.party()).isEmpty()
+                && (!changesTime
+                        || DeadlineRules.checkCancelDeadline(context, own).isEmpty())
+                && (own.status() != Reservation.Status.CHECKED_IN || !wouldBePending(context, seat, request));
+    }
+
+    /**
+     * Returns whether the moved reservation would need confirmations or approval. A checked-in stay must not become
+     * pending.
+     */
+    private static boolean wouldBePending(RuleContext context, Seat seat, SeatRequest offer) {
+        Reservation target = NewReservations.build(context, seat.id(), offer);
+        Party party = offer.replaced().orElseThrow().party();
+        return Parties.applyRulesOfNewSeat(context, target.with(target.details().with(party)), false)
+                .party()
+                .deadline()
+                .isPresent();
+    }
+
+    private static boolean isWithinLimits(RuleContext context, Seat seat, SeatRequest request) {
+        return Eligibility.checkRules(context, seat, request).isEmpty();
+    }
+
+    /** Returns the period that the user must be able to reserve for an offer of {@code freeSlot} to be useful. */
+    static Slot requiredSlot(RuleContext context, Seat seat, WaitlistEntry entry, Slot freeSlot) {
+        if (entry.requestedPeriod().isPresent()) {
+            return freeSlot;
+        }
+        Instant start = entry.desired().filter(freeSlot.start()::isBefore).orElse(freeSlot.start());
+        int minutes = context.forSlot(new Slot(start, start))
+                .rules(seat, entry.user())
+                .value(BookingRule.MINUTES_MIN)
+                .orElse(0);
+        return new Slot(start, start.plus(Duration.ofMinutes(Math.max(minutes, USABLE_MINUTES_MIN))));
+    }
+
+    /** Returns the reservations that the user would have after taking their other offers. */
+    private static List<Reservation> otherOffersAsReservations(
+            RuleContext context, WaitlistEntry entry, PartialDecision partial) {
+        List<Reservation> reservations = new ArrayList<>();
+        partial.offersTo(context.state(), entry.user())
+                .filter(other -> !other.id().equals(entry.id()))
+                .flatMap(other -> other.offer().stream())
+                .filter(offer -> offer.slot().end().isAfter(context.now()))
+                .forEach(offer -> reservations.add(NewReservations.build(
+                        context,
+                        offer.seat(),
+                        new SeatRequest(BookingPath.OFFER, entry.user(), context.remainingSlot(offer.slot()))
+                                .withUncommitted(reservations))));
+        return reservations;
+    }
+
+    private static Optional<Reservation> ownReservationDuring(RuleContext context, UserId user, Slot slot) {
+        return context.state().reservationsOf(user).stream()
+                .filter(each -> each.status().isOpen()
+                        && each.slot().overlaps(slot)
+                        && each.slot().end().isAfter(context.now()))
+                .findFirst();
+    }
+
+    /** Returns whether the reservation's time can still be changed. */
+    private static boolean isUpcoming(RuleContext context, Reservation ownReservation) {
+        return ownReservation.status() == Reservation.Status.CONFIRMED
+                && ownReservation.slot().start().isAfter(context.now());
+    }
+
+    /** Returns the parts of the moved reservation's remaining time that the offer doesn't cover. */
+    private static Stream<Slot> timeBeyondOffer(RuleContext context, OfferResult.Move move, Slot freeSlot) {
+        return context.remainingSlot(move.reservation().slot()).without(freeSlot);
+    }
+
+    private static boolean isFree(RuleContext context, Seat seat, Slot slot) {
+        return !seat.isClosed(slot)
+                && context.state().findOverlapping(seat.id(), slot).isEmpty();
+    }
+
+    /**
+     * Returns whether {@link #whenAccepting} could find a move. This requires that the seat's rules enable offers and
+     * that the entry is for one person.
+     */
+    private static boolean canBeTakenByMove(RuleContext context, Seat seat, WaitlistEntry entry) {
+        BookingRules rules = context.rules(seat, entry.user());
+        boolean makesOffers = rules.isEnabled(BookingRule.HOLD_MINUTES) || rules.has(BookingRule.OFFER_MINUTES);
+        return makesOffers && entry.requirements().map(SeatRequirements::people).orElse(1) == 1;
+    }
+}

@@ -1,0 +1,276 @@
+package dlsms.core.rules.waitlist;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.accounts.UserRules;
+import dlsms.core.rules.context.OpeningPeriods;
+import dlsms.core.rules.context.PartialDecision;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.eligibility.BookingRuleChecks;
+import dlsms.core.rules.eligibility.DeadlineRules;
+import dlsms.core.rules.eligibility.LocalDayRules;
+import dlsms.core.rules.penalties.Consequence;
+import dlsms.core.rules.penalties.Excuses;
+import dlsms.core.rules.seating.SeatChooser;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Offers {@link FreedTime} to one waiting user after another, if their entries have no period. With
+ * {@code hold_minutes}, the seat is held for the notified user until the offer expires.
+ */
+public final class OfferRules {
+
+    /** The default message for a waiting user. */
+    static final String DEFAULT_MESSAGE = "A seat has become available";
+
+    /** An upper bound on the number of reservations per seat and day. */
+    private static final int RESERVATIONS_SCANNED_MAX = 100;
+
+    private OfferRules() {}
+
+    /** Returns the event, followed by the offers that {@link #offerAtOnce} makes for it. */
+    public static List<LibraryEvent> withOffers(
+            RuleContext context, LibraryEvent.Changed event, PartialDecision partial) {
+        return Stream.concat(Stream.of(event), offerAtOnce(context, event, partial).stream())
+                .toList();
+    }
+
+    /**
+     * Offers the time that an event of the current decision frees, except what the decision's new reservations take.
+     */
+    public static List<LibraryEvent> offerAtOnce(
+            RuleContext context, LibraryEvent.Changed event, PartialDecision partial) {
+        if (context.state().waitlistSize() == 0) {
+            return List.of();
+        }
+        if (event.record() instanceof WaitlistEntry entry) {
+            partial.markHandled(entry);
+        }
+        List<LibraryEvent> offers = new ArrayList<>();
+        for (FreedTime freed : FreedTime.of(context, event)) {
+            if (freed.isOffered(FreedTime.Timing.AT_ONCE)) {
+                for (Slot part : partial.unreservedParts(freed.seat().id(), freed.slot())) {
+                    offers.addAll(offerIfFree(context, freed, context.remainingSlot(part), partial));
+                }
+            }
+        }
+        return offers;
+    }
+
+    private static List<LibraryEvent> offerIfFree(
+            RuleContext context, FreedTime freed, Slot slot, PartialDecision partial) {
+        // Somebody may have reserved a seat during its offer. A reservation that is given up is still in the state.
+        boolean isTaken = freed.source() == FreedTime.Source.OFFER_ENDED
+                && context.state().findOverlapping(freed.seat().id(), slot).isPresent();
+        return isTaken
+                ? List.of()
+                : notifyNext(context, freed.seat(), slot, entry -> !hasGivenUp(context, freed, entry), partial);
+    }
+
+    private static boolean hasGivenUp(RuleContext context, FreedTime freed, WaitlistEntry entry) {
+        return context.has(Behaviour.NO_OFFER_OF_OWN_SEAT)
+                && freed.previousHolder().equals(Optional.of(entry.user()));
+    }
+
+    /**
+     * Offers the time that an applied event has freed. Reservations may split it, so each gap that starts in it is
+     * offered.
+     *
+     * @param eventSink applies an event to the state
+     */
+    public static void offerAfterwards(
+            RuleContext context, LibraryEvent.Changed event, Consumer<LibraryEvent> eventSink) {
+        if (context.state().waitlistSize() == 0) {
+            return;
+        }
+        for (FreedTime freed : FreedTime.of(context, event)) {
+            if (freed.isOffered(FreedTime.Timing.AFTERWARDS)) {
+                Seat seat = context.state().seat(freed.seat().id()).orElseThrow();
+                for (Instant start : gapStarts(context, seat, context.remainingSlot(freed.slot()))) {
+                    Slot gap = FreedTime.gapFrom(context, seat, start);
+                    notifyNext(context, seat, gap, entry -> !hasGivenUp(context, freed, entry), new PartialDecision())
+                            .forEach(eventSink);
+                }
+            }
+        }
+    }
+
+    private static List<Instant> gapStarts(RuleContext context, Seat seat, Slot slot) {
+        Stream<Instant> reservationEnds = context
+                .state()
+                .schedule(seat.id())
+                .orElseThrow()
+                .reservationsEndingAfter(slot.start(), RESERVATIONS_SCANNED_MAX)
+                .stream()
+                .map(each -> each.slot().end())
+                .filter(slot.end()::isAfter);
+        return Stream.concat(Stream.of(slot.start()), reservationEnds).toList();
+    }
+
+    /** Ends an offer, and passes it to the next waiting user if the seat is still free. */
+    public static List<LibraryEvent> expireOffer(RuleContext context, WaitlistEntry notified, PartialDecision partial) {
+        WaitlistEntry after = withoutOffer(context, notified, Excuses.ofExpiredOffer(context));
+        return withOffers(context, LibraryEvent.Changed.updated(Cause.OFFER_OVER, notified, after), partial);
+    }
+
+    /**
+     * Returns the entry after its offer has ended unused. With an excuse it returns to its old position in the queue,
+     * unless the user has since joined the waitlist again with the same request.
+     */
+    static WaitlistEntry withoutOffer(RuleContext context, WaitlistEntry notified, Excuses excuses) {
+        boolean waitsAgain = excuses.waive(Consequence.WAITLIST_POSITION)
+                && context.state().waitlistOf(notified.user()).stream()
+                        .noneMatch(other -> other.notified().isEmpty() && other.isSameRequest(notified));
+        return waitsAgain ? notified.asWaiting() : notified.with(Optional.empty());
+    }
+
+    /**
+     * Ends the offers that users have accepted by making these reservations, and offers the remaining time to the next
+     * waiting user.
+     */
+    public static List<LibraryEvent> endAcceptedOffers(
+            RuleContext context, List<Reservation> newReservations, PartialDecision partial) {
+        partial.addReservations(newReservations);
+        if (newReservations.size() == 1
+                && context.state().offersOf(newReservations.getFirst().seat()).isEmpty()) {
+            return List.of();
+        }
+        List<LibraryEvent> events = new ArrayList<>();
+        newReservations.stream().map(Reservation::seat).distinct().forEach(seat -> {
+            List<Reservation> seatReservations = newReservations.stream()
+                    .filter(each -> each.seat().equals(seat))
+                    .toList();
+            for (WaitlistEntry entry : context.state().offersOf(seat)) {
+                Slot offered = entry.offer().orElseThrow().slot();
+                if (seatReservations.stream()
+                        .anyMatch(each ->
+                                each.user().equals(entry.user()) && each.slot().overlaps(offered))) {
+                    var accepted = LibraryEvent.Changed.updated(Cause.OFFER_TAKEN, entry, entry.with(Optional.empty()));
+                    events.addAll(withOffers(context, accepted, partial));
+                }
+            }
+        });
+        return events;
+    }
+
+    private static List<LibraryEvent> notifyNext(
+            RuleContext context, Seat seat, Slot slot, Predicate<WaitlistEntry> isEligible, PartialDecision partial) {
+        if (!slot.end().isAfter(slot.start())
+                || seat.isClosed(slot)
+                || partial.isReported(seat.id())
+                || partial.isHeld(context.state(), seat.id(), slot)) {
+            return List.of();
+        }
+        Predicate<WaitlistEntry> next = isEligible
+                .and(entry -> !partial.isHandled(entry))
+                .and(entry -> partial.user(context.state(), entry.user())
+                        .filter(user -> UserRules.mayReserve(user, context.now()))
+                        .isPresent())
+                .and(entry -> passesGroupAndAdvanceRules(
+                        context.asUser(entry.user()), seat, entry.desired().orElse(slot.start())))
+                .and(entry -> OfferChecks.canAcceptOffer(context, seat, entry, slot, partial));
+        Optional<WaitlistEntry> priorityEntry = findPriorityEntry(context, seat, slot, next);
+        if (priorityEntry.isPresent()) {
+            partial.markHandled(priorityEntry.get());
+            return List.of(); // SpanOffers makes that offer
+        }
+        Optional<LibraryEvent.WaiterNotified> notified = context.state()
+                .waitlist()
+                .oldestMatching(seat, slot, next)
+                .map(waiter ->
+                        notifyWaiter(context, preferNonAccessible(context, seat, slot, waiter, partial), slot, waiter));
+        notified.ifPresent(event -> partial.markNotified(event.entry()));
+        return notified.<List<LibraryEvent>>map(List::of).orElse(List.of());
+    }
+
+    /**
+     * Returns the seat to offer. If {@code freed} is an accessible desk that the user didn't ask for, prefers a free
+     * non-accessible desk in the same area. Otherwise returns {@code freed}.
+     */
+    private static Seat preferNonAccessible(
+            RuleContext context, Seat freed, Slot slot, WaitlistEntry waiter, PartialDecision partial) {
+        if (!freed.isAccessible() || !context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
+            return freed;
+        }
+        return SeatChooser.findForWaitlistEntry(
+                        context,
+                        waiter,
+                        slot,
+                        seat -> !seat.isAccessible()
+                                && seat.isRoom() == freed.isRoom()
+                                && Scope.of(seat).equals(Scope.of(freed))
+                                && partial.isUnclaimed(context.state(), seat.id(), slot))
+                .orElse(freed);
+    }
+
+    /**
+     * Finds the oldest waitlist entry that has priority for the seat. Only entries for a specific period can have
+     * priority. If the seat has a daily draw, these are the entries from the draw or from a request for any seat. For
+     * an accessible desk without a draw, they are the entries that ask for such a desk. Such entries rank before
+     * entries without a period. Otherwise the draw's losers would rank behind users who joined the waitlist before the
+     * day opened for reservations.
+     */
+    private static Optional<WaitlistEntry> findPriorityEntry(
+            RuleContext context, Seat seat, Slot freeSlot, Predicate<WaitlistEntry> isEligible) {
+        LibraryState state = context.state();
+        boolean hasDailyDraw = state.rules().isSet(BookingRule.DAILY_DRAW)
+                && state.draws()
+                        .drawTime(Scope.of(seat), OpeningPeriods.lastOpeningDay(context.calendar(seat), freeSlot))
+                        .isPresent();
+        if (!hasDailyDraw && !SeatChooser.isOfferedLast(context, seat)) {
+            return Optional.empty();
+        }
+        return state.waitlist()
+                .findOldestForPeriod(
+                        seat,
+                        freeSlot,
+                        span -> context.remainingSlot(span)
+                                .without(freeSlot)
+                                .findAny()
+                                .isEmpty(),
+                        List.of(entry -> (hasDailyDraw
+                                        ? entry.requirements().isPresent()
+                                        : SeatChooser.requestsAccessible(entry))
+                                && isEligible.test(entry)
+                                && SpanOffers.isEligible(context, seat, entry)));
+    }
+
+    /** Returns whether the actor's group may reserve the seat this far ahead. Otherwise an offer would be useless. */
+    public static boolean passesGroupAndAdvanceRules(RuleContext baseContext, Seat seat, Instant start) {
+        RuleContext own = baseContext.forSlot(new Slot(start, start));
+        BookingRules rules = own.enforcedRules(seat, own.actor().user());
+        return BookingRuleChecks.checkGroup(rules)
+                .or(() -> DeadlineRules.checkHoursAhead(rules, start, own.now()))
+                .or(() -> LocalDayRules.checkDaysAhead(own, rules, own.calendar(seat), start))
+                .isEmpty();
+    }
+
+    /** Notifies a waiting user. The notice includes an offer if the rules set a duration for offers. */
+    static LibraryEvent.WaiterNotified notifyWaiter(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
+        BookingRules rules = context.forSlot(slot).rules(seat, waiter.user());
+        Optional<Integer> holdMinutes = rules.value(BookingRule.HOLD_MINUTES).filter(minutes -> minutes > 0);
+        Optional<Offer> offer = Stream.concat(holdMinutes.stream(), rules.value(BookingRule.OFFER_MINUTES).stream())
+                .findFirst()
+                .map(minutes -> new Offer(
+                        seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holdMinutes.isPresent()));
+        return LibraryEvent.WaiterNotified.of(
+                waiter, waiter.withNotifiedAt(context.now()).with(offer), seat.id(), DEFAULT_MESSAGE);
+    }
+}

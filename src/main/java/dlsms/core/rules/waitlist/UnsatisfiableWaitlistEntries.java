@@ -1,0 +1,191 @@
+package dlsms.core.rules.waitlist;
+
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.DailyDrawRecord;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.LoanRecord;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.eligibility.BookingRuleChecks;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Notifies waiting users when staff close or disallow the seat or time that they wait for. The users keep their
+ * waitlist position, because the change may be reversed. Entries for retired seats are removed.
+ */
+public final class UnsatisfiableWaitlistEntries {
+
+    private final RuleContext context;
+    private final Set<WaitlistId> entriesWithSeats = new TreeSet<>();
+    private final Set<WaitlistId> satisfiableEntries = new TreeSet<>();
+
+    private UnsatisfiableWaitlistEntries(RuleContext context) {
+        this.context = context;
+    }
+
+    /** Records which entries can be satisfied before the events are applied. Does nothing below level 2. */
+    public static UnsatisfiableWaitlistEntries captureBefore(RuleContext context, List<LibraryEvent> events) {
+        var tracker = new UnsatisfiableWaitlistEntries(context);
+        if (context.has(Behaviour.UNSATISFIABLE_WAIT_NOTICES)
+                && context.state().waitlistSize() > 0
+                && events.stream().anyMatch(UnsatisfiableWaitlistEntries::mayAffectAvailability)) {
+            var cache = new AvailabilityCache(context);
+            for (WaitlistEntry entry : context.state().waitlist().all()) {
+                if (cache.hasMatchingSeat(entry)) {
+                    tracker.entriesWithSeats.add(entry.id());
+                }
+                if (entry.notified().isEmpty() && cache.isSatisfiable(entry)) {
+                    tracker.satisfiableEntries.add(entry.id());
+                }
+            }
+        }
+        return tracker;
+    }
+
+    private static boolean mayAffectAvailability(LibraryEvent event) {
+        return event.recordChange()
+                .filter(changed -> switch (changed.record()) {
+                    case Seat seat ->
+                        changed.before()
+                                .map(Seat.class::cast)
+                                .filter(before -> mayAffectAvailability(before, seat))
+                                .isPresent();
+                    case OpeningHours hours -> true;
+                    case BookingRules rules -> true;
+                    case Reservation reservation -> false;
+                    case WaitlistEntry entry -> false;
+                    case User user -> false;
+                    case PlaceDetails details -> false;
+                    case LoanRecord _, DailyDrawRecord _, CustomTexts _ -> false;
+                })
+                .isPresent();
+    }
+
+    /**
+     * Returns whether a change to a seat can affect its availability. Returns false for changes of labels and floor
+     * plans, so that bulk edits of these don't cause waitlist checks.
+     */
+    public static boolean mayAffectAvailability(Seat before, Seat after) {
+        return !Scope.of(before).equals(Scope.of(after))
+                || !before.details().closings().equals(after.details().closings())
+                || !before.details().lent().equals(after.details().lent())
+                || before.details().retired() != after.details().retired();
+    }
+
+    /** Returns the events for entries that can no longer be satisfied. Call it after the events have been applied. */
+    public List<LibraryEvent> createEvents() {
+        if (entriesWithSeats.isEmpty()) {
+            return List.of();
+        }
+        var cache = new AvailabilityCache(context);
+        var events = new ArrayList<LibraryEvent>();
+        for (WaitlistId id : entriesWithSeats) {
+            context.state()
+                    .waitlistEntry(id)
+                    .filter(entry -> entry.notified().isEmpty())
+                    .ifPresent(entry -> {
+                        if (!cache.hasMatchingSeat(entry)) {
+                            events.add(LibraryEvent.Changed.removed(Cause.WAIT_HOPELESS, entry));
+                        } else if (satisfiableEntries.contains(id) && !cache.isSatisfiable(entry)) {
+                            events.add(LibraryEvent.Changed.updated(Cause.WAIT_HOPELESS, entry, entry));
+                        }
+                    });
+        }
+        return events;
+    }
+
+    /**
+     * Caches seat lookups and availability checks while the state is unchanged. The seats of a place are read only
+     * once, however many users wait for that place.
+     */
+    private static final class AvailabilityCache {
+
+        private final RuleContext context;
+        private final Map<String, Collection<List<Seat>>> seatsByPlace = new TreeMap<>(); // keyed by the entry's place
+        private final Map<String, Boolean> satisfiableByKey = new TreeMap<>(); // keyed by place, time and kind of user
+
+        AvailabilityCache(RuleContext context) {
+            this.context = context;
+        }
+
+        /** Returns whether any seat that matches the entry is not retired. */
+        boolean hasMatchingSeat(WaitlistEntry entry) {
+            return !seatsByArea(entry).isEmpty();
+        }
+
+        /**
+         * Returns whether a matching seat is open at the requested time, and the booking rules allow the user to
+         * reserve it then.
+         */
+        boolean isSatisfiable(WaitlistEntry entry) {
+            Optional<Slot> wantedSlot = entry.requestedPeriod()
+                    .or(() -> entry.desired().map(moment -> new Slot(moment, moment.plus(1, ChronoUnit.MICROS))))
+                    .filter(slot -> slot.end().isAfter(context.now())); // ignore periods that are already over
+            if (wantedSlot.isEmpty()) {
+                return true;
+            }
+            User user = context.state().user(entry.user()).orElseThrow();
+            String key = placeKey(entry) + "\n" + wantedSlot + user.role() + User.groupOf(Optional.of(user));
+            Slot remainder = context.remainingSlot(wantedSlot.get());
+            // Hours and rules are the same for all seats of an area, so checking one seat is enough.
+            return satisfiableByKey.computeIfAbsent(
+                    key,
+                    same -> seatsByArea(entry).stream()
+                            .flatMap(seats ->
+                                    seats.stream().filter(seat -> !isUnavailable(seat, remainder)).findFirst().stream())
+                            .anyMatch(seat -> context.calendar(seat).isOpen(remainder.start(), remainder.end())
+                                    && entry.requestedPeriod().stream()
+                                            .allMatch(span -> isAllowed(seat, user.id(), span))));
+        }
+
+        /** Returns the seats that the entry waits for and that are not retired, in one list for each area. */
+        private Collection<List<Seat>> seatsByArea(WaitlistEntry entry) {
+            return seatsByPlace.computeIfAbsent(placeKey(entry), same -> {
+                var byArea = new TreeMap<String, List<Seat>>();
+                SpanOffers.requestedSeats(context.state(), entry)
+                        .filter(seat -> !seat.details().retired())
+                        .forEach(seat -> byArea.computeIfAbsent(seat.area(), area -> new ArrayList<>())
+                                .add(seat));
+                return byArea.values();
+            });
+        }
+
+        private static String placeKey(WaitlistEntry entry) {
+            return entry.seat() + "\n" + entry.branch() + "\n" + entry.area();
+        }
+
+        /**
+         * Returns whether a closure or a loan overlaps the slot. Maintenance is ignored, because it may end at any
+         * time.
+         */
+        private static boolean isUnavailable(Seat seat, Slot slot) {
+            return seat.details().unavailablePeriods().anyMatch(slot::overlaps);
+        }
+
+        private boolean isAllowed(Seat seat, UserId user, Slot span) {
+            BookingRules binding = context.asUser(user).forSlot(span).enforcedRules(seat, user);
+            return BookingRuleChecks.check(binding, context.state(), Scope.of(seat), span, context.now())
+                    .isEmpty();
+        }
+    }
+}

@@ -1,0 +1,213 @@
+package dlsms.core.rules.waitlist;
+
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
+import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.context.PartialDecision;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.SeatRequest;
+import dlsms.core.rules.eligibility.Eligibility;
+import dlsms.core.rules.seating.SeatPreferences;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Rules for joining and leaving the waitlist. {@link OfferRules} decides who is notified of a free seat. */
+public final class WaitlistRules {
+
+    private final Policy policy;
+
+    public WaitlistRules(Policy policy) {
+        this.policy = policy;
+    }
+
+    public Decision join(RuleContext context, LibraryCommand.JoinWaitlist command) {
+        Optional<Seat> seat = command.seat().flatMap(context.state()::seat);
+        var entry = new WaitlistEntry(
+                new WaitlistId(context.state().lastIds().waitlist() + 1),
+                command.user(),
+                command.seat(),
+                seat.map(Seat::branch).orElseGet(() -> context.resolveBranchName(command.branch())),
+                command.desired(),
+                command.end(),
+                context.now(),
+                Optional.empty(),
+                Optional.empty(),
+                command.seat().isPresent() || command.area().isEmpty() ? "" : context.resolveAreaName(command.area()));
+        return checkJoin(context, command, seat)
+                .or(() -> checkAreaExists(context.state(), entry))
+                .or(() -> entry.requestedPeriod().flatMap(span -> checkRequestedPeriod(context, entry, span)))
+                .map(Decision::of)
+                .orElseGet(() -> add(context, entry));
+    }
+
+    /** Adds an entry for a preference that the rules allow, but whose seats are all taken. */
+    public Decision join(RuleContext context, SeatCriteria criteria, SeatPreference preference) {
+        return add(
+                context,
+                new WaitlistEntry(
+                        new WaitlistId(context.state().lastIds().waitlist() + 1),
+                        criteria.user(),
+                        preference.seat(),
+                        preference.place().branch(),
+                        Optional.of(criteria.slot().start()),
+                        Optional.of(criteria.slot().end()),
+                        context.now(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        preference.seat().isPresent() ? "" : preference.place().area(),
+                        Optional.of(SeatPreferences.requirements(context.state(), criteria, preference))));
+    }
+
+    private Decision add(RuleContext context, WaitlistEntry entry) {
+        return findExisting(context.state(), entry)
+                .or(() -> checkCapacity(context.state(), entry.user()))
+                .map(Decision::of)
+                .orElseGet(() -> completeJoin(context, entry));
+    }
+
+    private Decision completeJoin(RuleContext context, WaitlistEntry entry) {
+        List<LibraryEvent> events = new ArrayList<>();
+        entryToEvict(context.state(), entry.user()).ifPresent(oldest -> events.addAll(removeEntry(context, oldest)));
+        events.add(LibraryEvent.Changed.added(Cause.WAITLIST_JOINED, entry));
+        return new Decision(new Outcome.WaitlistJoined(entry), List.copyOf(events));
+    }
+
+    /** Returns the existing entry if the user joins again with the same request. */
+    private static Optional<Outcome> findExisting(LibraryState state, WaitlistEntry entry) {
+        return !state.has(Behaviour.IDEMPOTENT_WAITLIST_JOIN)
+                ? Optional.empty()
+                : state.waitlistOf(entry.user()).stream()
+                        .filter(other -> other.notified().isEmpty() && other.isSameRequest(entry))
+                        .findFirst()
+                        .map(Outcome.WaitlistJoined::new);
+    }
+
+    private Optional<Outcome> checkJoin(RuleContext context, LibraryCommand.JoinWaitlist command, Optional<Seat> seat) {
+        if (!context.actor().mayActFor(command.user())) {
+            return Optional.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        if (!context.hasAccount(command.user())) {
+            return Optional.of(Refusal.USER_UNKNOWN.rejected());
+        }
+        if (command.seat().isPresent() && seat.isEmpty()) {
+            return Optional.of(Refusal.SEAT_UNKNOWN.rejected());
+        }
+        if (seat.filter(found -> found.details().retired()).isPresent()) {
+            return Optional.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
+        }
+        if (command.seat().isEmpty() && command.branch().isBlank()) {
+            return Optional.of(Refusal.SEAT_OR_BRANCH_NEEDED.rejected());
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Outcome> checkAreaExists(LibraryState state, WaitlistEntry entry) {
+        return entry.area().isEmpty()
+                        || SpanOffers.requestedSeats(state, entry).findAny().isPresent()
+                ? Optional.empty()
+                : Optional.of(Refusal.AREA_UNKNOWN.rejected());
+    }
+
+    /** Refuses an entry for a time at which the user could never reserve a seat. */
+    public static Optional<Outcome> checkRequestedPeriod(RuleContext context, WaitlistEntry entry, Slot span) {
+        List<Optional<Outcome.Rejected>> refusals = context.state()
+                .seatIndex()
+                .firstOfEachArea(SpanOffers.seatNumbers(context.state(), entry))
+                .map(seat -> Eligibility.checkAll(
+                        context.asUser(entry.user()), seat, new SeatRequest(BookingPath.WAIT, entry.user(), span)))
+                .toList();
+        if (refusals.isEmpty()) {
+            return Optional.of(Refusal.BRANCH_UNKNOWN.rejected());
+        }
+        return refusals.stream().anyMatch(Optional::isEmpty)
+                ? Optional.empty()
+                : refusals.getFirst().map(refusal -> refusal);
+    }
+
+    private Optional<Outcome> checkCapacity(LibraryState state, UserId user) {
+        // Waitlist numbers are never reused, so they can run out.
+        if (state.lastIds().waitlist() == Integer.MAX_VALUE) {
+            return Optional.of(Refusal.limitReached("waitlistNumbersMax", Integer.MAX_VALUE));
+        }
+        if (entryToEvict(state, user).isPresent()) {
+            return Optional.empty();
+        }
+        if (state.waitlistOf(user).size() >= policy.waitlistEntriesPerUserMax()) {
+            return Optional.of(Refusal.limitReached("waitlistEntriesPerUserMax", policy.waitlistEntriesPerUserMax()));
+        }
+        if (state.waitlistSize() >= policy.waitlistEntriesMax()) {
+            return Optional.of(Refusal.limitReached("waitlistEntriesMax", policy.waitlistEntriesMax()));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the entry to remove to make room for a new one: the user's oldest entry that has already produced a
+     * notice. Returns empty if there is no such entry, or if neither the waitlist's limit nor the user's limit is
+     * reached.
+     */
+    private Optional<WaitlistEntry> entryToEvict(LibraryState state, UserId user) {
+        List<WaitlistEntry> entries = state.waitlistOf(user);
+        boolean isFull = entries.size() >= policy.waitlistEntriesPerUserMax()
+                || state.waitlistSize() >= policy.waitlistEntriesMax();
+        return isFull
+                ? entries.stream().filter(entry -> entry.notified().isPresent()).findFirst()
+                : Optional.empty();
+    }
+
+    public Decision leave(RuleContext context, LibraryCommand.LeaveWaitlist command) {
+        Optional<WaitlistEntry> entry = context.state().waitlistEntry(command.entry());
+        if (entry.isEmpty()) {
+            return Decision.of(Refusal.WAITLIST_ENTRY_UNKNOWN.rejected());
+        }
+        if (!context.actor().mayActFor(entry.get().user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        return new Decision(new Outcome.WaitlistLeft(entry.get()), removeEntry(context, entry.get()));
+    }
+
+    /** Removes the waitlist entry, and passes its offer, if any, to the next waiting user. */
+    private static List<LibraryEvent> removeEntry(RuleContext context, WaitlistEntry entry) {
+        return OfferRules.withOffers(
+                context, LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, entry), new PartialDecision());
+    }
+
+    /** Notifies the longest-waiting user that staff consider the seat free. The requested time is ignored. */
+    public Decision notify(RuleContext context, LibraryCommand.Notify command) {
+        Optional<Seat> seat = context.state().seat(command.seat());
+        if (seat.isEmpty()) {
+            return Decision.of(Refusal.SEAT_UNKNOWN.rejected());
+        }
+        String message = command.message().isBlank() ? OfferRules.DEFAULT_MESSAGE : command.message();
+        return context.state()
+                .waitlist()
+                .findOldest(seat.get())
+                .map(entry -> notifyWaiter(context, entry, seat.get(), message))
+                .orElseGet(() -> Decision.of(new Outcome.NobodyWaits()));
+    }
+
+    private static Decision notifyWaiter(RuleContext context, WaitlistEntry waiter, Seat seat, String message) {
+        WaitlistEntry entry = waiter.withNotifiedAt(context.now());
+        String studentId =
+                context.state().user(entry.user()).map(User::studentId).orElse("");
+        return Decision.of(
+                new Outcome.Notified(entry, studentId, message),
+                LibraryEvent.WaiterNotified.of(waiter, entry, seat.id(), message));
+    }
+}

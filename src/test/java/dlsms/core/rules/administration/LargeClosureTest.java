@@ -1,0 +1,100 @@
+package dlsms.core.rules.administration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
+import dlsms.core.rules.Library;
+import java.lang.management.ManagementFactory;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A node answers no requests while it closes a day, so the work must grow with the sum of seats and waiting users, not
+ * with their product. The test measures allocated bytes, which don't depend on the speed of the machine.
+ */
+class LargeClosureTest {
+
+    private static final int SEATS = 5_000;
+    private static final int AREAS = 20;
+
+    @Test
+    void longWaitlistAddsLittleToTheCostOfClosingADay() {
+        long withOne = bytesToClose(libraryWith(1));
+        Library library = libraryWith(500);
+        long withHundreds = bytesToClose(library);
+
+        assertThat(library.notifiedEntries()).isEmpty();
+        assertThat(library.events).filteredOn(LargeClosureTest::isHopeless).hasSize(500);
+        assertThat(withHundreds).isLessThan(3 * withOne);
+    }
+
+    private static boolean isHopeless(LibraryEvent event) {
+        return event.recordChange()
+                .filter(changed -> changed.cause() == Cause.WAIT_HOPELESS)
+                .isPresent();
+    }
+
+    /** Returns a library in which all seats are reserved tomorrow and the given number of users are waiting. */
+    private static Library libraryWith(int waiting) {
+        var library = new Library(Policy.DEFAULT);
+        for (int id = 1; id <= SEATS + waiting; id++) {
+            library.state.restore(new User(
+                    new UserId(id), "S" + id, "Student", "hash", Role.STUDENT, Library.MORNING, AccountDetails.NEW));
+        }
+        for (int id = 1; id <= SEATS; id++) {
+            library.state.restore(new Seat(
+                    new SeatId(id), "Main", "Area " + id % AREAS, true, false, false, "", SeatDetails.DEFAULT));
+            library.reserved(id, id, Library.hours(24, 38));
+        }
+        for (int id = 1; id <= waiting; id++) {
+            library.state.restore(waiting(id, Library.minutes(24 * 60 + id, 25 * 60 + id)));
+        }
+        return library;
+    }
+
+    /** Returns a waitlist entry for any seat in the branch Main during the given span. */
+    private static WaitlistEntry waiting(int id, Slot span) {
+        return new WaitlistEntry(
+                new WaitlistId(id),
+                new UserId(SEATS + id),
+                Optional.empty(),
+                "Main",
+                Optional.of(span.start()),
+                Optional.of(span.end()),
+                Library.MORNING,
+                Optional.empty(),
+                Optional.empty(),
+                "");
+    }
+
+    private static long bytesToClose(Library library) {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        var tomorrow = Library.hour(24).atZone(ZoneOffset.UTC).toLocalDate();
+        var closed = new SpecialDay(List.of(), "No heating");
+        library.does(new LibraryCommand.SetOpeningHours(
+                Scope.ALL, Optional.empty(), new TreeMap<>(Map.of(tomorrow, closed)), new TreeSet<>(), true));
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+}

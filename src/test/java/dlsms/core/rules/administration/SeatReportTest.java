@@ -1,0 +1,213 @@
+package dlsms.core.rules.administration;
+
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.DOCTORAL_DESK;
+import static dlsms.core.rules.Campus.OTHER_TABLE;
+import static dlsms.core.rules.Campus.TABLE;
+import static dlsms.core.rules.Campus.accepted;
+import static dlsms.core.rules.Campus.anyIn;
+import static dlsms.core.rules.Campus.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.StaffRole;
+import dlsms.core.rules.Campus;
+import dlsms.core.rules.Library;
+import dlsms.core.rules.SeatChanges;
+import dlsms.core.rules.Student;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Checks that a report of an occupied or broken seat is a state of the seat. */
+class SeatReportTest {
+
+    private final Campus campus = new Campus();
+    private final Library library = campus.library;
+    private final Student ann = campus.ann;
+    private final Student ben = campus.ben;
+    private final Student cem = campus.cem;
+
+    @Test
+    void brokenSeatIsNotChosenUntilTheDayEnds() {
+        Reservation moved = reportsBroken(ann, TABLE);
+        assertThat(moved.seat()).isEqualTo(OTHER_TABLE);
+
+        assertThat(ben.reservesAny(campus.from("08:00", "12:00"), anyIn("Groups")))
+                .isInstanceOf(Outcome.WaitlistJoined.class);
+        assertThat(cem.reservesAny(campus.from("2026-03-03 08:00", "12:00"), anyIn("Groups")))
+                .isInstanceOf(Outcome.ReservedSeveral.class);
+        assertThat(campus.open(cem).getFirst().seat()).isEqualTo(TABLE);
+        assertThat(library.state.nextDeadline()).contains(campus.at("12:00"));
+        campus.waitsUntil("2026-03-03 00:00");
+        assertThat(library.state.seatIndex().reportedSeats()).isEmpty();
+    }
+
+    @Test
+    void occupiedSeatIsOfferedAfterAnHour() {
+        ben.waitsFor(TABLE);
+        accepted(ann.reports(accepted(ann.reserves(TABLE, campus.from("08:00", "12:00")))));
+        cem.reservesAny(campus.from("08:00", "12:00"), anyIn("Groups"));
+        assertThat(library.notifiedEntries()).isEmpty();
+        assertThat(library.state.nextDeadline()).contains(campus.at("09:00"));
+
+        campus.waitsUntil("09:00");
+
+        assertThat(library.notifiedEntries()).hasSize(1);
+    }
+
+    @Test
+    void stayThatIsGivenBackInItsSecondHalfStillCounts() {
+        campus.sets("{day_reservations_max: 1}");
+        Reservation own = reportsBroken(ann, Campus.DOCTORAL_DESK);
+        campus.waitsUntil("10:01");
+
+        accepted(ann.checksOut(own));
+
+        Campus.refused(Refusal.DAY_HAS_ENOUGH, ann.reserves(TABLE, campus.from("12:00", "16:00")));
+    }
+
+    @Test
+    void stayThatIsResumedAfterAReportCountsAgain() {
+        campus.sets("{day_reservations_max: 1}");
+        Reservation own = reportsBroken(ann, Campus.DOCTORAL_DESK);
+        campus.waitsUntil("08:01");
+        accepted(ann.checksOut(own));
+
+        accepted(ann.undoes(own));
+
+        Campus.refused(Refusal.DAY_HAS_ENOUGH, ann.reserves(TABLE, campus.from("12:00", "16:00")));
+    }
+
+    @Test
+    void reportedSeatCanBeMissedWithoutPenalty() {
+        campus.sets("{no_shows_max: 1}");
+        Reservation next = accepted(ben.reserves(TABLE, campus.from("12:00", "14:00")));
+        reportsBroken(ann, TABLE);
+
+        campus.waitsUntil("12:30");
+
+        assertThat(campus.status(next)).isEqualTo(Reservation.Status.NO_SHOW);
+        assertThat(ben.details().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void endOfAReportOffersTheTimeAfterTheNextReservation() {
+        Reservation afternoon = accepted(ben.reserves(TABLE, campus.from("15:00", "17:00")));
+        cem.does(new LibraryCommand.JoinWaitlist(
+                cem.id(), Optional.of(TABLE), "", Optional.of(campus.at("15:00")), Optional.empty()));
+        accepted(campus.dana.reserves(TABLE, campus.from("12:00", "13:00")));
+        reportsBroken(ann, TABLE);
+        accepted(ben.cancels(afternoon));
+        assertThat(library.notifiedEntries()).isEmpty();
+
+        library.does(new LibraryCommand.EndSeatReport(TABLE, false));
+
+        assertThat(library.notifiedEntries()).hasSize(1);
+    }
+
+    @Test
+    void sittingDownByHandEndsTheReport() {
+        reportsBroken(ann, TABLE);
+
+        accepted(ben.sitsDown(TABLE, campus.at("10:00")));
+
+        assertThat(library.state.seatIndex().reportedSeats()).isEmpty();
+    }
+
+    @Test
+    void deskStaffEndAReportOrCloseTheSeatForTheDay() {
+        library.does(new LibraryCommand.ChangeUser(
+                cem.id(),
+                UserChange.NONE.withAssignment(Optional.of(new Assignment(StaffRole.DESK, List.of("Main"), false)))));
+        refused(Refusal.NO_OPEN_REPORT, cem.does(new LibraryCommand.EndSeatReport(TABLE, true)));
+        Reservation later = accepted(ben.reserves(TABLE, campus.from("13:00", "15:00")));
+        reportsBroken(ann, TABLE);
+        reportsBroken(campus.dana, DESK);
+        refused(Refusal.NOT_ALLOWED, ben.does(new LibraryCommand.EndSeatReport(TABLE, false)));
+
+        cem.does(new LibraryCommand.EndSeatReport(DESK, false));
+        cem.does(new LibraryCommand.EndSeatReport(TABLE, true));
+
+        assertThat(library.state.seatIndex().reportedSeats()).isEmpty();
+        assertThat(campus.open(ben))
+                .singleElement()
+                .extracting(Reservation::seat, Reservation::slot)
+                .containsExactly(OTHER_TABLE, later.slot());
+        assertThat(refused(Refusal.SEAT_CLOSED_THEN, ben.sitsDown(TABLE, campus.at("09:00")))
+                        .possibleFrom())
+                .contains(campus.at("2026-03-03 00:00"));
+    }
+
+    @Test
+    void nobodyEmptiesARoomWithReports() {
+        IntStream.range(0, 5).forEach(more -> campus.addSeat("Main", "Groups"));
+        Reservation hers = accepted(ann.reserves(TABLE, campus.from("08:00", "12:00")));
+        for (int report = 0; report < SeatProblemRules.REPORTS_MAX; report++) {
+            hers = accepted(ann.reports(hers));
+        }
+
+        assertThat(refused(Refusal.TOO_MANY_REPORTS, ann.reports(hers)).possibleFrom())
+                .contains(campus.at("2026-03-03 08:00"));
+        assertThat(library.state.seatIndex().reportedSeats()).hasSize(SeatProblemRules.REPORTS_MAX);
+    }
+
+    @Test
+    void givingBackABrokenSeatCostsNoReservation() {
+        campus.sets("{day_reservations_max: 1, week_reservations_max: 1}");
+        Reservation hers = reportsBroken(ann, DOCTORAL_DESK);
+        campus.waitsUntil("08:05");
+        accepted(ann.checksOut(hers));
+
+        accepted(ann.reserves(DESK, campus.from("08:05", "12:00")));
+    }
+
+    @Test
+    void leavingABrokenSeatIncursNoPenalty() {
+        campus.sets("{away_minutes: 15, late_return_counts: true, no_shows_max: 1}");
+        reportsBroken(ann, DOCTORAL_DESK);
+        campus.waitsUntil("08:05");
+        campus.passes(ann, false, "08:05");
+
+        campus.waitsUntil("08:30");
+
+        assertThat(campus.open(ann)).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void moveByStaffAfterLeavingABrokenSeatBringsNoPenalty() {
+        campus.sets("{away_minutes: 15, late_return_counts: true, no_shows_max: 1}");
+        Reservation own = reportsBroken(ann, DOCTORAL_DESK);
+        campus.waitsUntil("08:05");
+        campus.passes(ann, false, "08:05");
+        accepted(library.does(new LibraryCommand.Move(own.id(), TABLE)));
+
+        campus.waitsUntil("08:30");
+
+        assertThat(campus.open(ann)).isEmpty();
+        assertThat(ann.details().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void replacementIsNoSmallerIfThePartySizeIsUnknown() {
+        campus.changes(Campus.OTHER_ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 2));
+
+        assertThat(reportsBroken(ann, Campus.ROOM).seat()).isEqualTo(Campus.ROOM);
+    }
+
+    private Reservation reportsBroken(Student student, SeatId seat) {
+        Reservation own = accepted(student.reserves(seat, campus.from("08:00", "12:00")));
+        return accepted(
+                student.does(new LibraryCommand.ReportProblem(own.id(), SeatProblem.Kind.BROKEN, Optional.empty())));
+    }
+}
