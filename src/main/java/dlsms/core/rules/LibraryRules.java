@@ -7,6 +7,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.AccountCommand;
 import dlsms.core.model.command.AllocationCommand;
 import dlsms.core.model.command.CredentialCommand;
@@ -21,6 +22,7 @@ import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.accounts.AccountLinkRules;
 import dlsms.core.rules.accounts.CredentialRules;
@@ -194,6 +196,23 @@ public final class LibraryRules {
      */
     public Actor withRights(LibraryState state, Actor actor, Instant now, LibraryCommand command) {
         return staffRights.withRights(state, actor, now, command);
+    }
+
+    /** Returns whether a command to reserve an offered seat would give a new reservation or move one. */
+    public static OfferResult resultOfAccepting(
+            LibraryState state, Actor actor, Instant now, LibraryCommand.Reserve command) {
+        Actor withRights = new StaffRights(id -> Optional.empty()).withRights(state, actor, now, command);
+        return OfferChecks.whenAccepting(new RuleContext(state, withRights, now), command);
+    }
+
+    /**
+     * Returns the period that a waiting user gets by accepting their offer. Returns empty if there is no offer, or if
+     * the user has yet to choose a length.
+     */
+    public static Optional<Slot> offeredPeriod(LibraryState state, WaitlistEntry entry, Instant now) {
+        RuleContext context = new RuleContext(state, Actor.SYSTEM, now).asUser(entry.user());
+        return OfferChecks.offeredPeriod(
+                context, entry, command -> resultOfAccepting(state, context.actor(), now, command));
     }
 
     private Decision decide(RuleContext context, LibraryCommand command) {

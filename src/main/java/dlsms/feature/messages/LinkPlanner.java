@@ -2,6 +2,7 @@ package dlsms.feature.messages;
 
 import dlsms.core.model.Actor;
 import dlsms.core.model.Guest;
+import dlsms.core.model.OfferResult;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
@@ -17,6 +18,7 @@ import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.rules.LibraryRules;
 import dlsms.feature.messages.LinkedActions.LinkedAction;
 import dlsms.feature.messages.LinkedActions.LinkedSeat;
 import dlsms.feature.messages.LinkedActions.State;
@@ -229,7 +231,10 @@ final class LinkPlanner {
         }
         Optional<Slot> slot = linkedAction.slot();
         if (dryRun.command() instanceof LibraryCommand.Reserve reserve) {
-            slot = Optional.of(reserve.slot());
+            slot = Optional.of(
+                    LibraryRules.resultOfAccepting(state, actor, now, reserve) instanceof OfferResult.Move move
+                            ? move.period()
+                            : reserve.slot());
         } else if (dryRun.command() instanceof LibraryCommand.ChangeEnd change) {
             slot = slot.map(before -> new Slot(before.start(), change.end()));
         }

@@ -103,7 +103,7 @@ public final class Overviews {
                 .map(each -> Reservations.detail(state, each))
                 .toList();
         List<Waitlist.EntryView> waiting = Waitlist.visibleEntries(state, Actor.of(user), user.id())
-                .map(entry -> Waitlist.EntryView.of(state, entry))
+                .map(entry -> Waitlist.EntryView.of(state, entry, now))
                 .toList();
         List<Scope> reservedAreas =
                 reservations.stream().map(each -> Scope.of(each.seat())).toList();

@@ -147,14 +147,14 @@ public final class PersonalDataCollector {
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)));
     }
 
-    private static PersonalRecords toRecords(
+    private PersonalRecords toRecords(
             LibraryState state, User user, ScanResult scan, List<PersonalNotice> receivedNotices, LoanRecords lending) {
         return new PersonalRecords(
                 user,
                 toListing(state, scan.ownReservations(), true),
                 toListing(state, scan.invitations(), scan.isComplete()),
                 state.waitlistOf(user.id()).stream()
-                        .map(entry -> Waitlist.EntryView.of(state, entry))
+                        .map(entry -> Waitlist.EntryView.of(state, entry, gateway.now()))
                         .toList(),
                 state.draws().entriesOf(user.id()).stream()
                         .map(entry -> DailyDraws.EntryView.of(state, entry))

@@ -73,9 +73,9 @@ public final class BatchReservations {
         return gateway.readAfterWrite(call, writeResult, (state, outcome) -> toAnySeatResult(state, outcome));
     }
 
-    private static AnySeatResult toAnySeatResult(LibraryState state, Outcome outcome) {
+    private AnySeatResult toAnySeatResult(LibraryState state, Outcome outcome) {
         if (outcome instanceof Outcome.WaitlistJoined(WaitlistEntry entry)) {
-            return new AnySeatResult(List.of(), Optional.of(Waitlist.EntryView.ofJoined(state, entry)));
+            return new AnySeatResult(List.of(), Optional.of(Waitlist.EntryView.ofJoined(state, entry, gateway.now())));
         }
         List<Reservation> created = ((Outcome.ReservedSeveral) outcome).reservations();
         return new AnySeatResult(

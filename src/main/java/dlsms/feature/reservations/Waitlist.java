@@ -10,9 +10,11 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
+import dlsms.core.rules.LibraryRules;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -94,20 +96,24 @@ public final class Waitlist {
      * A waitlist entry with its user and its position in the queue.
      *
      * @param position the position; 0 if the user is no longer waiting
+     * @param offeredPeriod the period that accepting the entry's offer gives, if it is known
      */
-    public record EntryView(WaitlistEntry entry, User user, int position) {
+    public record EntryView(WaitlistEntry entry, User user, int position, Optional<Slot> offeredPeriod) {
 
-        public static EntryView of(LibraryState state, WaitlistEntry entry) {
+        public static EntryView of(LibraryState state, WaitlistEntry entry, Instant now) {
             return new EntryView(
-                    entry, state.accounts().getOrPlaceholder(entry.user()), state.positionInQueue(entry, POSITION_MAX));
+                    entry,
+                    state.accounts().getOrPlaceholder(entry.user()),
+                    state.positionInQueue(entry, POSITION_MAX),
+                    LibraryRules.offeredPeriod(state, entry, now));
         }
 
         /**
          * Returns an up-to-date view of a newly created entry. In the meantime, its user may have been notified of a
          * free seat, or the entry may have been removed.
          */
-        static EntryView ofJoined(LibraryState state, WaitlistEntry entry) {
-            return of(state, state.waitlistEntry(entry.id()).orElse(entry.withNotifiedAt(entry.created())));
+        static EntryView ofJoined(LibraryState state, WaitlistEntry entry, Instant now) {
+            return of(state, state.waitlistEntry(entry.id()).orElse(entry.withNotifiedAt(entry.created())), now);
         }
     }
 
@@ -122,7 +128,7 @@ public final class Waitlist {
                 call,
                 branchInput,
                 (state, branch) -> state.waitlistIn(branch, afterId, max).stream()
-                        .map(entry -> EntryView.of(state, entry))
+                        .map(entry -> EntryView.of(state, entry, gateway.now()))
                         .toList());
     }
 
@@ -131,12 +137,13 @@ public final class Waitlist {
         return gateway.readAfterWrite(
                 call,
                 removed,
-                (state, entry) -> new EntryView(entry, state.accounts().getOrPlaceholder(entry.user()), 0));
+                (state, entry) ->
+                        new EntryView(entry, state.accounts().getOrPlaceholder(entry.user()), 0, Optional.empty()));
     }
 
     /** Adds the user and the queue position to an entry that was just created. */
     public CompletableFuture<Result<EntryView>> viewOfJoined(Call call, Result<WaitlistEntry> joined) {
-        return gateway.readAfterWrite(call, joined, EntryView::ofJoined);
+        return gateway.readAfterWrite(call, joined, (state, entry) -> EntryView.ofJoined(state, entry, gateway.now()));
     }
 
     /** Returns a user's entries with their queue positions, newest first, including those already notified. */
@@ -145,7 +152,7 @@ public final class Waitlist {
                 .then(valid -> gateway.read(
                         call,
                         state -> visibleEntries(state, call.actor(), user)
-                                .map(entry -> EntryView.of(state, entry))
+                                .map(entry -> EntryView.of(state, entry, gateway.now()))
                                 .toList()));
     }
 

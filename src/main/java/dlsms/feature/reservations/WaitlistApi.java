@@ -141,6 +141,9 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
                 .ifPresent(offer -> message.setOfferedSeatId(offer.seat().value())
                         .setOfferEndTime(Convert.timestamp(offer.until()))
                         .setHeld(offer.held()));
+        view.offeredPeriod()
+                .ifPresent(period -> message.setOfferedStartTime(Convert.timestamp(period.start()))
+                        .setOfferedEndTime(Convert.timestamp(period.end())));
         return message.build();
     }
 }

@@ -124,7 +124,7 @@ class PersonalDataTest {
                 user,
                 own,
                 own,
-                List.of(new Waitlist.EntryView(full(WaitlistEntry.class), user, 1)),
+                List.of(new Waitlist.EntryView(full(WaitlistEntry.class), user, 1, Optional.empty())),
                 List.of(new DailyDraws.EntryView(
                         full(DrawEntry.class), NOW, List.of("S2"), Optional.of(new Slot(NOW, NOW.plusSeconds(120))))),
                 List.of(full(PersonalNotice.class)),

@@ -38,7 +38,7 @@ public final class Interruptions {
         return withMark(released, true);
     }
 
-    /** Marks a stay that is given up after its user reported a problem with the seat, if at least half of it remains. */
+    /** Marks a stay that is given up after its user reported a problem with the seat, if half of it or more remains. */
     static Reservation afterRelinquishing(RuleContext context, Reservation before, Reservation ended) {
         if (!context.has(Behaviour.SEAT_REPORTS)) {
             return ended;

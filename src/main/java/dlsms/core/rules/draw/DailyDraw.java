@@ -104,7 +104,7 @@ public final class DailyDraw {
         return new Decision(isComplete ? new Outcome.Changed(totals) : new Outcome.Done(), List.copyOf(appliedEvents));
     }
 
-    /** Draws the accessible desks and then all seats, with one chance for each party. Returns whether no entry is left. */
+    /** Draws accessible desks and then all seats, with one chance per party. Returns whether no entry is left. */
     private boolean draw(List<DrawEntry> due, long seed) {
         if (!context.has(Behaviour.ONE_CHANCE_PER_PARTY)) {
             return drawSeats(due, seed, each -> each.user().value());

@@ -216,7 +216,7 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
                         days.last().plusDays(3).atStartOfDay().toInstant(ZoneOffset.UTC));
     }
 
-    /** Returns the time from a moment until the seat's next reservation or closure. It is empty if the seat is taken. */
+    /** Returns the time from a moment until the seat's next reservation or closure, which may have begun already. */
     static Slot gapFrom(RuleContext context, Seat seat, Instant from) {
         Stream<Slot> upcomingPeriods = Stream.concat(
                 context.state().schedule(seat.id()).stream()

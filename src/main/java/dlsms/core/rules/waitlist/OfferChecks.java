@@ -2,8 +2,10 @@ package dlsms.core.rules.waitlist;
 
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
+import dlsms.core.model.Offer;
 import dlsms.core.model.OfferResult;
 import dlsms.core.model.Party;
+import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatRequirements;
@@ -28,6 +30,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -102,6 +105,35 @@ public final class OfferChecks {
         return context.checkSlot(context.state().policy(), seat, slot).isPresent()
                 ? new OfferResult.Unusable()
                 : resultOf(context, seat, new SeatRequest(BookingPath.OFFER, command.user(), slot));
+    }
+
+    /**
+     * Returns the period that the user gets by accepting the entry's offer. Returns empty if the entry has no offer, or
+     * if the period depends on a length that the user has yet to choose.
+     *
+     * @param accept returns the result of a command from the entry's user
+     */
+    public static Optional<Slot> offeredPeriod(
+            RuleContext context, WaitlistEntry entry, Function<LibraryCommand.Reserve, OfferResult> accept) {
+        Optional<Offer> offer = entry.offer().filter(open -> open.slot().end().isAfter(context.now()));
+        if (offer.isEmpty()) {
+            return Optional.empty();
+        }
+        Seat seat = context.state().seat(offer.get().seat()).orElseThrow();
+        Slot slot = requiredSlot(
+                context, seat, entry, context.remainingSlot(offer.get().slot()));
+        var party = new PartyRequest(
+                entry.requirements().map(SeatRequirements::people).orElse(1), List.of());
+        if (!(accept.apply(new LibraryCommand.Reserve(entry.user(), seat.id(), slot, false, party))
+                instanceof OfferResult.Move move)) {
+            return entry.requestedPeriod();
+        }
+        if (move.isUpcoming()) {
+            return entry.requestedPeriod().map(requested -> requested.union(move.period()));
+        }
+        // The move takes effect at once. The time of the offer says so, and doesn't change with each read.
+        return Optional.of(
+                new Slot(entry.notified().orElseThrow(), move.period().end()));
     }
 
     private static boolean isOffered(RuleContext context, LibraryCommand.Reserve command) {

@@ -15,6 +15,7 @@ import dlsms.core.model.value.Level;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.rules.LibraryRules;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -257,7 +258,10 @@ public final class MessageFactory {
                     PersonalNotice offered = entry.offer()
                             .map(offer -> notice.withUntil(offer.until()))
                             .orElse(notice);
-                    return entry.requestedPeriod().map(offered::withPeriod).orElse(offered);
+                    return LibraryRules.offeredPeriod(state, entry, notice.time())
+                            .or(entry::requestedPeriod)
+                            .map(offered::withPeriod)
+                            .orElse(offered);
                 });
     }
 

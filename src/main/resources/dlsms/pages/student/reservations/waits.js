@@ -42,7 +42,10 @@ function waitingCard(entry) {
  */
 function offerCard(entry) {
   const id = entry.offered_seat_id ?? 0;
-  const { from, until } = offeredTime(entry);
+  const { from, until } = requestedTime(entry);
+  const offered = entry.offered_end_time
+    ? { from: notBeforeNow(parseTime(entry.offered_start_time)), until: parseTime(entry.offered_end_time) }
+    : { from, until };
   const seat = seatTextValues(id);
   const room = page.live?.seats.get(id);
   const rules = rulesAt(room ?? entry);
@@ -50,9 +53,9 @@ function offerCard(entry) {
   return html`
     <section class="card offer urgent" aria-label=${say('waiting.offer-title', seat)}>
       <div class="grow"><h2>${
-        from > libraryNow()
-          ? say('waiting.offer-later', { ...seat, when: formatPeriod(from, until) })
-          : say('waiting.offer', { ...seat, time: formatEnd(until) })
+        offered.from > libraryNow()
+          ? say('waiting.offer-later', { ...seat, when: formatPeriod(offered.from, offered.until) })
+          : say('waiting.offer', { ...seat, time: formatEnd(offered.until) })
       }</h2>
         ${locationLine(entry)}
         <small>${say('waiting.answer-by', {
@@ -82,10 +85,11 @@ function locationLine({ branch, area, offered_seat_id: offeredSeatId, seat_id: r
 }
 
 /**
- * Returns the period of an offer. It comes from the waitlist entry, not from the time selected on the page.
+ * Returns the period to ask for when accepting an offer. It comes from the waitlist entry, not from the time selected
+ * on the page. The server says what that request gives.
  * @param {WaitlistEntry} entry
  */
-function offeredTime(entry) {
+function requestedTime(entry) {
   const from = notBeforeNow(entry.desired_time ? parseTime(entry.desired_time) : undefined);
   if (entry.desired_end_time) {
     return { from, until: parseTime(entry.desired_end_time) };

@@ -1,0 +1,86 @@
+package dlsms.core.rules.waitlist;
+
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.TABLE;
+import static dlsms.core.rules.Campus.accepted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.Reservation;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.Campus;
+import dlsms.core.rules.LibraryRules;
+import dlsms.core.rules.Student;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the period which an offer names is the one that accepting it gives. The clock starts at 08:00. */
+class OfferChecksTest {
+
+    private final Campus campus = new Campus();
+    private final Student ann = campus.ann;
+
+    @BeforeEach
+    void allowOneSeat() {
+        campus.sets("{seats_at_a_time_max: 1, hold_minutes: 15}");
+    }
+
+    @Test
+    void newReservationHasTheRequestedPeriod() {
+        Slot wanted = campus.from("10:00", "12:00");
+        waitsForTable(wanted);
+
+        assertThat(offeredPeriod()).contains(wanted);
+        assertThat(accepted(ann.reserves(TABLE, wanted)).slot()).isEqualTo(wanted);
+    }
+
+    @Test
+    void runningReservationKeepsItsEnd() {
+        accepted(ann.sitsDown(DESK, campus.at("09:00")));
+        waitsForTable(campus.from("08:00", "12:00"));
+        campus.waitsUntil("08:05");
+
+        assertThat(offeredPeriod()).contains(campus.from("08:00", "09:00"));
+        assertThat(accepted(ann.reserves(TABLE, campus.from("08:05", "12:00"))).slot())
+                .isEqualTo(campus.from("08:05", "09:00"));
+    }
+
+    @Test
+    void upcomingReservationCoversBothPeriods() {
+        accepted(ann.reserves(DESK, campus.from("11:00", "14:00")));
+        Slot wanted = campus.from("10:00", "12:00");
+        waitsForTable(wanted);
+
+        assertThat(offeredPeriod()).contains(campus.from("10:00", "14:00"));
+        assertThat(accepted(ann.reserves(TABLE, wanted)).slot()).isEqualTo(campus.from("10:00", "14:00"));
+    }
+
+    @Test
+    void entryWithoutAPeriodLeavesTheLengthToItsUserUnlessTheyAreSeated() {
+        Reservation bens = accepted(campus.ben.reserves(TABLE, campus.from("08:00", "12:00")));
+        ann.waitsFor(TABLE);
+        assertThat(offeredPeriod()).as("before the offer").isEmpty();
+
+        campus.ben.cancels(bens);
+        assertThat(entry().offer()).isPresent();
+        assertThat(offeredPeriod()).isEmpty();
+
+        accepted(ann.sitsDown(DESK, campus.at("09:00")));
+        assertThat(offeredPeriod()).contains(campus.from("08:00", "09:00"));
+    }
+
+    private void waitsForTable(Slot slot) {
+        ann.does(new LibraryCommand.JoinWaitlist(
+                ann.id(), Optional.of(TABLE), "", Optional.of(slot.start()), Optional.of(slot.end())));
+    }
+
+    private WaitlistEntry entry() {
+        return campus.library.state.waitlistOf(ann.id()).getFirst();
+    }
+
+    private Optional<Slot> offeredPeriod() {
+        return LibraryRules.offeredPeriod(campus.library.state, entry(), campus.library.now());
+    }
+}
