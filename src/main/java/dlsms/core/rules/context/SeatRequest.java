@@ -96,7 +96,6 @@ public record SeatRequest(
         if (!path.countsOtherReservations() || context.actor().isStaff()) {
             return List.of();
         }
-
         boolean needsReservations = rules.has(BookingRule.OPEN_RESERVATIONS_MAX)
                 || rules.has(BookingRule.SEATS_AT_A_TIME_MAX)
                 || UsageLimits.hasUsageLimit(rules)

@@ -321,11 +321,10 @@ public final class DailyDraw {
 
     private DrawPriority priorityAfter(DrawEntry effectiveEntry, Outcome outcome) {
         DrawPriority before = priority(effectiveEntry);
-        return switch (outcome) {
-            case Outcome.ReservedSeveral(List<Reservation> won) -> priorityAfterWin(before, won.getFirst());
-            case Outcome.WaitlistJoined _ -> priorityAfterLoss(before, effectiveEntry);
-            default -> before;
-        };
+        if (outcome instanceof Outcome.ReservedSeveral(List<Reservation> won)) {
+            return priorityAfterWin(before, won.getFirst());
+        }
+        return outcome instanceof Outcome.WaitlistJoined ? priorityAfterLoss(before, effectiveEntry) : before;
     }
 
     private DrawPriority priorityAfterWin(DrawPriority before, Reservation won) {

@@ -62,7 +62,6 @@ public final class RepeatingDrawEntries {
                 .user(previousEntry.user())
                 .flatMap(user -> user.lifecycle().expiresAt());
         LocalDate previousDay = DrawEntryRules.requestedDay(context, previousEntry);
-
         for (int days = 1; days <= SKIPPED_DAYS_MAX; days++) {
             LocalDate day = previousDay.plusDays(days);
             Optional<DrawEntry> otherEntry = DrawEntryRules.findEntryForDay(context, previousEntry.user(), day)

@@ -80,7 +80,7 @@ public final class GuestChecks {
                                 : attempt.addedSlot());
     }
 
-    /** Refuses a guest who has another meeting at the same time.  */
+    /** Refuses a guest who has another meeting at the same time. */
     static Optional<Outcome.Rejected> checkNoOtherMeeting(BookingAttempt attempt) {
         LibraryState state = attempt.context().state();
         Stream<Reservation> hostedMeetings = state.reservationsOf(attempt.user()).stream()

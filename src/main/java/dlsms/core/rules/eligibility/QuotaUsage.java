@@ -1,5 +1,7 @@
 package dlsms.core.rules.eligibility;
 
+import static dlsms.core.rules.context.Versioned.always;
+
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.PeriodUsage;
 import dlsms.core.model.QuotaCharge;
@@ -12,6 +14,7 @@ import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.BookingAttempt;
 import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.Versioned;
 import dlsms.core.rules.penalties.Consequence;
 import dlsms.core.rules.penalties.Excuses;
 import java.util.ArrayList;
@@ -34,33 +37,36 @@ final class QuotaUsage {
         SPLIT_AT_BOUNDS,
         /** The time of each reservation is rounded down to whole minutes. */
         WHOLE_MINUTES,
-        /** The parts of a stay count as one reservation, and an excuse for one part covers them all. */
+        /**
+         * The parts of a stay count as one reservation, and an excuse for one part covers them all. The account's
+         * totals don't record stays, so they can't be counted this way.
+         */
         BY_STAY,
         /** A reservation counts only if the rules for its own day and seat have a quota for the period. */
         NEEDS_OWN_QUOTA
     }
 
-    /** The ways in which reservations are counted. A released row never changes without a {@link Behaviour}. */
+    /** The ways in which reservations are counted. */
     private enum Counting {
         /** Towards a day, from the open and finished reservations in memory. */
-        DAY(Trait.SPLIT_AT_BOUNDS, Trait.BY_STAY),
+        DAY(always(Trait.SPLIT_AT_BOUNDS, Trait.BY_STAY)),
         /** Towards a week, month or term, while the reservation is open. */
-        OPEN(Trait.WHOLE_MINUTES),
+        OPEN(always(Trait.WHOLE_MINUTES)),
         /** Towards a week, month or term, when the reservation finishes and is added to the account's totals. */
-        FINISHED(Trait.WHOLE_MINUTES, Trait.NEEDS_OWN_QUOTA);
+        FINISHED(always(Trait.WHOLE_MINUTES, Trait.NEEDS_OWN_QUOTA));
 
-        private final List<Trait> traits;
+        private final Versioned<Trait> traits;
 
-        Counting(Trait... traits) {
-            this.traits = List.of(traits);
+        Counting(Versioned<Trait> traits) {
+            this.traits = traits;
         }
 
         static Counting ofMemory(QuotaWindow window) {
             return window.kind().isEmpty() ? DAY : OPEN;
         }
 
-        boolean has(Trait trait) {
-            return traits.contains(trait);
+        boolean has(RuleContext context, Trait trait) {
+            return traits.contains(context, trait);
         }
     }
 
@@ -73,26 +79,28 @@ final class QuotaUsage {
 
     /** Returns the time that the user would have used in the window if the request were accepted. */
     static long microsWithRequest(BookingAttempt attempt, QuotaWindow window) {
+        RuleContext context = attempt.context();
         BookingRule limit = window.minutesRule();
         Counting counting = Counting.ofMemory(window);
-        long total = micros(counting, window, QuotaExemptions.countedSlot(attempt))
+        long total = micros(context, counting, window, QuotaExemptions.countedSlot(attempt))
                 + Micros.ofMinutes(storedTotal(attempt, limit, window).minutes());
         for (LiveReservation each : countedReservations(attempt, limit, window)) {
-            total += micros(counting, window, each.countedStart(), each.end());
+            total += micros(context, counting, window, each.countedStart(), each.end());
         }
         for (QuotaCharge each : countedCharges(attempt, limit, window)) {
-            total += micros(counting, window, each.slot());
+            total += micros(context, counting, window, each.slot());
         }
         return total;
     }
 
     /** Returns the number of the user's reservations in the window, without the request and its stay. */
     static int otherReservations(BookingAttempt attempt, QuotaWindow window) {
+        RuleContext context = attempt.context();
         BookingRule limit = window.reservationsRule();
         List<LiveReservation> reservations = countedReservations(attempt, limit, window);
-        int inMemory = Counting.ofMemory(window).has(Trait.BY_STAY)
+        int inMemory = Counting.ofMemory(window).has(context, Trait.BY_STAY)
                 ? countOtherStays(attempt, reservations)
-                : countUnexcused(attempt.context(), reservations);
+                : countUnexcused(context, reservations);
         int stored = storedTotal(attempt, limit, window).reservations() - (isStayInTotals(attempt, window) ? 1 : 0);
         return inMemory + stored + countChargedStays(attempt, countedCharges(attempt, limit, window));
     }
@@ -108,7 +116,7 @@ final class QuotaUsage {
         if (!counts(context, Counting.FINISHED, window, each)) {
             return Optional.empty();
         }
-        long micros = micros(Counting.FINISHED, window, each.countedStart(), each.end());
+        long micros = micros(context, Counting.FINISHED, window, each.countedStart(), each.end());
         return Optional.of(new PeriodUsage.Amount(
                 (int) (micros / MINUTE_MICROS), isContinued || isExcused(context, each) ? 0 : 1));
     }
@@ -126,11 +134,12 @@ final class QuotaUsage {
 
     private static List<LiveReservation> countedReservations(
             BookingAttempt attempt, BookingRule limit, QuotaWindow window) {
+        RuleContext context = attempt.context();
         Counting counting = Counting.ofMemory(window);
         List<LiveReservation> counted = new ArrayList<>();
         for (LiveReservation each : attempt.reservationsCountedFor(limit)) {
-            if (isInWindow(counting, window, each.start(), each.end())
-                    && counts(attempt.context(), counting, window, each)) {
+            if (isInWindow(context, counting, window, each.start(), each.end())
+                    && counts(context, counting, window, each)) {
                 counted.add(each);
             }
         }
@@ -146,7 +155,8 @@ final class QuotaUsage {
         };
         return isCountedThisWay
                 && !each.isUncounted()
-                && (!counting.has(Trait.NEEDS_OWN_QUOTA) || window.isLimitedBy(context.rules(each.toReservation())));
+                && (!counting.has(context, Trait.NEEDS_OWN_QUOTA)
+                        || window.isLimitedBy(context.rules(each.toReservation())));
     }
 
     /** A reservation that ended over a day ago may have been evicted from memory, so it must never count from there. */
@@ -154,23 +164,24 @@ final class QuotaUsage {
         return each.end() > Micros.of(context.now()) - DAY_MICROS;
     }
 
-    private static boolean isInWindow(Counting counting, QuotaWindow window, long start, long end) {
+    private static boolean isInWindow(
+            RuleContext context, Counting counting, QuotaWindow window, long start, long end) {
         long from = Micros.of(window.time().start());
         return start < Micros.of(window.time().end())
-                && (counting.has(Trait.SPLIT_AT_BOUNDS) ? from < end : from <= start);
+                && (counting.has(context, Trait.SPLIT_AT_BOUNDS) ? from < end : from <= start);
     }
 
-    private static long micros(Counting counting, QuotaWindow window, Slot slot) {
-        return micros(counting, window, Micros.of(slot.start()), Micros.of(slot.end()));
+    private static long micros(RuleContext context, Counting counting, QuotaWindow window, Slot slot) {
+        return micros(context, counting, window, Micros.of(slot.start()), Micros.of(slot.end()));
     }
 
     /** Returns how much of a period of use counts in the window. */
-    private static long micros(Counting counting, QuotaWindow window, long start, long end) {
+    private static long micros(RuleContext context, Counting counting, QuotaWindow window, long start, long end) {
         Slot time = window.time();
-        long length = counting.has(Trait.SPLIT_AT_BOUNDS)
+        long length = counting.has(context, Trait.SPLIT_AT_BOUNDS)
                 ? Math.max(0, Math.min(end, Micros.of(time.end())) - Math.max(start, Micros.of(time.start())))
                 : end - start;
-        return counting.has(Trait.WHOLE_MINUTES) ? length - length % MINUTE_MICROS : length;
+        return counting.has(context, Trait.WHOLE_MINUTES) ? length - length % MINUTE_MICROS : length;
     }
 
     /** Returns whether the reservation doesn't count towards the number of reservations. Its time still counts. */
@@ -202,12 +213,14 @@ final class QuotaUsage {
     }
 
     private static List<QuotaCharge> countedCharges(BookingAttempt attempt, BookingRule limit, QuotaWindow window) {
+        RuleContext context = attempt.context();
         List<QuotaCharge> charges = QuotaChargeRules.chargesCountedFor(attempt, limit);
         Counting counting = Counting.ofMemory(window);
         return charges.isEmpty()
                 ? charges
                 : charges.stream()
                         .filter(each -> isInWindow(
+                                context,
                                 counting,
                                 window,
                                 Micros.of(each.slot().start()),

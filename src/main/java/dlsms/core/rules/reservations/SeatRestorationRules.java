@@ -77,7 +77,6 @@ final class SeatRestorationRules {
     private static Optional<Reservation> tryRestore(
             RuleContext context, Arrival arrival, Reservation original, SeatRequest request) {
         Slot remainder = request.slot();
-
         boolean canRestore = !context.state()
                         .accounts()
                         .getOrPlaceholder(original.user())

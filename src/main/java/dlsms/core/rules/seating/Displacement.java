@@ -167,7 +167,6 @@ public final class Displacement {
             }
         }
         for (Reservation each : zoneChangedReservations) {
-
             events.add(LibraryEvent.Changed.updated(
                     Cause.TIME_ZONE_CHANGED, each, Interruptions.afterTimeZoneChange(each)));
         }

@@ -1,5 +1,7 @@
 package dlsms.core.rules.waitlist;
 
+import static dlsms.core.rules.context.Versioned.always;
+
 import dlsms.core.hours.Hours;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
@@ -19,6 +21,7 @@ import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.Versioned;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -45,7 +48,8 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
     enum Timing {
         /**
          * While the command is decided, by its call of {@link OfferRules#offerAtOnce}. The released levels depend on
-         * this order of events. Closures, loans and imports make no such call.
+         * this order of events. Nobody makes that call for what a closure or a loan displaces or withdraws, for a seat
+         * that an import or a loan reopens, for a withdrawn import, or for an entry whose own period is over.
          */
         AT_ONCE,
         /** After the decision's events have been applied, by {@link OfferRules#offerAfterwards}. */
@@ -55,31 +59,31 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
 
     /**
      * Why time has become free, and when the entries without a period are offered it. Entries with a period are always
-     * offered it afterwards. A released row never changes without a {@link Behaviour}.
+     * offered it afterwards.
      *
      * <p>The end of a closure has no event and no row, so it is offered to nobody.
      */
     enum Source {
         /** A reservation was cancelled, missed, moved, shortened or checked out. */
-        RESERVATION_GIVEN_UP(Timing.AT_ONCE),
+        RESERVATION_GIVEN_UP(always(Timing.AT_ONCE)),
         /** A reservation has reached its end. */
-        RESERVATION_OVER(Timing.NEVER),
+        RESERVATION_OVER(always(Timing.NEVER)),
         /** A reservation that was checked in early has ended or become shorter before its start. */
-        EARLY_CHECK_IN_ENDED(Timing.NEVER),
+        EARLY_CHECK_IN_ENDED(always(Timing.NEVER)),
         /** An offer has expired, or was accepted, declined or withdrawn. */
-        OFFER_ENDED(Timing.AT_ONCE),
+        OFFER_ENDED(always(Timing.AT_ONCE)),
         /** Staff have opened a closed seat. */
-        SEAT_REOPENED(Timing.AT_ONCE),
+        SEAT_REOPENED(always(Timing.AT_ONCE)),
         /** The report of a problem with the seat has been closed. */
-        REPORT_ENDED(Timing.AFTERWARDS),
+        REPORT_ENDED(always(Timing.AFTERWARDS)),
         /** A seat was added, or changed in any other way. */
-        SEAT_CHANGED(Timing.NEVER),
-        HOURS_CHANGED(Timing.NEVER),
-        RULES_CHANGED(Timing.NEVER);
+        SEAT_CHANGED(always(Timing.NEVER)),
+        HOURS_CHANGED(always(Timing.NEVER)),
+        RULES_CHANGED(always(Timing.NEVER));
 
-        private final Timing timingWithoutPeriod;
+        private final Versioned<Timing> timingWithoutPeriod;
 
-        Source(Timing timingWithoutPeriod) {
+        Source(Versioned<Timing> timingWithoutPeriod) {
             this.timingWithoutPeriod = timingWithoutPeriod;
         }
     }
@@ -105,8 +109,8 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
     }
 
     /** Returns whether the entries without a period are offered this time at the given point. */
-    boolean isOffered(Timing timing) {
-        return source.timingWithoutPeriod == timing;
+    boolean isOffered(RuleContext context, Timing timing) {
+        return source.timingWithoutPeriod.contains(context, timing);
     }
 
     private static List<FreedTime> ofReservation(RuleContext context, LibraryEvent.Changed changed) {

@@ -65,7 +65,7 @@ public final class OfferRules {
         }
         List<LibraryEvent> offers = new ArrayList<>();
         for (FreedTime freed : FreedTime.of(context, event)) {
-            if (freed.isOffered(FreedTime.Timing.AT_ONCE)) {
+            if (freed.isOffered(context, FreedTime.Timing.AT_ONCE)) {
                 for (Slot part : partial.unreservedParts(freed.seat().id(), freed.slot())) {
                     offers.addAll(offerIfFree(context, freed, context.remainingSlot(part), partial));
                 }
@@ -101,7 +101,7 @@ public final class OfferRules {
             return;
         }
         for (FreedTime freed : FreedTime.of(context, event)) {
-            if (freed.isOffered(FreedTime.Timing.AFTERWARDS)) {
+            if (freed.isOffered(context, FreedTime.Timing.AFTERWARDS)) {
                 Seat seat = context.state().seat(freed.seat().id()).orElseThrow();
                 for (Instant start : gapStarts(context, seat, context.remainingSlot(freed.slot()))) {
                     Slot gap = FreedTime.gapFrom(context, seat, start);
