@@ -231,10 +231,11 @@ final class LinkPlanner {
         }
         Optional<Slot> slot = linkedAction.slot();
         if (dryRun.command() instanceof LibraryCommand.Reserve reserve) {
-            slot = Optional.of(
-                    LibraryRules.resultOfAccepting(state, actor, now, reserve) instanceof OfferResult.Move move
-                            ? move.period()
-                            : reserve.slot());
+            slot = switch (LibraryRules.resultOfAccepting(state, actor, now, reserve)) {
+                case OfferResult.NewReservation created -> Optional.of(created.period());
+                case OfferResult.Move move -> Optional.of(move.period());
+                case OfferResult.Unusable _ -> Optional.of(reserve.slot());
+            };
         } else if (dryRun.command() instanceof LibraryCommand.ChangeEnd change) {
             slot = slot.map(before -> new Slot(before.start(), change.end()));
         }

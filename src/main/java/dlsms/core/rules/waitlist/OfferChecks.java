@@ -108,8 +108,8 @@ public final class OfferChecks {
     }
 
     /**
-     * Returns the period that the user gets by accepting the entry's offer. Returns empty if the entry has no offer, or
-     * if the period depends on a length that the user has yet to choose.
+     * Returns the period that the user gets by accepting the entry's offer. Returns empty if the entry has no usable
+     * offer, or if the period depends on a length that the user has yet to choose.
      *
      * @param accept returns the result of a command from the entry's user
      */
@@ -124,16 +124,15 @@ public final class OfferChecks {
                 context, seat, entry, context.remainingSlot(offer.get().slot()));
         var party = new PartyRequest(
                 entry.requirements().map(SeatRequirements::people).orElse(1), List.of());
-        if (!(accept.apply(new LibraryCommand.Reserve(entry.user(), seat.id(), slot, false, party))
-                instanceof OfferResult.Move move)) {
-            return entry.requestedPeriod();
-        }
-        if (move.isUpcoming()) {
-            return entry.requestedPeriod().map(requested -> requested.union(move.period()));
-        }
-        // The move takes effect at once. The time of the offer says so, and doesn't change with each read.
-        return Optional.of(
-                new Slot(entry.notified().orElseThrow(), move.period().end()));
+        return switch (accept.apply(new LibraryCommand.Reserve(entry.user(), seat.id(), slot, false, party))) {
+            case OfferResult.NewReservation _ -> entry.requestedPeriod();
+            case OfferResult.Move move
+            when move.isUpcoming() -> entry.requestedPeriod().map(move.period()::union);
+            // Starts with the offer instead of now, so that the result doesn't change with each read.
+            case OfferResult.Move move ->
+                Optional.of(move.reservation().slot().from(entry.notified().orElseThrow()));
+            case OfferResult.Unusable _ -> Optional.empty();
+        };
     }
 
     private static boolean isOffered(RuleContext context, LibraryCommand.Reserve command) {

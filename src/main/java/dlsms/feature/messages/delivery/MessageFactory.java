@@ -7,6 +7,7 @@ import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.MessageQueue;
@@ -15,6 +16,7 @@ import dlsms.core.model.value.Level;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.rules.LibraryRules;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -189,9 +192,16 @@ public final class MessageFactory {
 
     /**
      * Like {@link #refresh}, but also updates an invitation or approval request to the current version of its
-     * reservation. Used only for messages to people; webhooks get the reservation as it was at the time of the notice.
+     * reservation, and names the period that an offer gives. Used only for messages to people; webhooks get the
+     * reservation as it was at the time of the notice, and the period that the user asked for.
      */
     Optional<PersonalNotice> refreshForUser(PersonalNotice notice) {
+        if (notice.kind() == PersonalNotice.Kind.SEAT_FREE) {
+            return refreshFreeSeat(
+                    notice,
+                    entry -> LibraryRules.offeredPeriod(state, entry, notice.time())
+                            .or(entry::requestedPeriod));
+        }
         return OpenRequests.isRequest(notice) ? OpenRequests.refresh(state, notice) : refresh(notice);
     }
 
@@ -201,7 +211,7 @@ public final class MessageFactory {
      */
     Optional<PersonalNotice> refresh(PersonalNotice notice) {
         return switch (notice.kind()) {
-            case SEAT_FREE -> refreshFreeSeat(notice);
+            case SEAT_FREE -> refreshFreeSeat(notice, WaitlistEntry::requestedPeriod);
             case CHECK_IN_SOON -> keepIfUnchanged(notice, Reservation.Status.CONFIRMED);
             case ENDS_SOON, CLOSES_SOON ->
                 keepIfUnchanged(notice, Reservation.Status.CHECKED_IN).map(this::adjustForClosingTime);
@@ -245,7 +255,8 @@ public final class MessageFactory {
         return notice.withKind(staysOpen ? PersonalNotice.Kind.ENDS_SOON : PersonalNotice.Kind.CLOSES_SOON);
     }
 
-    private Optional<PersonalNotice> refreshFreeSeat(PersonalNotice notice) {
+    private Optional<PersonalNotice> refreshFreeSeat(
+            PersonalNotice notice, Function<WaitlistEntry, Optional<Slot>> periodOf) {
         SeatId seat = notice.seat().orElseThrow();
         return state.waitlistOf(notice.user()).stream()
                 .filter(entry -> entry.notified().isPresent())
@@ -258,10 +269,7 @@ public final class MessageFactory {
                     PersonalNotice offered = entry.offer()
                             .map(offer -> notice.withUntil(offer.until()))
                             .orElse(notice);
-                    return LibraryRules.offeredPeriod(state, entry, notice.time())
-                            .or(entry::requestedPeriod)
-                            .map(offered::withPeriod)
-                            .orElse(offered);
+                    return periodOf.apply(entry).map(offered::withPeriod).orElse(offered);
                 });
     }
 

@@ -48,6 +48,18 @@ class OfferChecksTest {
     }
 
     @Test
+    void reservationThatWasCheckedInEarlyKeepsItsStart() {
+        campus.sets("{seats_at_a_time_max: 1, hold_minutes: 15, check_in_early_minutes: 15}");
+        Reservation own = accepted(ann.reserves(DESK, campus.from("08:10", "12:00")));
+        ann.checksIn(own);
+        Slot wanted = campus.from("08:10", "13:00");
+        waitsForTable(wanted);
+
+        assertThat(offeredPeriod()).contains(own.slot());
+        assertThat(accepted(ann.reserves(TABLE, wanted)).slot()).isEqualTo(own.slot());
+    }
+
+    @Test
     void upcomingReservationCoversBothPeriods() {
         accepted(ann.reserves(DESK, campus.from("11:00", "14:00")));
         Slot wanted = campus.from("10:00", "12:00");
