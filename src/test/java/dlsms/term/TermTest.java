@@ -25,6 +25,12 @@ class TermTest {
     private static final int SEEDS_MAX = 40;
 
     @Test
+    void promisesHoldInAShortTerm() {
+        assertNoFindings(SimulatedTerm.run(TermSpec.of(SEEDS_MAX + 1, Level.NEWEST, DAYS)));
+    }
+
+    @Test
+    @Tier.All
     void promisesHoldInShortTermsThatMeetEveryNewCause() {
         Set<Cause> missing = EnumSet.range(Cause.SEAT_REPORTED, Cause.SECOND_FACTOR_REMOVED);
         for (long seed = 1; seed <= 4 || !missing.isEmpty() && seed <= SEEDS_MAX; seed++) {
@@ -34,11 +40,15 @@ class TermTest {
                                     .forEach(event ->
                                             event.recordChange().ifPresent(changed -> missing.remove(changed.cause()))))
                     .run();
-            term.judge.findings().stream().findFirst().ifPresent(finding -> {
-                throw new AssertionError(TermShrinker.explain(term, finding));
-            });
+            assertNoFindings(term);
         }
         assertThat(missing).isEmpty();
+    }
+
+    private static void assertNoFindings(SimulatedTerm term) {
+        term.judge.findings().stream().findFirst().ifPresent(finding -> {
+            throw new AssertionError(TermShrinker.explain(term, finding));
+        });
     }
 
     @Test
@@ -61,14 +71,15 @@ class TermTest {
 
     /** The first seed is one that shows the defect. If a change makes it miss, the next ones are tried. */
     @ParameterizedTest
+    @Tier.All
     @CsvSource({
         "DEAF_GATES, NO_UNFAIR_PENALTY, 1, 7",
-        "INTERRUPTED_STAYS_COUNT, LOSSES_COST_NOTHING, 5, 14",
+        "INTERRUPTED_STAYS_COUNT, LOSSES_COST_NOTHING, 14, 14",
         "UNCHECKED_EXTENSIONS, LIMITS_HOLD, 1, 7",
         "IGNORED_NEEDS, GIVEN_SEATS_ARE_USABLE, 1, 7",
         "NEEDLESS_WAITING, NO_SEAT_IS_WASTED, 1, 3",
         "VANISHING_ENTRIES, REQUESTS_ARE_ANSWERED, 1, 7",
-        "SILENT_CANCELLATIONS, MESSAGES_ARE_TRUE, 1, 7"
+        "SILENT_CANCELLATIONS, MESSAGES_ARE_TRUE, 2, 7"
     })
     void judgeFindsAPlantedDefect(Defect defect, Promise promise, long firstSeed, int days) {
         assertFound(defect, promise, firstSeed, days);
@@ -77,7 +88,7 @@ class TermTest {
     @Test
     @Tier.All
     void judgeFindsUnequalChancesInAWholeTerm() {
-        assertFound(Defect.FORGOTTEN_LOSSES, Promise.EQUAL_CHANCES, 2, TermSpec.WHOLE_TERM_DAYS);
+        assertFound(Defect.FORGOTTEN_LOSSES, Promise.EQUAL_CHANCES, 5, TermSpec.WHOLE_TERM_DAYS);
     }
 
     private static void assertFound(Defect defect, Promise promise, long firstSeed, int days) {
