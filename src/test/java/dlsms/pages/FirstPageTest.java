@@ -1,5 +1,6 @@
 package dlsms.pages;
 
+import static dlsms.http.WebNode.ALICE;
 import static dlsms.http.WebNode.BOB;
 import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -173,6 +175,24 @@ class FirstPageTest {
         browser.press(".offer button.main");
         browser.await(".mine", "Check in by");
         assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void offerToASeatedStudentNamesTheEndThatAcceptingGives() {
+        node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"hold_minutes\":10,\"seats_at_a_time_max\":1}"));
+        Instant now = node.testNode.clock.now();
+        Instant end = now.plusSeconds(3_600);
+        node.send(post(node.by(ALICE, "/v1/seats/1:sitDown"), "{\"end_time\":\"" + end + "\"}"));
+        String wanted = "{\"seat_id\":2,\"desired_time\":\"%s\",\"desired_end_time\":\"%s\"}";
+        node.send(post(node.by(ALICE, "/v1/waitlist"), wanted.formatted(now, now.plusSeconds(4 * 3_600))));
+        String endOnPage = DateTimeFormatter.ofPattern("H:mm").format(end.atZone(ZoneOffset.UTC));
+
+        signIn();
+        browser.await(".offer h2", endOnPage);
+        browser.picture(PICTURES.resolve("offered-move.png"));
+        browser.press(".offer button.main");
+        browser.await(".mine h2", "Seat 2");
+        browser.await(".mine", endOnPage);
     }
 
     @Test

@@ -213,6 +213,24 @@ class MessagesOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void entryAndLinkNameThePeriodOfAReservationThatAnOfferMoves() {
+        node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"hold_minutes\":10,\"seats_at_a_time_max\":1}"));
+        Instant from = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        Instant until = from.plus(Duration.ofHours(3));
+        reserve(BOB, from, until);
+        String wanted = "{\"seat_id\":4,\"desired_time\":\"%s\",\"desired_end_time\":\"%s\"}"
+                .formatted(from, from.plus(Duration.ofHours(1)));
+
+        JsonObject entry = json(node.send(post(node.by(BOB, "/v1/waitlist"), wanted)));
+        String take =
+                link(Action.TAKE_SEAT, 4, Instant.parse(entry.get("create_time").getAsString()));
+
+        assertThat(entry.get("offered_start_time").getAsString()).isEqualTo(from.toString());
+        assertThat(entry.get("offered_end_time").getAsString()).isEqualTo(until.toString());
+        assertThat(preview(take).get("end_time").getAsString()).isEqualTo(until.toString());
+    }
+
+    @Test
     void linkActsOnTheCurrentReservationOfItsStay() {
         Instant from = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
         Instant until = from.plus(Duration.ofHours(2));

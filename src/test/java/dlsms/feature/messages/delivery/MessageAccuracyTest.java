@@ -18,6 +18,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.state.MessageQueue;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.messages.text.MessageText;
@@ -29,6 +30,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -90,6 +92,29 @@ class MessageAccuracyTest extends MessageProducerFixture {
         offerToBen();
         does(Actor.SYSTEM, new LibraryCommand.ChangeUser(BEN, UserChange.NONE.withBlocked(Optional.of(true))));
         assertThat(kindsFor(BEN)).containsExactly(PersonalNotice.Kind.SEAT_FREE, PersonalNotice.Kind.BLOCKED);
+    }
+
+    @Test
+    void offerNamesThePeriodThatItGivesButWebhooksKeepTheRequestedOne() {
+        var rules = Map.of(BookingRule.OFFER_MINUTES, 15, BookingRule.SEATS_AT_A_TIME_MAX, 1);
+        does(Actor.SYSTEM, new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(rules)));
+        does(student(BEN), new LibraryCommand.Reserve(BEN, new SeatId(8), new Slot(inHours(3), inHours(5))));
+        var wanted = new Slot(inHours(2), inHours(4));
+        switchOn();
+        does(
+                student(BEN),
+                new LibraryCommand.JoinWaitlist(
+                        BEN, Optional.of(SEAT), "", Optional.of(wanted.start()), Optional.of(wanted.end())));
+        awaitLetters(PersonalNotice.Kind.SEAT_FREE);
+
+        PersonalNotice mailed = mail.letters.getFirst().notice();
+        Optional<PersonalNotice> forWebhooks = MessageDispatcher.valueOrThrow(node.gateway
+                .read(
+                        Call.bySystem("", Duration.ofSeconds(20)),
+                        state -> new MessageFactory(state, Set.of()).refresh(mailed))
+                .join());
+        assertThat(mailed.period()).contains(new Slot(inHours(2), inHours(5)));
+        assertThat(forWebhooks.flatMap(PersonalNotice::period)).contains(wanted);
     }
 
     @ParameterizedTest
