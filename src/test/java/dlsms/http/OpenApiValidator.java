@@ -10,14 +10,26 @@ import com.google.gson.JsonPrimitive;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Validates responses against the OpenAPI document. */
 final class OpenApiValidator {
 
     static final JsonObject DOCUMENT = JsonParser.parseString(OpenApi.text()).getAsJsonObject();
+
+    /** Ordered by the number of parameters, so that the first match is the most specific one. */
+    private static final List<PathItem> PATHS = DOCUMENT.getAsJsonObject("paths").entrySet().stream()
+            .sorted(Comparator.comparing(each -> each.getKey().split("\\{").length))
+            .map(each -> new PathItem(
+                    Pattern.compile(each.getKey().replaceAll("\\{[a-z_]+}", "[^/:]+") + "/?"),
+                    each.getValue().getAsJsonObject()))
+            .toList();
+
+    private record PathItem(Pattern pattern, JsonObject operations) {}
 
     private OpenApiValidator() {}
 
@@ -44,11 +56,10 @@ final class OpenApiValidator {
     }
 
     static Optional<JsonObject> operation(String verb, String path) {
-        return DOCUMENT.getAsJsonObject("paths").entrySet().stream()
-                .filter(each -> path.matches(each.getKey().replaceAll("\\{[a-z_]+}", "[^/:]+") + "/?"))
-                .min(Comparator.comparing(
-                        (Map.Entry<String, JsonElement> each) -> each.getKey().split("\\{").length))
-                .map(each -> each.getValue().getAsJsonObject().getAsJsonObject(verb.toLowerCase(Locale.ROOT)));
+        return PATHS.stream()
+                .filter(each -> each.pattern().matcher(path).matches())
+                .findFirst()
+                .map(each -> each.operations().getAsJsonObject(verb.toLowerCase(Locale.ROOT)));
     }
 
     static JsonObject resolve(JsonObject schema) {
