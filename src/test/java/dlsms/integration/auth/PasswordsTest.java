@@ -43,7 +43,8 @@ class PasswordsTest {
         byte[] secret = new byte[32];
         byte[] salt = Passwords.deriveSalt(secret, "S1", "request-1");
 
-        assertThat(hash("correct horse", Optional.of(salt))).isEqualTo(hash("correct horse", Optional.of(salt)));
+        assertThat(cheapHash("correct horse", Optional.of(salt)))
+                .isEqualTo(cheapHash("correct horse", Optional.of(salt)));
         assertThat(salt).isNotEqualTo(Passwords.deriveSalt(secret, "S2", "request-1"));
         assertThat(salt).isNotEqualTo(Passwords.deriveSalt(secret, "S1", "request-2"));
         assertThat(salt).isNotEqualTo(Passwords.deriveSalt(new byte[] {1}, "S1", "request-1"));
@@ -61,7 +62,7 @@ class PasswordsTest {
     @Test
     void emptyOrOverlongPasswordDoesNotMatch() {
         String long72 = "x".repeat(72);
-        String hash = hash(long72, Optional.empty());
+        String hash = cheapHash(long72, Optional.empty());
 
         assertThat(matches(long72, Optional.of(hash))).isTrue();
         assertThat(matches(long72 + "y", Optional.of(hash))).isFalse();
@@ -118,8 +119,18 @@ class PasswordsTest {
     }
 
     private String hash(String password, Optional<byte[]> repeatable) {
-        return passwords
-                .hash(Passwords.Lane.FIRST, password, repeatable)
+        return hash(passwords, password, repeatable);
+    }
+
+    /** A hash contains its cost factor, so checking this one is cheap too. */
+    private static String cheapHash(String password, Optional<byte[]> repeatable) {
+        try (Passwords fast = FastPasswords.pool()) {
+            return hash(fast, password, repeatable);
+        }
+    }
+
+    private static String hash(Passwords pool, String password, Optional<byte[]> repeatable) {
+        return pool.hash(Passwords.Lane.FIRST, password, repeatable)
                 .orElseThrow()
                 .join();
     }

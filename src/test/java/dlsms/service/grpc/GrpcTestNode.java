@@ -8,6 +8,7 @@ import dlsms.engine.transport.IoLoop;
 import dlsms.feature.account.Access;
 import dlsms.feature.cluster.Backups;
 import dlsms.feature.seats.SeatFeed;
+import dlsms.integration.auth.FastPasswords;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.Tokens;
 import dlsms.net.gate.Gate;
@@ -51,7 +52,7 @@ public final class GrpcTestNode implements AutoCloseable {
     public final AtomicReference<Runnable> onBackupOpen = new AtomicReference<>(() -> {});
 
     private final SeatFeed feed;
-    private final Passwords passwords = new Passwords(1);
+    private final Passwords passwords = FastPasswords.pool();
     private final IoLoop io = new IoLoop();
     private final Server server;
     private final ManagedChannel channel;
