@@ -222,6 +222,8 @@ class DailyChecksTest {
         private final String name;
         private final HealthHistory history = new HealthHistory();
         private final DailyChecks checks;
+        private Health sent = Health.UNKNOWN;
+        private Health received = Health.UNKNOWN;
 
         Node(String name, Path data, Optional<DailyChecks.Operator> operator) {
             this.name = name;
@@ -244,10 +246,18 @@ class DailyChecksTest {
         @Override
         public SortedMap<String, Health> fetchPeerHealth() {
             var records = new TreeMap<String, Health>();
-            running.forEach((peer, node) ->
-                    records.put(peer, DoctorProtos.decodeHealth(DoctorProtos.encodeHealth(node.history.current()))));
+            running.forEach((peer, node) -> records.put(peer, node.healthAsReceived()));
             records.remove(name);
             return records;
+        }
+
+        /** Peers fetch the record every minute, but it rarely changes, so it is encoded only after a change. */
+        private Health healthAsReceived() {
+            if (!history.current().equals(sent)) {
+                sent = history.current();
+                received = DoctorProtos.decodeHealth(DoctorProtos.encodeHealth(sent));
+            }
+            return received;
         }
 
         @Override
