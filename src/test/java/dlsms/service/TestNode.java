@@ -35,6 +35,7 @@ import dlsms.feature.cluster.Bootstrap;
 import dlsms.feature.cluster.ExpiryScheduler;
 import dlsms.feature.cluster.LevelRaiser;
 import dlsms.feature.cluster.OperatorServices;
+import dlsms.feature.cluster.SampleDataLoader;
 import dlsms.feature.imports.Imports;
 import dlsms.feature.imports.hours.HoursImports;
 import dlsms.feature.imports.table.ImportQueue;
@@ -210,6 +211,13 @@ public final class TestNode implements AutoCloseable {
 
     /** Starts a leader with the sample data and the newest level. */
     public static TestNode withSampleData(Path folder) {
+        TestNode node = withInitialData(folder, new Bootstrap.InitialData(false, Optional.empty()));
+        SampleDataLoader.addMissing(node.gateway);
+        return raiseToNewest(node);
+    }
+
+    /** Like {@link #withSampleData}, but slower, because {@link Bootstrap} adds the data as it does in production. */
+    public static TestNode bootstrappedWithSampleData(Path folder) {
         return raiseToNewest(atFirstLevel(folder));
     }
 

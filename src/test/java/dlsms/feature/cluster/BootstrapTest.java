@@ -37,7 +37,7 @@ class BootstrapTest {
 
     @Test
     void sampleDataHasTheSpecifiedSeats() {
-        try (var one = TestNode.withSampleData(folder)) {
+        try (var one = TestNode.bootstrappedWithSampleData(folder)) {
             List<Seat> seats = seats(one);
 
             assertThat(seats).hasSize(50);
@@ -54,7 +54,7 @@ class BootstrapTest {
 
     @Test
     void sampleUsersAreNumberedFromOne() {
-        try (var one = TestNode.withSampleData(folder)) {
+        try (var one = TestNode.bootstrappedWithSampleData(folder)) {
             Optional<User> last = user(one, "S2021010");
 
             assertThat(last).map(User::id).contains(new UserId(10));
@@ -67,11 +67,11 @@ class BootstrapTest {
     void restartAddsNoFurtherSampleData() {
         long index;
         String cluster;
-        try (var one = TestNode.withSampleData(folder)) {
+        try (var one = TestNode.bootstrappedWithSampleData(folder)) {
             index = one.gateway.appliedIndex();
             cluster = clusterId(one);
         }
-        try (var one = TestNode.withSampleData(folder)) {
+        try (var one = TestNode.bootstrappedWithSampleData(folder)) {
             assertThat(seats(one)).hasSize(50);
             assertThat(clusterId(one)).isEqualTo(cluster);
             // The only new entry is the new leader's first entry.
@@ -89,7 +89,7 @@ class BootstrapTest {
             propose(one, new LibraryCommand.Register("s77", "Ada", "$2b$12$hash", Role.STUDENT));
         }
         for (Path each : List.of(folder, other)) {
-            try (var one = TestNode.withSampleData(each)) {
+            try (var one = TestNode.bootstrappedWithSampleData(each)) {
                 assertThat(seats(one)).hasSizeLessThan(2);
                 assertThat(user(one, "S2021001")).isEmpty();
             }
@@ -98,11 +98,11 @@ class BootstrapTest {
 
     @Test
     void erasedSampleUsersAreNotRecreated() {
-        try (var one = TestNode.withSampleData(folder)) {
+        try (var one = TestNode.bootstrappedWithSampleData(folder)) {
             erase(one, 3);
             erase(one, 10);
         }
-        try (var one = TestNode.withSampleData(folder)) {
+        try (var one = TestNode.bootstrappedWithSampleData(folder)) {
             assertThat(user(one, "S2021003")).isEmpty();
             assertThat(user(one, "S2021010")).isEmpty();
             int accounts = ok(one.gateway.read(CALL, state -> state.users().size()));
@@ -124,7 +124,7 @@ class BootstrapTest {
             erase(one, 2);
         }
         for (Path each : List.of(folder, other)) {
-            try (var one = TestNode.withSampleData(each)) {
+            try (var one = TestNode.bootstrappedWithSampleData(each)) {
                 assertThat(seats(one)).hasSize(50);
                 assertThat(user(one, "S2021010")).isPresent();
                 assertThat(user(one, "S2021002").isPresent()).isEqualTo(each.equals(folder));
