@@ -41,6 +41,7 @@ class PageBundlesTest extends SingleNodeTestBase {
     @ParameterizedTest
     @ValueSource(
             strings = {"/", "/s/1", "/staff", "/hall", "/hall/here.html", "/hall/codes.html", "/draw", "/link.html"})
+    @SharedNode
     void onlyTheHtmlIsRevalidated(String page) {
         assertThat(caching(page)).isEqualTo("200 no-cache");
         assertThat(get(page).headers().firstValue("X-Accel-Expires")).contains("1");
@@ -51,6 +52,7 @@ class PageBundlesTest extends SingleNodeTestBase {
     }
 
     @Test
+    @SharedNode
     void fileOfAnotherBuildIsNotFound() {
         assertThat(links("/"))
                 .allSatisfy(link -> assertThat(caching(link.replaceFirst("/static/\\w+", "/static/" + "0".repeat(16))))

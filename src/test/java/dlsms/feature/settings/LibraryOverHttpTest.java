@@ -54,6 +54,7 @@ class LibraryOverHttpTest extends SingleNodeTestBase {
                 "{\"privacy_url\":\"http://a.example/\"}",
                 "{\"privacy_url\":\"https://a.example/ \"}"
             })
+    @SharedNode
     void invalidColoursLogosAndLinksAreRefused(String body) {
         assertThat(json(change(body)).get("reason").getAsString()).isEqualTo("BAD_VALUE");
     }
