@@ -2,6 +2,7 @@ package dlsms.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -152,6 +153,7 @@ class CommandLineTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "--help", "-h", "--version", "--help status", "seat --help", "seat list --help", "sttus"})
+    @Tier.All
     void lazyAndFullCommandLinesPrintTheSameOutput(String arguments) {
         String[] words = arguments.isEmpty() ? new String[0] : arguments.split(" ");
         int code = run(words);
@@ -176,6 +178,7 @@ class CommandLineTest {
         "reservation ca, cancel",
         "status --js, --json"
     })
+    @Tier.All
     void bashCompletesCommandsAndOptions(String typed, String completed) throws Exception {
         Path script = folder.resolve("completion");
         assertThat(run("completion", "bash")).isZero();

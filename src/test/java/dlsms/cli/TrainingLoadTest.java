@@ -10,6 +10,7 @@ import dlsms.server.NodeProcess;
 import dlsms.server.Server;
 import dlsms.server.config.NodeOption;
 import dlsms.server.config.ServerConfig;
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tier.All
 class TrainingLoadTest {
 
     private static final int ROUNDS = 5;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.service.grpc.Gzip;
+import dlsms.tier.Tier;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -149,6 +150,7 @@ class RequestVariantsTest {
     }
 
     @Test
+    @Tier.All
     void sizeLimitAppliesToTheDecompressedBody() {
         byte[] zeros = Gzip.compressed(new byte[200 * HttpPort.REQUEST_BYTES_MAX]);
         assertThat(zeros.length).isLessThan(HttpPort.REQUEST_BYTES_MAX);

@@ -3,6 +3,7 @@ package dlsms.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dlsms.tier.Tier;
 import dlsms.wire.library.OperationResponse;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -20,6 +21,7 @@ class OperatorCasesIT {
     static final ClusterExtension extension = ClusterExtension.ofNodes(5, "--sample-data");
 
     @Test
+    @Tier.All
     void newLeaderTakesOverAndAcceptsWritesWhenTheLeaderFails() {
         var cluster = extension.cluster();
         cluster.awaitLeader();
@@ -56,6 +58,7 @@ class OperatorCasesIT {
     }
 
     @Test
+    @Tier.All
     void clusterKeepsWorkingWithoutAFollowerWhichCatchesUpAfterItsRestart() {
         var cluster = extension.cluster();
         var leader = cluster.awaitLeader();

@@ -9,6 +9,7 @@ import dlsms.net.tls.CertificateAuthority;
 import dlsms.process.FreePorts;
 import dlsms.process.Tool;
 import dlsms.server.config.NodeOption;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code dlsms doctor} against real nodes, each with a different fault. */
+@Tier.All
 class DoctorTest {
 
     private static final Duration WAIT = Duration.ofSeconds(90);

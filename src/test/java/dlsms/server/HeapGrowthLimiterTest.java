@@ -2,6 +2,7 @@ package dlsms.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,7 @@ class HeapGrowthLimiterTest {
     }
 
     @Test
+    @Tier.All
     void oldGarbageDoesNotFillALargeHeap() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Process process = new ProcessBuilder(

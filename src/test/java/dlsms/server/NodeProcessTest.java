@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.storage.ChildProcess;
 import dlsms.server.exit.ExitCode;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a node's process doesn't outlive an error that leaves it unable to serve. */
+@Tier.All
 class NodeProcessTest {
 
     /** Fills the heap on one thread and keeps it full, while the main thread waits as it does in a node. */

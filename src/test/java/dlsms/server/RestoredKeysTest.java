@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which keys a node accepts after a restore. */
+@Tier.All
 class RestoredKeysTest {
 
     private static final Map<String, String> CONFIGURED = Map.of("DLSMS_JWT_SECRET", "s".repeat(32));

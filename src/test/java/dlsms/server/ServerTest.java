@@ -15,6 +15,7 @@ import dlsms.server.exit.FailureExplainer;
 import dlsms.server.exit.FatalCondition;
 import dlsms.server.folder.OperatorToken;
 import dlsms.server.metrics.MetricDescriptions;
+import dlsms.tier.Tier;
 import dlsms.wire.library.AuthServiceGrpc;
 import dlsms.wire.library.LoginRequest;
 import java.io.IOException;
@@ -222,6 +223,7 @@ class ServerTest {
     }
 
     @Test
+    @Tier.All
     void firstStaffAccountIsCreatedOnceAndCanSignIn() throws Exception {
         server.close();
         Path password = Files.writeString(folder.resolve("password"), "correct horse\n");

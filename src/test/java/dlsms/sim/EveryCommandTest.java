@@ -3,6 +3,7 @@ package dlsms.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -32,6 +33,7 @@ class EveryCommandTest {
     private final CommandCounts accepted = new CommandCounts();
 
     @Test
+    @Tier.All
     void everyCommandIsAcceptedUnderFaults() {
         KNOWN.forEach(this::run);
         for (long seed = 1; seed <= SEEDS_MAX && !accepted.missing().isEmpty(); seed++) {

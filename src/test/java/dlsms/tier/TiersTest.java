@@ -7,12 +7,17 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the annotations and pom.xml put each test into the intended tier. */
 class TiersTest {
+
+    private static final Pattern SLOW_CLASS = Pattern.compile("(?m)^@(Tier\\.|NeedsBrowser)");
+    private static final Pattern SLOW_METHOD = Pattern.compile("(?m)^ +@(Tier\\.|NeedsBrowser)");
+    private static final Pattern TEST_METHOD = Pattern.compile("(?m)^ +@\\w*Test\\b");
 
     @Test
     void pomMentionsEveryTierTag() throws IOException {
@@ -45,9 +50,14 @@ class TiersTest {
 
     private static boolean isQuick(Path source) {
         try {
-            return !Files.readString(source).contains("import dlsms.tier.");
+            String text = Files.readString(source);
+            return count(SLOW_CLASS, text) == 0 && count(SLOW_METHOD, text) < count(TEST_METHOD, text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static long count(Pattern pattern, String text) {
+        return pattern.matcher(text).results().count();
     }
 }

@@ -3,6 +3,7 @@ package dlsms.core.lot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.lot.Placement.Claim;
+import dlsms.tier.Tier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +25,7 @@ class LotProperties {
     private static final double DEVIATIONS_MAX = 6;
 
     @Property(tries = 6)
+    @Tier.All
     void chanceOfComingFirstIsProportionalToTicketWeight(@ForAll long seed) {
         var dice = new Random(seed);
         List<Ticket> tickets = tickets(dice, dice.nextInt(2, 7), 1);
@@ -32,6 +34,7 @@ class LotProperties {
 
     /** The announced weights are 1, 2, 3 and 4, but one ticket enters the draw with a weight that is off by one. */
     @Example
+    @Tier.All
     void fairnessCheckDetectsAWrongWeight() {
         List<Ticket> announced = IntStream.rangeClosed(1, 4)
                 .mapToObj(weight -> new Ticket("T" + weight, weight, List.of(), true))

@@ -2,6 +2,7 @@ package dlsms.core.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.tier.Tier;
 import java.util.Random;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -23,6 +24,7 @@ class BranchVersionsProperties {
 
     /** The property proves nothing about a kind of change that the random commands never cause. */
     @Example
+    @Tier.All
     void randomCommandsCoverEveryKindOfBranchChange() {
         var seen = new VersionedNodes.Seen();
         for (long seed = 1; seed <= 20; seed++) {

@@ -9,6 +9,7 @@ import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogReadRequest;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.RecoveredState;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +83,7 @@ class DamageTest {
     }
 
     @Test
+    @Tier.All
     void flippedByteInATableIsDetectedOrHarmless() throws IOException {
         flush();
         int found = 0;

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that kill -9 during a snapshot install leaves the complete old or new state, and never an older term. */
+@Tier.All
 class KilledInstallTest {
 
     private static final int ROUNDS = Tier.repetitions(12);

@@ -7,6 +7,7 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.engine.raft.NodeId;
 import dlsms.integration.projection.AuditQuery;
 import dlsms.integration.projection.OutboxSearch;
+import dlsms.tier.Tier;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a search reads the outbox backwards and no further than needed. Work is measured in allocated bytes. */
+@Tier.All
 class OutboxSearchTest {
 
     private static final int SMALL_ENTRIES = 10;

@@ -7,6 +7,7 @@ import dlsms.core.codec.CorruptDataException;
 import dlsms.core.model.LibraryEvent;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.NodeId;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -179,6 +180,7 @@ class OutboxTest {
      * The size bound includes the journals, which alone may take 48 MiB. On a busy machine, files are deleted later.
      */
     @Test
+    @Tier.All
     void trimmingFreesDiskSpace() throws IOException {
         records = new LibraryStore(database, new OutboxLimits(200_000, 4_096, 16 << 20, 1 << 20));
         byte[] incompressible = new byte[6_000];

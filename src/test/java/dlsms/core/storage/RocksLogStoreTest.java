@@ -11,6 +11,7 @@ import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.MembershipAt;
 import dlsms.engine.raft.NodeId;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -108,6 +109,7 @@ class RocksLogStoreTest implements LogStoreContract {
     }
 
     @Test
+    @Tier.All
     void diskUsageStaysBoundedWithCompaction() throws IOException {
         long written = 0;
         long most = 0;

@@ -92,6 +92,7 @@ class ImportsTest {
     }
 
     @Test
+    @Tier.All
     void thousandsOfPeopleAreImportedAndASecondImportChangesNothing() {
         var text = new StringBuilder("Studierende im Wintersemester;;;\nMatrikelnummer;Nachname;Vorname;Status\n");
         IntStream.range(0, PEOPLE).forEach(i -> text.append("%07d;Müller%d;Jörg;Bachelor\n".formatted(i, i)));

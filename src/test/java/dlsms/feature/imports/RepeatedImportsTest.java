@@ -19,6 +19,7 @@ import dlsms.feature.imports.reservations.ReservationImportFixture;
 import dlsms.feature.imports.reservations.ReservationImports;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.service.TestNode;
+import dlsms.tier.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
     }
 
     @Test
+    @Tier.All
     void reservationsEqualTheLatestExportHoweverItsBookingsMove() {
         var random = new Random(1);
         List<Integer> places = new ArrayList<>(IntStream.range(0, 1_400).boxed().toList());

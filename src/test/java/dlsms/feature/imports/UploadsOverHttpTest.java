@@ -9,6 +9,7 @@ import dlsms.core.model.value.Role;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.service.grpc.Gzip;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -98,6 +99,7 @@ class UploadsOverHttpTest {
     }
 
     @Test
+    @Tier.All
     void listOfAWholeUniversityIsComparedInOneFile() {
         String table = "student_id,name,remark\nS2021001,Alice,\n"
                 + rows(100_000, at -> "L" + at + ",Person," + "x".repeat(80));
@@ -114,6 +116,7 @@ class UploadsOverHttpTest {
     }
 
     @Test
+    @Tier.All
     void periodsOfOpeningHoursCannotFillTheHeap() {
         String table =
                 "branch,day,opens,closes\n" + rows(5_000, at -> "B" + at + ",2030-01-01 - 2030-12-31,8:00,20:00");
@@ -129,6 +132,7 @@ class UploadsOverHttpTest {
     }
 
     @Test
+    @Tier.All
     void compressedUploadIsReadWithinTheSameLimit() {
         assertThat(sendCompressed(body("id,name\nZ1,Zoe\n").getBytes(StandardCharsets.UTF_8)))
                 .contains("\"added\":1");

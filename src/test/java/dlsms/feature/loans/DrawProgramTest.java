@@ -6,6 +6,7 @@ import dlsms.core.lot.DrawProgram;
 import dlsms.core.model.Allocation;
 import dlsms.core.model.state.LoanBook;
 import dlsms.core.rules.LendingSimulation;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ class DrawProgramTest {
     }
 
     @Test
+    @Tier.All
     void pythonVerifierMatchesTheRulesAfterRandomCommands(@TempDir Path folder) throws Exception {
         long first = Long.getLong("dlsms.seed", System.nanoTime());
         var draws = new LinkedHashSet<String>();

@@ -5,6 +5,7 @@ import static dlsms.integration.sheet.HolidayFileTest.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dlsms.tier.Tier;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -41,6 +42,7 @@ class CalendarLimitsTest {
     }
 
     @Test
+    @Tier.All
     void excessiveRepetitionIsRefused() {
         assertRefused(FileLimit.RULE_OCCURRENCES, event("DTSTART:16010101", "RRULE:FREQ=DAILY"));
         assertRefused(FileLimit.RULE_INTERVAL, event(START, "RRULE:FREQ=WEEKLY;INTERVAL=2147483647"));

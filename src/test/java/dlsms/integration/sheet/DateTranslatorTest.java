@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.ibm.icu.text.DateFormat;
 import com.ibm.icu.util.TimeZone;
 import com.ibm.icu.util.ULocale;
+import dlsms.tier.Tier;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -52,6 +53,7 @@ class DateTranslatorTest {
     }
 
     @Test
+    @Tier.All
     void fullDatesOfAllLanguagesAreNeverMisreadAndThoseOfMrbsAreRead() {
         List<String> wrong = new ArrayList<>();
         for (ULocale locale : ULocale.getAvailableLocales()) {

@@ -5,6 +5,7 @@ import static dlsms.integration.sheet.Workbooks.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dlsms.tier.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,6 +71,7 @@ class TableLimitsTest {
     }
 
     @Test
+    @Tier.All
     void rowLimitCountsOnlyDataRows() {
         String full = "Title\nid\n\n" + numbered(250_000, "#\n") + ",\n";
         List<SheetFile.Line> lines = lines(csv(full));
@@ -95,6 +97,7 @@ class TableLimitsTest {
     }
 
     @Test
+    @Tier.All
     void distantCellsAreRefusedUnlessEmpty() {
         assertRefused(FileLimit.COLUMNS, workbook(row("<c r='ZZZZZZZZZZ2'><v>1</v></c>")));
         assertThat(lines(workbook(row(SHARED + "<c r='XFD2' s='1'/>")))).hasSize(1);
@@ -118,6 +121,7 @@ class TableLimitsTest {
     }
 
     @Test
+    @Tier.All
     void oversizedWorkbookStructureIsRefused() {
         assertRefused(FileLimit.SHEETS, workbook("", Workbooks.WORKBOOK, "<a>" + "<sheet/>".repeat(257)));
         assertRefused(FileLimit.STYLES, workbook("", Workbooks.STYLES, "<a><cellXfs>" + "<xf/>".repeat(65_537)));
@@ -129,6 +133,7 @@ class TableLimitsTest {
     }
 
     @Test
+    @Tier.All
     void sharedStringCountsEachTimeItIsUsed() {
         String strings = "<sst><si><t>" + "x".repeat(30_000) + "</t></si></sst>";
         assertRefused(FileLimit.ROW_CHARS, workbook(row(SHARED.repeat(4)), Workbooks.STRINGS, strings));

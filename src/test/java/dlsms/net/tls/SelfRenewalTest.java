@@ -2,6 +2,7 @@ package dlsms.net.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ class SelfRenewalTest {
     }
 
     @Test
+    @Tier.All
     void certificateAndAuthorityStayValidForDecades() throws Exception {
         for (int days = 0; days < 25 * 365; days += 50) {
             TlsFolder.Material keys = onDay(days);

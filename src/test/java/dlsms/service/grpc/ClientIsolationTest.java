@@ -3,6 +3,7 @@ package dlsms.service.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dlsms.tier.Tier;
 import dlsms.wire.library.GetBranchesRequest;
 import dlsms.wire.library.GetBranchesResponse;
 import dlsms.wire.library.GetSeatsRequest;
@@ -54,6 +55,7 @@ class ClientIsolationTest {
     }
 
     @Test
+    @Tier.All
     void thousandConnectionsAreAllServed() throws Exception {
         List<ManagedChannel> channels = new ArrayList<>();
         try {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.net.gate.Limit;
+import dlsms.tier.Tier;
 import dlsms.wire.library.AuthServiceGrpc;
 import dlsms.wire.library.GetBranchesRequest;
 import dlsms.wire.library.LoginRequest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that one address cannot exhaust the public port, and that the node reports when several addresses do. */
+@Tier.All
 class FullPortTest {
 
     @TempDir

@@ -7,6 +7,7 @@ import dlsms.client.ClientSettings;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
 import dlsms.engine.node.SlowLog;
+import dlsms.tier.Tier;
 import dlsms.wire.library.GetBranchesRequest;
 import dlsms.wire.library.GetStatusRequest;
 import dlsms.wire.library.OperationRequest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends more than twice the writes that a node can handle. Its disk takes 2 ms per entry, or at most 500 a second. */
+@Tier.All
 class OverloadTest {
 
     private static final Duration EACH_ENTRY = Duration.ofMillis(2);

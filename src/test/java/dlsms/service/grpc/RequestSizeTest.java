@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dlsms.net.gate.Limit;
 import dlsms.net.gate.Permit;
+import dlsms.tier.Tier;
 import dlsms.wire.v1.FindHolidaysRequest;
 import dlsms.wire.v1.ImportReport;
 import dlsms.wire.v1.ImportRequest;
@@ -42,6 +43,7 @@ class RequestSizeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"identity", "gzip"})
+    @Tier.All
     void onlySpreadsheetsMayExceedTheUsualLimit(String compression) {
         assertThat(preview(compression).getAdded()).isEqualTo(10_000);
         assertThatThrownBy(() -> OpeningHoursServiceGrpc.newBlockingStub(

@@ -12,6 +12,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Library;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -60,6 +61,7 @@ class TimetableTest {
 
     @ParameterizedTest
     @ValueSource(ints = {200, 2_000, 20_000})
+    @Tier.All
     void measuresTimetableBuildTimeAfterEachBatch(int seats) {
         addSeats(seats);
         var nanos = new long[BATCHES];

@@ -8,6 +8,7 @@ import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.integration.sheet.ExtraCellDetector;
 import dlsms.integration.sheet.SheetWriter;
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -137,6 +138,7 @@ class SkippedRowsTest {
     }
 
     @Test
+    @Tier.All
     void nothingIsImportedIfTheFileOfSkippedRowsWouldBeTooLarge() {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("label", "start", "end", "remark"));
@@ -270,6 +272,7 @@ class SkippedRowsTest {
     }
 
     @Test
+    @Tier.All
     void refusedRowsAreNotSearchedOnceTooManyAreInvalid() {
         String invalid = IntStream.rangeClosed(0, SkippedRows.ROWS_MAX)
                 .mapToObj(",Oak,Hall,X%d,maybe\n"::formatted)

@@ -21,6 +21,7 @@ import dlsms.feature.messages.MessageQueues;
 import dlsms.feature.messages.mail.CalendarUpdate;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.service.Call;
+import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -211,6 +212,7 @@ class MessageProducerTest extends MessageProducerFixture {
     }
 
     @Test
+    @Tier.All
     void fiveThousandUsersGetOneEmailEach() {
         int people = 5_000;
         var address = UserChange.ofBasicFields(Optional.of("Somebody"), Optional.empty(), Optional.empty())
