@@ -185,7 +185,7 @@ class FirstPageTest {
         node.send(post(node.by(ALICE, "/v1/seats/1:sitDown"), "{\"end_time\":\"" + end + "\"}"));
         String wanted = "{\"seat_id\":2,\"desired_time\":\"%s\",\"desired_end_time\":\"%s\"}";
         node.send(post(node.by(ALICE, "/v1/waitlist"), wanted.formatted(now, now.plusSeconds(4 * 3_600))));
-        String endOnPage = DateTimeFormatter.ofPattern("H:mm").format(end.atZone(ZoneOffset.UTC));
+        String endOnPage = DateTimeFormatter.ofPattern("h:mm").format(end.atZone(ZoneOffset.UTC));
 
         signIn();
         browser.await(".offer h2", endOnPage);
