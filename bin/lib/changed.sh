@@ -22,3 +22,12 @@ changed_packages() {
       s@^(src/.*|proto/.*|pom[.]xml)@*@p'
   } | sort -u
 }
+
+# Succeeds if a path that matches an extended regular expression differs from the remote's main branch, or if there is
+# no such branch.
+has_changed() { # pattern
+  local base files
+  base=$(landed_commit 2>/dev/null) || return 0
+  files=$(git diff --name-only --no-renames "$base" && git ls-files --others --exclude-standard) || return 0
+  grep -qE "$1" <<<"$files"
+}

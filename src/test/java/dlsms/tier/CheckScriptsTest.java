@@ -49,6 +49,19 @@ class CheckScriptsTest {
     }
 
     @Test
+    void filesCountAsChangedUnlessTheyAreThoseOfTheRemoteMainBranch() throws IOException {
+        String ask = "if has_changed '[.]proto$'; then echo changed; else echo same; fi";
+        assertThat(succeeds(ask)).as("without a remote").contains("changed");
+
+        succeeds("git update-ref refs/remotes/origin/main HEAD");
+        write("docs/api/api.md", "2");
+        assertThat(succeeds(ask)).contains("same");
+
+        write("proto/new.proto", "2");
+        assertThat(succeeds(ask)).as("with an untracked file").contains("changed");
+    }
+
+    @Test
     void progressShowsLongStepsAndFailedClassesOnly() throws IOException {
         write("maven.log", """
                 10:00:01 [INFO] --- maven-compiler-plugin:3.16.0:compile (default-compile) @ dlsms ---
