@@ -24,8 +24,8 @@ public final class Browser implements AutoCloseable {
 
     private final Chromium chromium;
 
-    /** The id of the browser context. It is absent if this window has the process and its default context to itself. */
-    private final Optional<Object> context;
+    /** Absent if this window has the process and its default context to itself. */
+    private final Optional<BrowserContext> context;
 
     private final Window window;
     private final List<ChromiumTab> tabs = new ArrayList<>();
@@ -34,6 +34,9 @@ public final class Browser implements AutoCloseable {
     private final Presses presses = new Presses(page);
 
     private ChromiumTab tab;
+
+    /** False once a test has changed the context's settings, such as its permissions. */
+    private boolean isContextReusable = true;
 
     private record Window(int width, int height, double pixelRatio) {}
 
@@ -63,26 +66,25 @@ public final class Browser implements AutoCloseable {
     private Browser(Chromium chromium, boolean isShared, Window window) {
         this.chromium = chromium;
         this.window = window;
-        context = isShared
-                ? Optional.of(chromium.connection
-                        .call("Target.createBrowserContext", Map.of())
-                        .get("browserContextId"))
-                : Optional.empty();
+        context = isShared ? Optional.of(chromium.takeContext()) : Optional.empty();
         openTab();
     }
 
     private void openTab() {
         Map<?, ?> target = callInContext("Target.createTarget", Map.of("url", "about:blank"));
-        tabs.add(new ChromiumTab(chromium.connection, (String) target.get("targetId"), complaints::add));
+        tabs.add(new ChromiumTab(
+                chromium.connection,
+                (String) target.get("targetId"),
+                complaints::add,
+                origin -> context.ifPresent(own -> own.visited(origin))));
         showTab(tabs.size() - 1);
         emulate(window, true);
         tab.call("Emulation.setTouchEmulationEnabled", Map.of("enabled", true));
     }
 
     private Map<?, ?> callInContext(String command, Map<String, ?> parameters) {
-        var all = new HashMap<String, Object>(parameters);
-        context.ifPresent(id -> all.put("browserContextId", id));
-        return chromium.connection.call(command, all);
+        return context.<Map<?, ?>>map(own -> own.call(command, parameters))
+                .orElseGet(() -> chromium.connection.call(command, parameters));
     }
 
     /** Emulates a device, because a real window cannot be narrower than 500 pixels. */
@@ -213,8 +215,12 @@ public final class Browser implements AutoCloseable {
 
     @Override
     public void close() {
+        if (tabs.isEmpty()) {
+            return; // the context may belong to another window by now
+        }
         tabs.forEach(ChromiumTab::close);
-        context.ifPresentOrElse(_ -> callInContext("Target.disposeBrowserContext", Map.of()), chromium::close);
+        tabs.clear();
+        context.ifPresentOrElse(isContextReusable ? chromium::giveBack : BrowserContext::dispose, chromium::close);
     }
 
     /** Replaces the text of a field by typing. */
@@ -288,7 +294,11 @@ public final class Browser implements AutoCloseable {
 
     /** Sends a DevTools protocol command, for example to simulate a slow network. */
     public Map<?, ?> tell(String command, Map<String, Object> parameters) {
-        return command.startsWith("Browser.") ? callInContext(command, parameters) : tab.call(command, parameters);
+        if (!command.startsWith("Browser.")) {
+            return tab.call(command, parameters);
+        }
+        isContextReusable = false;
+        return callInContext(command, parameters);
     }
 
     /**

@@ -6,7 +6,9 @@ import dlsms.tier.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
@@ -39,6 +41,7 @@ final class Chromium implements AutoCloseable {
             "--enable-features=NetworkServiceInProcess2",
             "--disable-features=SpareRendererForSitePerProcess,RenderDocument,PaintHolding",
             "--disable-site-isolation-trials",
+            "--renderer-process-limit=1", // all tabs of a context share its process
             "--disable-software-rasterizer",
             "--num-raster-threads=1",
             "--js-flags=--single-threaded",
@@ -63,6 +66,7 @@ final class Chromium implements AutoCloseable {
     final DevTools connection = new DevTools(this::write);
 
     private final Process process;
+    private final Deque<BrowserContext> idleContexts = new ArrayDeque<>();
 
     Chromium(Path program, Map<String, String> environment) {
         Tier.requireSlowTier("a browser");
@@ -87,6 +91,26 @@ final class Chromium implements AutoCloseable {
             shared = new Chromium(SHELL, Map.of());
         }
         return shared;
+    }
+
+    /** Returns an empty context that no other window uses. */
+    synchronized BrowserContext takeContext() {
+        if (idleContexts.isEmpty()) {
+            return new BrowserContext(connection);
+        }
+        BrowserContext context = idleContexts.pop();
+        context.clear();
+        return context;
+    }
+
+    /** Closes a context's tabs, and keeps it for the next window unless it is used up. */
+    synchronized void giveBack(BrowserContext context) {
+        if (context.isUsedUp()) {
+            context.dispose();
+        } else {
+            context.closeTabs();
+            idleContexts.push(context);
+        }
     }
 
     private void write(String message) {

@@ -14,11 +14,16 @@ final class ChromiumTab implements Tab, AutoCloseable {
     private final DevTools connection;
     private final String session;
     private final Consumer<String> complaints;
+    private final Consumer<String> origins;
 
-    /** @param complaints receives the console's errors and warnings, on the connection's thread */
-    ChromiumTab(DevTools connection, String target, Consumer<String> complaints) {
+    /**
+     * @param complaints receives the console's errors and warnings, on the connection's thread
+     * @param origins receives the origin of each document from a server, on the same thread
+     */
+    ChromiumTab(DevTools connection, String target, Consumer<String> complaints, Consumer<String> origins) {
         this.connection = connection;
         this.complaints = complaints;
+        this.origins = origins;
         session = (String) connection
                 .call("Target.attachToTarget", Map.of("targetId", target, "flatten", true))
                 .get("sessionId");
@@ -30,6 +35,11 @@ final class ChromiumTab implements Tab, AutoCloseable {
     private void onEvent(String name, Map<?, ?> event) {
         if (name.equals("Page.javascriptDialogOpening") && event.get("type").equals("beforeunload")) {
             connection.send(session, "Page.handleJavaScriptDialog", Map.of("accept", true));
+        } else if (name.equals("Runtime.executionContextCreated")
+                && event.get("context") instanceof Map<?, ?> document
+                && document.get("origin") instanceof String origin
+                && origin.startsWith("http")) {
+            origins.accept(origin);
         } else if (name.equals("Runtime.exceptionThrown")) {
             complaints.accept(event.get("exceptionDetails").toString());
         } else if (name.equals("Runtime.consoleAPICalled") && COMPLAINT_LEVELS.contains(event.get("type"))) {

@@ -25,7 +25,7 @@ final class DevTools {
     static final long ANSWER_SECONDS_MAX = 120;
 
     /** The session of commands that address the browser itself. */
-    private static final String NO_SESSION = "";
+    static final String NO_SESSION = "";
 
     private final Map<Long, CompletableFuture<Map<?, ?>>> waiting = new ConcurrentHashMap<>();
     private final Map<Object, BiConsumer<String, Map<?, ?>>> listeners = new ConcurrentHashMap<>();
