@@ -77,8 +77,16 @@ class PageVersionsTest {
 
         browser.tell("Page.navigate", Map.of("url", alice.node.uri("/staff").toString()));
 
-        browser.awaitThat("return performance.getEntriesByName('first-contentful-paint').length > 0");
-        browser.await(".not-started", "Reload");
+        awaitWhileLoading("performance.getEntriesByName('first-contentful-paint').length > 0");
+        awaitWhileLoading("testWaits.all('.not-started').some(each => testWaits.textOf(each).includes('Reload'))");
+    }
+
+    /** The browser's own waits begin when the page has loaded, which a missing style sheet prevents. */
+    private void awaitWhileLoading(String condition) {
+        Awaitility.await(condition).until(() -> {
+            Map<?, ?> answer = browser.tell("Runtime.evaluate", Map.of("expression", condition));
+            return Boolean.TRUE.equals(((Map<?, ?>) answer.get("result")).get("value"));
+        });
     }
 
     @Test
