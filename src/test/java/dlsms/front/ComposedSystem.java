@@ -51,7 +51,7 @@ final class ComposedSystem implements AutoCloseable {
      *
      * @param launcher the script that starts a node: the image's {@code bin/dlsms} or the checkout's
      * @param variables the contents of compose/.env
-     * @param javaOptions JVM options for the nodes, added to those of the image
+     * @param javaOptions JVM options for the nodes and the tool, added to those of the image
      */
     ComposedSystem(Image image, Path launcher, Map<String, String> variables, String javaOptions) {
         this.image = image;
@@ -176,7 +176,9 @@ final class ComposedSystem implements AutoCloseable {
 
     /** Runs the image's {@code bin/dlsms}. */
     Tool.Result tool(List<String> arguments) {
-        return Tool.run(image.home().resolve("bin/dlsms").toString(), arguments, Image.environment());
+        var environment = new TreeMap<>(Image.environment());
+        environment.put("DLSMS_JAVA_OPTS", javaOptions);
+        return Tool.run(image.home().resolve("bin/dlsms").toString(), arguments, environment);
     }
 
     /** Returns the end of the services' logs, for printing when a test fails. */

@@ -21,11 +21,10 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A student's open page in a real browser, through nginx, on five nodes. */
+/** A student's open page in a real browser, through nginx, on real nodes. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Tier.All
 class StudentsPageIT {
@@ -64,11 +63,10 @@ class StudentsPageIT {
     private Nginx nginx;
     private Browser browser;
 
-    @BeforeEach
-    void start() {
+    private void start(int nodes) {
         assumeTrue(Browser.isThere(), "no browser here");
         assumeTrue(Nginx.isThere(), "no nginx here");
-        cluster = RealCluster.start("StudentsPageIT", 5, List.of("--sample-data"));
+        cluster = RealCluster.start("StudentsPageIT", nodes, List.of("--sample-data"));
         nginx = Nginx.start(cluster.nodes().stream()
                 .map(node -> new Nginx.Ports(node.grpcPort(), node.httpPort()))
                 .toList());
@@ -155,6 +153,7 @@ class StudentsPageIT {
 
     @Test
     void studentsPageKeepsWorkingWhenItsNodeIsKilled() {
+        start(3);
         browser.ask(TAKE_NOTES);
         browser.press(".sheet .main");
         browser.await(".mine", "Check in by");
@@ -178,6 +177,7 @@ class StudentsPageIT {
     @Test
     @Tier.Release
     void openPageShowsChangesMadeByOtherUsers() {
+        start(5);
         browser.ask(WATCH_SEAT, SEAT);
         var millis = new ArrayList<Long>();
         for (int i = 0; i < CHANGES; i += 2) {

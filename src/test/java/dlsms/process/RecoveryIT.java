@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,8 +24,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests address changes, and disaster recovery with the exact commands of docs/runbook.md. Each test starts from the
- * cluster that the previous test left.
+ * Tests restarts, address changes, and disaster recovery with the exact commands of docs/runbook.md. Each test starts
+ * from the cluster that the previous test left.
  */
 @Tier.All
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -61,6 +62,30 @@ class RecoveryIT {
 
     @Test
     @Order(1)
+    void nodeThatRestartsAloneStillHasItsLog() {
+        var leader = cluster.awaitLeader();
+        IntStream.range(0, 20).forEach(i -> cluster.operator(leader).submit("kept " + i));
+        var agreed = AgreedLog.of(cluster);
+        var alone = cluster.nodes().stream()
+                .filter(node -> node != leader)
+                .findFirst()
+                .orElseThrow();
+
+        cluster.nodes().forEach(RealNode::kill);
+        alone.launch();
+        alone.awaitReady();
+
+        await("its log, read from its own disk").ignoreExceptions().untilAsserted(() -> {
+            cluster.operator(alone).reconnect();
+            assertThat(AgreedLog.heldBy(cluster.operator(alone), agreed.lastIndex()))
+                    .isEqualTo(agreed);
+        });
+        cluster.launchStopped();
+        AgreedLog.of(cluster).assertExtends(agreed);
+    }
+
+    @Test
+    @Order(2)
     void clusterRestartsAfterAllNodesChangeAddress() {
         String answer =
                 cluster.operator(cluster.node(0)).submit("before the move").getResult();
@@ -75,7 +100,7 @@ class RecoveryIT {
     }
 
     @Test
-    @Order(2)
+    @Order(3)
     void oneNodeChangesAddressWhileTheOthersKeepRunning() {
         int follower = cluster.awaitLeader() == cluster.node(0) ? 1 : 0;
         cluster.node(follower).kill();
@@ -116,13 +141,13 @@ class RecoveryIT {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void oneOfThreeNodesRecoversAndReturningOldNodesDoNotDisruptIt() throws IOException {
         assertRecoversWithout(2);
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     @Tier.Release
     void twoOfFiveNodesRecoverAndReturningOldNodesDoNotDisruptThem() throws IOException {
         cluster.nodes().forEach(RealNode::kill);
