@@ -1,6 +1,7 @@
 package dlsms.front;
 
 import dlsms.process.NodeClient;
+import dlsms.process.ReservationLoad;
 import dlsms.wire.library.CreateReservationRequest;
 import dlsms.wire.library.GetSeatsRequest;
 import io.grpc.StatusRuntimeException;
@@ -11,6 +12,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
 /** A minimal client without request ids or retries. It records the errors that it gets. */
@@ -22,13 +24,16 @@ final class PlainClient implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final NodeClient client;
+    private final ReservationLoad load;
+    private final Random random = new Random(0);
     private final List<Refused> refused = new ArrayList<>();
     private final Thread thread = Thread.ofPlatform().name("plain-client").unstarted(this::run);
     private volatile boolean stopping;
     private volatile int answered;
 
-    /** Starts sending requests. The caller remains responsible for closing {@code client}. */
-    PlainClient(NodeClient client) {
+    /** Starts sending requests, slowly while the load is slow. The caller must close {@code client}. */
+    PlainClient(NodeClient client, ReservationLoad load) {
+        this.load = load;
         this.client = client;
         thread.start();
     }
@@ -45,6 +50,7 @@ final class PlainClient implements AutoCloseable {
             }
             hour = hour.plusMinutes(2);
             LockSupport.parkNanos(PAUSE.toNanos());
+            load.pause(random);
         }
     }
 

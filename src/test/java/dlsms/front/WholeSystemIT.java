@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dlsms.process.NodeClient;
 import dlsms.process.PythonClientRunner;
 import dlsms.process.RealCluster;
+import dlsms.process.RealNode;
 import dlsms.process.ReservationLoad;
 import dlsms.process.Tool;
 import dlsms.tier.Tier;
@@ -96,13 +97,12 @@ class WholeSystemIT {
     }
 
     private void assertServesAndSurvives(boolean sendsToken) {
-        await("all nodes are healthy")
-                .atMost(CONNECTED_WITHIN)
-                .until(() -> system.cluster().nodes().stream().allMatch(node -> system.isHealthy(node.id())));
-        await("all nodes are connected to Redis")
-                .atMost(CONNECTED_WITHIN)
-                .until(() -> system.cluster().nodes().stream()
-                        .allMatch(node -> system.metrics(node.id()).contains("\ndlsms_cache_redis_connected 1")));
+        for (RealNode node : system.cluster().nodes()) {
+            await(node.id() + " is healthy").atMost(CONNECTED_WITHIN).until(() -> system.isHealthy(node.id()));
+            await(node.id() + " is connected to Redis")
+                    .atMost(CONNECTED_WITHIN)
+                    .until(() -> system.metrics(node.id()).contains("\ndlsms_cache_redis_connected 1"));
+        }
         walk(sendsToken);
         assertLogged("event=login-refused user=1 from=\"127.0.0.1\" via=127.0.0.1:");
         try (var watch = new HealthWatcher(system.nginx().grpcPort(), 5)) {
@@ -123,7 +123,7 @@ class WholeSystemIT {
         var clients = IntStream.range(0, 4).mapToObj(i -> system.client()).toList();
         try (var load = ReservationLoad.start(clients, system.cluster().operators(), clients.size());
                 var plain = system.client();
-                var impatient = new PlainClient(plain)) {
+                var impatient = new PlainClient(plain, load)) {
             killLeader(load);
             load.stop();
             assertRefusedWithReasons(impatient);
@@ -151,6 +151,7 @@ class WholeSystemIT {
     private void killLeader(ReservationLoad load) {
         load.awaitMore(WRITES);
         var leader = system.cluster().awaitLeader();
+        load.awaitBusy();
         leader.kill();
         load.untilNextWrite();
         assertThat(system.isHealthy(leader.id())).isFalse();

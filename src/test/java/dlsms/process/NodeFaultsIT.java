@@ -79,7 +79,9 @@ class NodeFaultsIT {
 
     @Test
     void writesResumeAfterTheLeaderIsKilledAndARetryNeverReservesTwice() {
-        cluster.awaitLeader().kill();
+        var leader = cluster.awaitLeader();
+        load.awaitBusy();
+        leader.kill();
         load.untilNextWrite();
         load.awaitMore(WRITES);
     }
@@ -142,6 +144,7 @@ class NodeFaultsIT {
     void inARollingRestartEachNodeExitsWithZeroAndKnowsTheLeaderOnceReady() {
         var leaderFirst = Stream.concat(Stream.of(cluster.awaitLeader()), cluster.nodes().stream());
         for (RealNode node : leaderFirst.distinct().toList()) {
+            load.awaitBusy();
             assertThat(node.terminate()).as(node.id()).isZero();
             load.awaitMore(WRITES / 3);
             assertStartsFullyReady(node);

@@ -109,9 +109,10 @@ class ProjectionIT {
     @Order(1)
     void noSeatListIsStaleIfTheLeaderDiesBetweenCommitAndInvalidation() {
         stack.awaitProgress();
-        load.speedUp();
+        load.awaitBusy();
         stack.toRedis().hold(Direction.TO_SERVER);
-        stack.awaitProgress();
+        long before = stack.projectedIndex();
+        load.awaitAtFullSpeed("PostgreSQL gets more", () -> stack.projectedIndex() > before);
         killLeader();
     }
 
@@ -128,7 +129,7 @@ class ProjectionIT {
                     .atMost(SOON)
                     .until(() -> postgres.queryValue(COMMITS_THAT_WAIT).isPresent());
             stack.toPostgres().hold(Direction.TO_CLIENT);
-            load.speedUp();
+            load.awaitBusy();
             long before = stack.projectedIndex();
             statement.execute("SELECT pg_advisory_unlock(1)");
             stack.awaitProgress(before);
@@ -143,18 +144,18 @@ class ProjectionIT {
         for (int i = 0; i < KILLS; i++) {
             var point = Point.draw(random);
             stack.awaitProgress();
-            load.speedUp();
-            point.relay()
+            var reached = point.relay()
                     .holdAfter(point.way(), point.bytes())
                     .copy()
-                    .completeOnTimeout(null, REACHED_WITHIN.toMillis(), TimeUnit.MILLISECONDS)
-                    .join();
+                    .completeOnTimeout(null, REACHED_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
+            load.awaitAtFullSpeed("the traffic reaches " + point, reached::isDone);
             killLeader();
         }
     }
 
     private static void killLeader() {
         var leader = stack.cluster().awaitLeader();
+        load.speedUp();
         leader.kill();
         stack.toPostgres().release();
         stack.toRedis().release();
@@ -195,8 +196,9 @@ class ProjectionIT {
 
     private static void holdInMidTransaction() {
         stack.awaitProgress();
-        assertThat(stack.toPostgres().holdAfter(Direction.TO_SERVER, random.nextInt(TRANSACTION_BYTES)))
-                .succeedsWithin(SOON);
+        var held = stack.toPostgres().holdAfter(Direction.TO_SERVER, random.nextInt(TRANSACTION_BYTES));
+        load.awaitAtFullSpeed("a transaction is held", held::isDone);
+        assertThat(held).isCompleted();
     }
 
     @Test
@@ -278,7 +280,7 @@ class ProjectionIT {
     private static void assertProgress() {
         long before = watcher.reads();
         load.awaitMore(WRITES);
-        await("seat lists are read").until(() -> watcher.reads() > before + READS);
+        load.awaitAtFullSpeed("seat lists are read", () -> watcher.reads() > before + READS);
         assertCorrect();
     }
 

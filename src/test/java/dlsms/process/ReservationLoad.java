@@ -7,15 +7,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
  * Concurrent clients that reserve, cancel, join waitlists and read, each on its own thread. Use one load per cluster.
- * The load is fast while a test waits for its writes and shortly afterwards, so that the next fault hits calls in
+ * The load is fast while a test waits for it and a moment longer, so that a fault directly after the wait hits calls in
  * flight. Otherwise it is slow, to leave the CPU to the nodes.
  */
 public final class ReservationLoad implements AutoCloseable {
@@ -23,9 +23,9 @@ public final class ReservationLoad implements AutoCloseable {
     private static final Duration PROGRESS_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(40);
     private static final Duration FAST_PAUSE_MAX = Duration.ofMillis(20);
-    private static final Duration SLOW_PAUSE_MAX = Duration.ofMillis(400);
+    private static final Duration SLOW_PAUSE_MAX = Duration.ofMillis(1_500);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
-    private static final Duration FAST_PERIOD = Duration.ofSeconds(1);
+    private static final Duration FAST_PERIOD = Duration.ofMillis(200);
 
     private final List<LoadClient> clients = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
@@ -86,14 +86,26 @@ public final class ReservationLoad implements AutoCloseable {
     }
 
     /** Speeds up the load for a short time. */
-    void speedUp() {
+    synchronized void speedUp() {
+        boolean wasSlow = !isFast();
         fastUntil = System.nanoTime() + FAST_PERIOD.toNanos();
+        if (wasSlow) {
+            notifyAll();
+        }
     }
 
-    /** Lets a client wait before its next request. */
-    void pause(Random random) {
-        Duration max = System.nanoTime() - fastUntil < 0 ? FAST_PAUSE_MAX : SLOW_PAUSE_MAX;
-        LockSupport.parkNanos(random.nextLong(max.toNanos()));
+    private boolean isFast() {
+        return System.nanoTime() - fastUntil < 0;
+    }
+
+    /** Lets a client wait before its next request. The wait ends early if the load speeds up or stops. */
+    public synchronized void pause(Random random) {
+        Duration max = isFast() || stopping ? FAST_PAUSE_MAX : SLOW_PAUSE_MAX;
+        try {
+            TimeUnit.NANOSECONDS.timedWait(this, random.nextLong(max.toNanos()));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     boolean isStopping() {
@@ -136,7 +148,13 @@ public final class ReservationLoad implements AutoCloseable {
         return Duration.ofNanos(next.nanos().join());
     }
 
-    private void awaitAtFullSpeed(String what, BooleanSupplier isReached) {
+    /** Waits until the clients are busy. A fault directly afterwards hits calls in flight. */
+    public void awaitBusy() {
+        awaitMore(clients.size());
+    }
+
+    /** Waits for something that the load causes. */
+    void awaitAtFullSpeed(String what, BooleanSupplier isReached) {
         speedUp();
         await(what).atMost(PROGRESS_TIMEOUT).pollInterval(POLL_INTERVAL).until(() -> {
             speedUp();
@@ -148,6 +166,9 @@ public final class ReservationLoad implements AutoCloseable {
     public void stop() {
         giveUpNanos = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
         stopping = true;
+        synchronized (this) {
+            notifyAll();
+        }
         for (var thread : threads) {
             try {
                 thread.join();
