@@ -823,9 +823,9 @@
             <include>**/*IT.java</include>
           </includes>
           <argLine>${tests.jvm.flags}</argLine>
-          <!-- Each JVM starts up to six more processes. A third one only starves the others' nodes, whose loads and
-               heartbeats then run longer. In this order the longest classes start early. -->
-          <forkCount>2</forkCount>
+          <!-- These tests often wait for a browser, a server or a timeout, so two JVMs would leave the cores idle for
+               much of the time. In this order the longest classes start early. -->
+          <forkCount>3</forkCount>
           <runOrder>reversealphabetical</runOrder>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <environmentVariables>
