@@ -29,14 +29,14 @@ class ExcusesTest {
                         .map(consequence -> consequence + ": " + waiving(context, consequence)))
                 .containsExactly(
                         "NO_SHOW: [INTERRUPTED, SCREENS_OFFLINE, SEAT_REPORTED, CONFIRMED_LATE,"
-+ " MADE_AFTER_CHECK_IN_DEADLINE]",
+                                + " MADE_AFTER_CHECK_IN_DEADLINE]",
                         "LATE_RETURN: [INTERRUPTED, SCREENS_OFFLINE, OWN_SEAT_REPORT, LEFT_TO_GUESTS,"
-+ " NO_CHECK_IN_NEEDED]",
+                                + " NO_CHECK_IN_NEEDED]",
                         "LATE_CANCELLATION: [INTERRUPTED, SCREENS_OFFLINE, PENDING, CONFIRMED_LATE]",
                         "CANCELLATION_DEADLINE: [INTERRUPTED, PENDING, MADE_AFTER_CANCELLATION_DEADLINE]",
                         "QUOTA: [INTERRUPTED]",
                         "DRAW_PRIORITY: [INTERRUPTED, CANCELLED_BY_LIBRARY, NOT_APPROVED, CHECK_IN_IMPOSSIBLE,"
-+ " RELEASED_BY_MISTAKE]",
+                                + " RELEASED_BY_MISTAKE]",
                         "WAITLIST_POSITION: [OFFER_WITHDRAWN]");
     }
 
