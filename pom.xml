@@ -833,6 +833,7 @@
           </environmentVariables>
           <systemPropertyVariables>
             <dlsms.repetitionDivisor>${tests.repetitionDivisor}</dlsms.repetitionDivisor>
+            <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
             <dlsms.withoutPictures>true</dlsms.withoutPictures>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>

@@ -7,7 +7,7 @@ import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that browser tests are independent of each other, although their windows reuse contexts. */
@@ -38,7 +38,8 @@ class BrowserContextTest {
             return Object.keys(stores).filter(name => stores[name].length > 0);
             """;
 
-    @Test
+    /** Repeated, because a context that has had its last window is discarded instead of cleared. */
+    @RepeatedTest(2)
     void windowSeesNothingThatAnOpenOrClosedWindowHasStored(@TempDir Path folder) throws IOException {
         try (var node = WebNode.empty(folder)) {
             try (var first = new Browser(400, 400)) {

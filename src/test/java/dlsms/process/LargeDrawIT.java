@@ -27,9 +27,11 @@ class LargeDrawIT {
             RealCluster cluster = large.cluster;
 
             RealNode first = cluster.awaitLeader();
+            load.awaitBusy();
             assertThat(LargeDraw.enterNumber(large.staffClient(1, first))).isFalse();
             first.kill();
             RealNode second = cluster.awaitLeader();
+            load.awaitBusy();
             assertThat(LargeDraw.enterNumber(large.staffClient(2, second))).isTrue();
             second.kill(); // it has not yet notified all waitlisted applicants
             load.untilNextWrite();

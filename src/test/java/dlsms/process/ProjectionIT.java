@@ -114,6 +114,8 @@ class ProjectionIT {
         long before = stack.projectedIndex();
         load.awaitAtFullSpeed("PostgreSQL gets more", () -> stack.projectedIndex() > before);
         killLeader();
+        awaitSeatListReads();
+        load.ledger().assertNoViolations();
     }
 
     @Test
@@ -213,6 +215,7 @@ class ProjectionIT {
     @Order(7)
     void writesContinueWhilePostgresIsStoppedAndItCatchesUp() {
         stack.awaitProgress();
+        load.awaitBusy();
         stack.postgres().stop();
         long until = System.nanoTime() + OUTAGE.toNanos();
         do {
@@ -227,6 +230,7 @@ class ProjectionIT {
     @Order(8)
     void writesContinueAfterPostgresIsKilledAndItCatchesUp() {
         stack.awaitProgress();
+        load.awaitBusy();
         stack.postgres().kill();
         load.awaitMore(WRITES);
         stack.postgres().launch();
@@ -278,9 +282,8 @@ class ProjectionIT {
 
     /** Checks that reads and writes continue, and that the writes reach PostgreSQL. */
     private static void assertProgress() {
-        long before = watcher.reads();
         load.awaitMore(WRITES);
-        load.awaitAtFullSpeed("seat lists are read", () -> watcher.reads() > before + READS);
+        awaitSeatListReads();
         assertCorrect();
     }
 
@@ -316,6 +319,11 @@ class ProjectionIT {
     }
 
     /** Checks that PostgreSQL matches the leader, and that no client has had a wrong answer or a stale seat list. */
+    private static void awaitSeatListReads() {
+        long before = watcher.reads();
+        load.awaitAtFullSpeed("seat lists are read", () -> watcher.reads() > before + READS);
+    }
+
     private static void assertCorrect() {
         stack.verifyAtLeader();
         load.ledger().assertNoViolations();

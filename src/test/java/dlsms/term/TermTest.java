@@ -24,9 +24,12 @@ class TermTest {
     private static final int DAYS = 7;
     private static final int SEEDS_MAX = 40;
 
+    /** A seed that the longer test doesn't reach. */
+    private static final int SHORT_TERM_SEED = SEEDS_MAX + 1;
+
     @Test
     void promisesHoldInAShortTerm() {
-        assertNoFindings(SimulatedTerm.run(TermSpec.of(SEEDS_MAX + 1, Level.NEWEST, DAYS)));
+        assertNoFindings(SimulatedTerm.run(TermSpec.of(SHORT_TERM_SEED, Level.NEWEST, DAYS)));
     }
 
     @Test
