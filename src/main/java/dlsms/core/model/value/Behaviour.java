@@ -345,7 +345,35 @@ public enum Behaviour {
     /** The terms of use can have translations, and an acceptance records which one the user read. */
     TRANSLATED_TERMS(Level.FOUR),
     /** The state stores when the content of calendar entries last changed. */
-    CALENDAR_CHANGE_TIMES(Level.FOUR);
+    CALENDAR_CHANGE_TIMES(Level.FOUR),
+
+    // --- Level 5
+
+    /**
+     * Without a rule for offers, an offer stands while its seat is free, and the next user is notified after a default
+     * time. {@code offer_minutes} can be 0.
+     */
+    STANDING_OFFERS(Level.FIVE),
+    /** An offer that moves a running reservation also extends it to the offered end. */
+    MOVE_COVERS_OFFER(Level.FIVE),
+    /** A seat is offered however it has become free, including by the end of a closure. */
+    ALL_FREED_TIME_OFFERED(Level.FIVE),
+    /** A winner of the daily draw who loses the seat to the library waits ahead of those who lost the draw. */
+    DISPLACED_WINNERS_FIRST(Level.FIVE),
+    /** No break ends before the reservation's check-in deadline. */
+    BREAKS_LAST_UNTIL_CHECK_IN_DEADLINE(Level.FIVE),
+    /** A check-in carries over to the user's next reservation of the same desk. */
+    CHECK_IN_CARRIES_OVER(Level.FIVE),
+    /** A stay that staff end or shorten for the library's reasons is interrupted. */
+    STAFF_INTERRUPT_STAYS(Level.FIVE),
+    /** Giving up a reported seat has no penalty, like staying away from it. */
+    REPORTED_SEAT_EXCUSES_CANCELLATION(Level.FIVE),
+    /** A quota for some weekdays counts only the reservations on those days. */
+    QUOTAS_COUNT_OWN_WEEKDAYS(Level.FIVE),
+    /** A user is notified at once if a change of the rules makes their draw entry impossible. */
+    DRAW_ENTRIES_FOLLOW_RULES(Level.FIVE),
+    /** A user is notified if their reserved desk is no longer accessible. */
+    LOST_ACCESSIBILITY_NOTICES(Level.FIVE);
 
     private final Level level;
 

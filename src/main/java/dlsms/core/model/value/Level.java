@@ -19,7 +19,9 @@ public enum Level {
     /** The level of release 0.4. */
     THREE,
     /** The level of release 1.0.0. A released level never changes, so new behaviours need a higher one. */
-    FOUR;
+    FOUR,
+    /** The level of release 1.1.0, which is not released yet. */
+    FIVE;
 
     /** The level of a cluster that has never been raised. */
     public static final Level OLDEST = ZERO;
