@@ -2,30 +2,29 @@ package dlsms.term;
 
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Outcome;
-import dlsms.core.model.Refusal;
+import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PresenceCommand;
-import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Function;
 
 /** How a student comes, checks in, sits, takes breaks and leaves. Whatever they knowingly fail to do is noted. */
 final class Attendance {
 
-    /** How long before the start people arrive. Until then they also stay in the building between two stays. */
+    /** How long before the start people arrive. For every third stay, they are early. */
     private static final Duration ARRIVAL_LEAD_TIME = Duration.ofMinutes(20);
 
-    private static final Duration STAY_INSIDE_MAX = Duration.ofMinutes(45);
+    private static final Duration EARLY_ARRIVAL_LEAD_TIME = Duration.ofMinutes(45);
+    private static final Duration HOST_DELAY_MAX = Duration.ofMinutes(45);
 
     private final UserView pages;
     private final Person person;
@@ -33,13 +32,14 @@ final class Attendance {
     private final SimulatedService service;
     private final Building building;
     private final SeatRequester requests;
-    private final Map<ReservationId, Instant> earliestArrivals = new TreeMap<>();
+    private final PresenceProofs proofs;
+    private final Map<ReservationId, Instant> earliestArrivals = new HashMap<>();
     private Optional<Reservation> attended = Optional.empty();
     private Instant awayUntil = Instant.EPOCH;
     private boolean announcedBreak;
 
-    /** The reservation for which the student has simply stayed in a room with a door. */
-    private ReservationId continuedInRoom = new ReservationId(0);
+    /** The reservation for which the student has simply stayed seated. */
+    private ReservationId stayedSeatedFor = new ReservationId(0);
 
     Attendance(UserView pages, SimulatedTerm term, SeatRequester requests) {
         this.pages = pages;
@@ -48,6 +48,7 @@ final class Attendance {
         this.service = term.service;
         this.building = term.building;
         this.requests = requests;
+        this.proofs = new PresenceProofs(pages);
     }
 
     /** Notes the time that the student needs to hear of a stay that they didn't make themselves, and to come. */
@@ -66,44 +67,56 @@ final class Attendance {
 
     void act(SeededRandom dice) {
         List<Reservation> agenda = pages.agenda();
-        if (agenda.isEmpty()
-                && attended.isEmpty()
-                && building.branchOf(person.id()).isEmpty()
-                && !dice.chance(0.3)) {
-            return;
-        }
         Optional<Reservation> before = attended;
         attended = stayToAttend(agenda, dice);
-        agenda.stream()
-                .filter(each -> canAttend(each) && hasStarted(each) && !attended.equals(Optional.of(each)))
-                .forEach(this::markNeglected);
-        agenda.stream().filter(this::isLastAtOwnRoom).forEach(this::checkOut);
+        for (Reservation each : agenda) {
+            if (hasStarted(each) && !isSameStay(attended, each) && canAttend(each)) {
+                markNeglected(each);
+            }
+            if (isLastAtOwnRoom(each)) {
+                checkOut(each);
+            }
+        }
         if (attended.isEmpty()) {
-            idle(agenda, dice);
-        } else if (!isAway(attended.get())) {
-            attend(attended.get(), before, dice);
+            idle(agenda, before.isPresent(), dice);
+            return;
+        }
+        Reservation due = attended.get();
+        if (!isSameStay(before, due)) {
+            awayUntil = Instant.EPOCH;
+        }
+        if (!isAway(due) && !avoidsReportedSeat(due, dice)) {
+            attend(due, before, dice);
         }
     }
 
     /** Returns the stay to attend: the current one, or else the next. */
     private Optional<Reservation> stayToAttend(List<Reservation> agenda, SeededRandom dice) {
-        List<Reservation> soon = agenda.stream()
-                .filter(each -> each.slot().start().minus(ARRIVAL_LEAD_TIME).isBefore(service.now()))
-                .toList();
-        for (Reservation each : soon) {
+        Optional<Reservation> first = Optional.empty();
+        for (Reservation each : agenda) {
+            if (!startsWithin(each, each.stayId().value() % 3 == 1 ? EARLY_ARRIVAL_LEAD_TIME : ARRIVAL_LEAD_TIME)) {
+                continue;
+            }
             if (person.kind() == Person.Kind.FORGETFUL && !earliestArrivals.containsKey(each.stayId())) {
                 earliestArrivals.put(each.stayId(), each.slot().start().plus(dice.minutes(-10, 40)));
             }
+            if (canAttend(each) && each.slot().end().isAfter(service.now())) {
+                if (hasStarted(each) && isSameStay(attended, each)) {
+                    return Optional.of(each);
+                } else if (first.isEmpty()) {
+                    first = Optional.of(each);
+                }
+            }
         }
-        List<Reservation> possible = soon.stream()
-                .filter(each -> canAttend(each) && each.slot().end().isAfter(service.now()))
-                .toList();
-        return possible.stream()
-                .filter(each -> hasStarted(each)
-                        && attended.filter(old -> old.stayId().equals(each.stayId()))
-                                .isPresent())
-                .findFirst()
-                .or(() -> possible.stream().findFirst());
+        return first;
+    }
+
+    private boolean startsWithin(Reservation stay, Duration time) {
+        return stay.slot().start().getEpochSecond() - service.now().getEpochSecond() < time.toSeconds();
+    }
+
+    private static boolean isSameStay(Optional<Reservation> one, Reservation other) {
+        return one.isPresent() && one.get().stayId().equals(other.stayId());
     }
 
     private boolean canAttend(Reservation stay) {
@@ -117,7 +130,7 @@ final class Attendance {
                 || room.stayId().value() % 3 != 0
                 || attended.isPresent()
                 || room.isReportedEmpty()
-                || service.now().isAfter(start.plus(STAY_INSIDE_MAX))) {
+                || service.now().isAfter(start.plus(HOST_DELAY_MAX))) {
             return false;
         }
         String branch = pages.seat(room.seat()).branch();
@@ -157,40 +170,47 @@ final class Attendance {
         }
     }
 
-    private void idle(List<Reservation> agenda, SeededRandom dice) {
-        building.standUp(person.id());
-        awayUntil = Instant.EPOCH;
-        if (dice.chance(building.branchOf(person.id()).isPresent() || !agenda.isEmpty() ? 0.5 : 100)
-                && person.friends().isEmpty()) {
+    private void idle(List<Reservation> agenda, boolean hasJustFinished, SeededRandom dice) {
+        if (hasJustFinished) {
+            building.standUp(person.id());
+        }
+        if (dice.chance(agenda.isEmpty() ? 0.3 : 0.5) && person.friends().isEmpty()) {
             requests.walkIn(dice).ifPresent(free -> {
-                goTo(person.branch(), dice);
-                sendWithProof(proof -> new LibraryCommand.SitDown(
+                building.enter(person.id(), person.branch(), dice);
+                proofs.send(free.seat(), proof -> new LibraryCommand.SitDown(
                         person.id(), free.seat(), free.slot().end(), proof));
                 reportEmptySeat(dice);
             });
-        } else if (building.branchOf(person.id()).isPresent()
-                && agenda.stream()
-                        .noneMatch(each -> canAttend(each)
-                                && each.slot().start().minus(STAY_INSIDE_MAX).isBefore(service.now()))) {
+        } else if (building.branchOf(person.id()).isPresent() && dice.chance(70)) {
             building.leave(person.id(), dice);
         }
     }
 
-    /** Going to another branch abandons what is checked in here. */
-    private void goTo(String branch, SeededRandom dice) {
-        if (!building.isInside(person.id(), branch)) {
-            pages.ownReservations().stream()
-                    .filter(own -> canAttend(own)
-                            && !pages.seat(own.seat()).branch().equals(branch)
-                            && own.slot().start().minus(STAY_INSIDE_MAX).isBefore(service.now()))
-                    .forEach(this::markNeglected);
-            building.enter(person.id(), branch, dice);
+    /** Half of those whose page warns of a report wait until the start for it to end, and then cancel. */
+    private boolean avoidsReportedSeat(Reservation due, SeededRandom dice) {
+        if (due.status() != Reservation.Status.CONFIRMED
+                || !isHost(due)
+                || due.stayId().value() % 2 == 0
+                || !pages.seat(due.seat()).hasOpenReport(due.slot().from(service.now()))) {
+            return false;
         }
+        building.standUp(person.id());
+        if (hasStarted(due)) {
+            if (send(new LibraryCommand.Cancel(due.id())) instanceof Outcome.Rejected) {
+                return false;
+            }
+            requests.replace(due, dice);
+        }
+        return true;
     }
 
     private boolean isAway(Reservation stay) {
-        boolean guestsHaveLeft =
-                awayUntil.isAfter(service.now().plus(Duration.ofMinutes(10))) && !building.isInUse(stay.id());
+        if (!awayUntil.isAfter(service.now())) {
+            return false;
+        }
+        boolean guestsHaveLeft = hasStarted(stay)
+                && awayUntil.isAfter(service.now().plus(Duration.ofMinutes(10)))
+                && !building.isInUse(stay.id());
         if (stay.isReportedEmpty() || guestsHaveLeft) {
             awayUntil = Instant.EPOCH;
         }
@@ -198,28 +218,17 @@ final class Attendance {
     }
 
     private void attend(Reservation due, Optional<Reservation> before, SeededRandom dice) {
-        goTo(pages.seat(due.seat()).branch(), dice);
+        building.enter(person.id(), pages.seat(due.seat()).branch(), dice);
         boolean wasSeated = building.reservationOf(person.id())
                 .filter(old -> old.seat().equals(due.seat()) && (old.id().equals(due.id()) || hasStarted(due)))
                 .isPresent();
-        boolean staysInRoom = wasSeated
-                && building.hasDoor(due.seat())
-                && before.filter(old -> !old.isAway()
-                                && !old.details().noCheckIn()
-                                && old.slot().end().equals(due.slot().start())
-                                && old.user().equals(due.user()))
-                        .isPresent();
-        if (staysInRoom
-                && !due.isPending()
-                && due.checkInDeadline().isEmpty() // after a late approval, the page asks for a check-in
-                && due.created().isBefore(due.slot().start())
-                && due.party().equals(before.get().party().withPresentMembers(List.of()))) {
-            continuedInRoom = due.id();
+        if (wasSeated && before.isPresent() && expectsCheckInToCarryOver(before.get(), due)) {
+            stayedSeatedFor = due.id();
         }
         if (!wasSeated) {
             building.standUp(person.id());
         }
-        pages.current(due).filter(each -> !each.isPending()).ifPresent(each -> checkIn(each, wasSeated));
+        pages.current(due).filter(each -> !each.isPending()).ifPresent(each -> checkIn(each, wasSeated, dice));
         Optional<Reservation> there =
                 pages.current(due).filter(each -> each.status() == Reservation.Status.CHECKED_IN && mayUse(each));
         if (there.isPresent()
@@ -230,6 +239,40 @@ final class Attendance {
         } else if (there.isPresent() && hasStarted(due)) {
             work(there.get(), dice);
         }
+        if (!hasStarted(due) && dice.chance(6)) {
+            runErrand(due, dice);
+        }
+    }
+
+    /** Nobody who stays seated checks in again, unless the page asks for a proof that no door has given. */
+    private boolean expectsCheckInToCarryOver(Reservation before, Reservation due) {
+        if (before.id().equals(due.id())) {
+            return false;
+        }
+        Reservation ended = service.reservations().latest(before);
+        return (pages.seat(due.seat()).isRoom()
+                        ? building.hasDoor(due.seat())
+                        : PresenceRequirement.of(pages.rules(due)) == PresenceRequirement.NONE)
+                && !before.isAway()
+                && !before.details().noCheckIn()
+                && ended.status() != Reservation.Status.CANCELLED
+                && ended.slot().end().equals(due.slot().start())
+                && ended.user().equals(due.user())
+                && !due.isPending()
+                && (due.checkInDeadline().isEmpty() // after a late approval, the page asks for a check-in
+                        || !pages.seat(due.seat()).isRoom())
+                && due.created().isBefore(due.slot().start())
+                && due.party().equals(before.party().withPresentMembers(List.of()));
+    }
+
+    /** Leaves the building before a stay, and is back for its start. */
+    private void runErrand(Reservation due, SeededRandom dice) {
+        if (isHost(due) && due.checkedIn().isPresent() && dice.chance(30)) {
+            announcedBreak |= send(new LibraryCommand.StepAway(due.id())) instanceof Outcome.Changed;
+        }
+        awayUntil = Collections.min(
+                List.of(service.now().plus(dice.minutes(5, 60)), due.slot().start()));
+        building.leave(person.id(), dice);
     }
 
     private boolean mayUse(Reservation there) {
@@ -238,8 +281,12 @@ final class Attendance {
                         there.seat(), new Slot(service.now(), there.slot().start()));
     }
 
-    private void checkIn(Reservation due, boolean isSeated) {
+    private void checkIn(Reservation due, boolean isSeated, SeededRandom dice) {
         boolean isAwaited = due.status() == Reservation.Status.CONFIRMED || due.isAway();
+        if (isSeated && !isAwaited) {
+            announcedBreak = false;
+            return;
+        }
         boolean reliesOnGate = person.trustsGates()
                 && !due.isReportedEmpty()
                 && !announcedBreak
@@ -248,7 +295,7 @@ final class Attendance {
                         .isPresent();
         if (isSeated
                 && !due.isReportedEmpty()
-                && (due.id().equals(continuedInRoom) || due.isAway() && !announcedBreak && reliesOnGate)) {
+                && (due.id().equals(stayedSeatedFor) && !due.isAway() || due.isAway() && !announcedBreak && reliesOnGate)) {
             return;
         }
         if (!isSeated && building.hasDoor(due.seat()) && service.opensDoor(person, due.seat())) {
@@ -257,19 +304,15 @@ final class Attendance {
                 && !reliesOnGate
                 && (hasStarted(due)
                         || due.isAway()
-                        || pages.rules(due).isEnabled(BookingRule.CHECK_IN_EARLY_MINUTES))) {
-            announcedBreak &=
-                    !(sendWithProof(proof -> new LibraryCommand.CheckIn(due.id(), proof)) instanceof Outcome.CheckedIn);
+                        || startsWithin(due, earlyCheckInTime(due)))) {
+            announcedBreak &= !proofs.checkIn(due, dice);
         }
         announcedBreak &= due.isAway();
     }
 
-    /** Sends a command from inside the building, and goes to the desk if the answer says so. */
-    private Outcome sendWithProof(Function<Optional<Proof>, LibraryCommand> command) {
-        Outcome outcome = service.send(person.actor(), command.apply(Optional.of(Proof.CODE)));
-        return outcome instanceof Outcome.Rejected why && why.refusal() == Refusal.DESK_NEEDED
-                ? service.send(person.actor(), command.apply(Optional.of(Proof.DESK)))
-                : outcome;
+    private Duration earlyCheckInTime(Reservation due) {
+        return Duration.ofMinutes(
+                pages.rules(due).value(BookingRule.CHECK_IN_EARLY_MINUTES).orElse(0));
     }
 
     private void sitDown(Reservation there, SeededRandom dice) {
@@ -278,13 +321,13 @@ final class Attendance {
         Optional<SeatProblem.Kind> problem = building.problemAt(there.seat());
         if (problem.isEmpty() || !isHost(there)) {
             building.sit(person.id(), there);
-        } else if (sendWithProof(proof -> new LibraryCommand.ReportProblem(there.id(), problem.get(), proof))
+        } else if (proofs.send(there, proof -> new LibraryCommand.ReportProblem(there.id(), problem.get(), proof))
                         instanceof Outcome.Changed(Reservation next)
                 && next.id().equals(there.id())) {
             if (dice.chance(20)) {
                 walkAway(there, dice);
             } else {
-                send(new LibraryCommand.End(there.id()));
+                send(dice.chance(70) ? new LibraryCommand.End(there.id()) : new LibraryCommand.Cancel(there.id()));
                 requests.reserveToday(dice);
             }
         } else if (pages.current(there).isPresent()) {
@@ -293,7 +336,7 @@ final class Attendance {
     }
 
     private void work(Reservation there, SeededRandom dice) {
-        long others = building.sittingAt(there.seat()).count() - 1;
+        long others = there.party().people() > 1 ? building.sittingAt(there.seat()).count() - 1 : 0;
         if (!isHost(there)) {
             if (dice.chance(2) && building.reservationOf(there.user()).isPresent()) {
                 stepOut(there, dice.minutes(5, 60), dice);
@@ -309,13 +352,8 @@ final class Attendance {
             takeBreak(there, others > 0, dice);
         } else if (dice.chance(0.7)) {
             leaveEarly(there, dice);
-        } else if (dice.chance(0.7)) {
-            Instant end = there.slot().end().plus(Duration.ofHours(1));
-            if (pages.agenda().stream()
-                    .noneMatch(
-                            other -> other.slot().overlaps(new Slot(there.slot().end(), end)))) {
-                send(new LibraryCommand.ChangeEnd(there.id(), end));
-            }
+        } else if (dice.chance(1.4)) {
+            requests.changeStay(there, dice);
         } else if (dice.chance(2)) {
             reportEmptySeat(dice);
         }
@@ -323,15 +361,7 @@ final class Attendance {
 
     private void takeBreak(Reservation there, boolean hasCompany, SeededRandom dice) {
         boolean hasGates = building.gateEntryTime(person.id()).isPresent();
-        if (there.isAway()
-                || pages.ownReservations().size() > 1
-                        && pages.ownReservations().stream()
-                                        .filter(own -> own.slot()
-                                                .start()
-                                                .minus(STAY_INSIDE_MAX)
-                                                .isBefore(service.now()))
-                                        .count()
-                                > 1) {
+        if (there.isAway()) {
             return;
         }
         if (hasCompany && hasGates) {
@@ -360,7 +390,7 @@ final class Attendance {
             earliestArrivals.put(there.stayId(), Instant.MAX);
         } else if (send(new LibraryCommand.End(there.id())) instanceof Outcome.Changed) {
             boolean stays = dice.chance(30)
-                    && !(sendWithProof(proof -> new LibraryCommand.Undo(there.id(), proof))
+                    && !(proofs.send(there, proof -> new LibraryCommand.Undo(there.id(), proof))
                             instanceof Outcome.Rejected);
             if (!stays) {
                 building.standUp(person.id());
@@ -374,7 +404,7 @@ final class Attendance {
                         && building.sittingAt(seat.id()).findAny().isEmpty())
                 .filter(seat -> !pages.isFree(
                         seat.id(), new Slot(service.now(), service.now().plusSeconds(1))))
-                .ifPresent(seat -> sendWithProof(proof -> new PresenceCommand.ReportEmpty(seat.id(), proof)));
+                .ifPresent(seat -> proofs.send(seat.id(), proof -> new PresenceCommand.ReportEmpty(seat.id(), proof)));
     }
 
     private Outcome send(LibraryCommand command) {

@@ -9,7 +9,9 @@ import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +27,8 @@ final class Building {
     private final SimulatedService service;
     private final TermLog story;
     private final Map<String, List<Gate>> gates = new TreeMap<>();
-    private final Map<UserId, Passage> entries = new TreeMap<>();
+    private final List<Gate> allGates = new ArrayList<>();
+    private final Map<UserId, Passage> entries = new HashMap<>();
     private final Map<UserId, Instant> exits = new TreeMap<>();
     private final Map<UserId, Reservation> seated = new TreeMap<>();
     private final Map<SeatId, Obstacle> obstacles = new TreeMap<>();
@@ -46,10 +49,12 @@ final class Building {
         this.story = story;
         layout.branchesWithGates.forEach(branch -> gates.put(
                 branch, Stream.generate(Gate::new).limit(GATES_PER_BRANCH).toList()));
+        gates.values().forEach(allGates::addAll);
     }
 
     boolean isInside(UserId user, String branch) {
-        return branchOf(user).filter(branch::equals).isPresent();
+        Passage entry = entries.get(user);
+        return entry != null && entry.branch().equals(branch);
     }
 
     Optional<String> branchOf(UserId user) {
@@ -101,7 +106,7 @@ final class Building {
 
     /** Lets each gate that is online report its passages, in order. */
     void reportPassages() {
-        for (Gate gate : gates.values().stream().flatMap(List::stream).toList()) {
+        for (Gate gate : allGates) {
             while (!gate.queue.isEmpty() && gate.offlineUntil.isBefore(service.now()) && !service.isDown()) {
                 service.reportPassage(
                         gate.queue.element().user(), gate.queue.element().passage());
@@ -111,10 +116,14 @@ final class Building {
     }
 
     boolean hasUnreportedPassage(UserId user) {
-        return gates.values().stream()
-                .flatMap(List::stream)
-                .flatMap(gate -> gate.queue.stream())
-                .anyMatch(each -> each.user().equals(user));
+        for (Gate gate : allGates) {
+            for (PendingPassage each : gate.queue) {
+                if (each.user().equals(user)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     void disconnectGate(Duration time, SeededRandom dice) {

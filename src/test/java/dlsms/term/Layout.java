@@ -50,6 +50,7 @@ final class Layout {
     /** The term begins in March, so that the clocks change during it in all zones but one. */
     final Instant start;
 
+    final RuleMix.Style ruleStyle;
     final boolean limitsDeskStaff;
     final Set<String> branchesWithGates = new TreeSet<>();
     final Set<SeatId> roomsWithDoors = new TreeSet<>();
@@ -62,7 +63,8 @@ final class Layout {
     Layout(long seed) {
         random = new SeededRandom(seed, "layout", 0);
         start = Library.MORNING.plus(Duration.ofDays(random.oneOf(2, 12, 22, 29)));
-        limitsDeskStaff = random.chance(70);
+        ruleStyle = RuleMix.Style.of(seed);
+        limitsDeskStaff = random.chance(70) && ruleStyle == RuleMix.Style.MIXED || ruleStyle == RuleMix.Style.PRESET;
         for (String branch : BRANCHES) {
             if (random.chance(60)) {
                 branchesWithGates.add(branch);

@@ -18,8 +18,10 @@ import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Tries random sequences of permitted actions, alone or with friends, to get more than the limits allow. */
 final class Opportunist implements Participant {
@@ -76,7 +78,7 @@ final class Opportunist implements Participant {
             for (int tries = dice.between(1, 6); tries > 0; tries--) {
                 int next = dice.chance(60) ? trick : dice.between(0, 8);
                 List<Reservation> own = pages.ownReservations();
-                (dice.chance(70) ? own.reversed().stream().findFirst() : dice.anyOf(own))
+                (dice.chance(70) ? own.stream().max(Comparator.comparing(Reservation::id)) : dice.anyOf(own))
                         .ifPresent(one -> exploit(next, one, dice));
             }
         }
@@ -84,9 +86,11 @@ final class Opportunist implements Participant {
 
     /** Uses a room whose guests stay at home, leaves without checking out, and has the guests decline. */
     private void abandonWithFriends(Reservation room, SeededRandom dice) {
+        if (!room.slot().contains(service.now())) {
+            return;
+        }
         List<UserId> guests = room.party().confirmedGuests();
         if (guests.isEmpty()
-                || !room.slot().contains(service.now())
                 || guests.stream().anyMatch(guest -> building.branchOf(guest).isPresent())) {
             return;
         }
@@ -139,7 +143,7 @@ final class Opportunist implements Participant {
         PartyRequest party = seat.isRoom()
                 ? dice.chance(70) ? person.party() : new PartyRequest(dice.between(1, 4), List.of())
                 : PartyRequest.ALONE;
-        switch (dice.between(0, 3)) {
+        switch (dice.between(0, 4)) {
             case 0 ->
                 send(new LibraryCommand.SitDown(
                         person.id(), seat.id(), service.now().plus(length(dice)), proof()));
@@ -150,8 +154,15 @@ final class Opportunist implements Participant {
                                 period(dice),
                                 List.of(pages.anyIn("", List.of())),
                                 new PartyRequest(party.people(), List.of())),
-                        1,
+                        dice.oneOf(1, 1, 2, 3),
                         true));
+            case 2 ->
+                send(new LibraryCommand.ReserveSeveral(
+                        person.id(),
+                        Stream.generate(() -> new LibraryCommand.SeatTime(seat.id(), period(dice)))
+                                .limit(dice.between(2, 3))
+                                .toList(),
+                        party));
             default -> send(new LibraryCommand.Reserve(person.id(), seat.id(), period(dice), false, party));
         }
     }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,8 +23,26 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Draws a library's booking rules: up to two presets, and random rules on top. */
+/** Draws a library's booking rules. */
 final class RuleMix {
+
+    /** How a library chooses its rules, throughout its term. */
+    enum Style {
+        /** No rule is ever set. */
+        NONE,
+        /** One preset at a time, unchanged. */
+        PRESET,
+        /** Up to two presets, and random rules on top. */
+        MIXED;
+
+        static Style of(long seed) {
+            return switch (Math.floorMod(seed, 5)) {
+                case 0 -> NONE;
+                case 4 -> PRESET;
+                default -> MIXED;
+            };
+        }
+    }
 
     private static final List<List<LibraryCommand.SetBookingRules>> PRESETS = readPresets();
 
@@ -49,16 +68,37 @@ final class RuleMix {
     }
 
     /** Returns the commands that set the rules. A library of an older level gets only the rules that it knows. */
-    static List<LibraryCommand.SetBookingRules> generate(
+    static List<LibraryCommand.SetBookingRules> generate(SeededRandom dice, Level level, Layout layout, LocalDate today) {
+        return switch (layout.ruleStyle) {
+            case NONE -> List.of();
+            case PRESET ->
+                dice.oneOf(PRESETS).stream()
+                        .map(rules -> level.has(Behaviour.DESK_STAFF_LIMITS) ? rules : withoutDeskStaffLimits(rules))
+                        .toList();
+            case MIXED -> mix(dice, level, layout.limitsDeskStaff, today);
+        };
+    }
+
+    private static LibraryCommand.SetBookingRules withoutDeskStaffLimits(LibraryCommand.SetBookingRules preset) {
+        var rules = new TreeMap<>(preset.values());
+        rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF);
+        return new LibraryCommand.SetBookingRules(preset.scope(), rules, preset.terms());
+    }
+
+    private static List<LibraryCommand.SetBookingRules> mix(
             SeededRandom dice, Level level, boolean bindsDeskStaff, LocalDate today) {
         var mix = new RuleMix(dice);
         IntStream.range(0, dice.oneOf(0, 0, 1, 1, 2))
                 .forEach(number -> dice.oneOf(PRESETS).forEach(mix::add));
         mix.addLimits();
+        mix.addLongQuotas();
         mix.addPresence();
+        mix.addMealtimes();
         mix.addReleaseRules();
         mix.addAreas();
+        mix.addAnnexRestrictions();
         mix.addSpecialDays(today);
+        mix.addWeekdayQuota();
         mix.values.values().forEach(rules -> rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF));
         if (bindsDeskStaff && level.has(Behaviour.DESK_STAFF_LIMITS)) {
             mix.set(Scope.ALL, 100, BookingRule.LIMITS_FOR_DESK_STAFF, 1);
@@ -73,9 +113,7 @@ final class RuleMix {
 
     private void add(LibraryCommand.SetBookingRules preset) {
         if (preset.terms().days().isPresent() || !preset.terms().weekdays().isEmpty()) {
-            var rules = new TreeMap<>(preset.values());
-            rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF);
-            dateSpecificRules.add(new LibraryCommand.SetBookingRules(preset.scope(), rules, preset.terms()));
+            dateSpecificRules.add(withoutDeskStaffLimits(preset));
         } else {
             values.computeIfAbsent(preset.scope(), any -> new TreeMap<>()).putAll(preset.values());
             texts.computeIfAbsent(preset.scope(), any -> new TreeMap<>())
@@ -97,6 +135,19 @@ final class RuleMix {
         set(Scope.ALL, 10, BookingRule.CANCEL_BEFORE_MINUTES, 30);
         set(Scope.ALL, 15, BookingRule.NO_SHOWS_USE_QUOTA, 1);
         set(Scope.ALL, 20, BookingRule.LIMITS_FOR_GUESTS, 1);
+        set(Scope.ALL, 15, BookingRule.OPEN_RESERVATIONS_MAX, 2, 4);
+        set(Scope.ALL, 25, BookingRule.EXTENSIONS_MAX, 0, 1, 2);
+        set(Scope.ALL, 15, BookingRule.EXTEND_WITHIN_MINUTES, 60);
+    }
+
+    private void addLongQuotas() {
+        Scope place = random.oneOf(List.of(Scope.ALL, new Scope(Layout.MAIN, "Silent"), new Scope(Layout.ANNEX, "")));
+        set(Scope.ALL, 30, BookingRule.WEEK_START, 3, 6, 7);
+        set(place, 15, BookingRule.MONTH_MINUTES_MAX, 1_200, 4_800);
+        set(place, 15, BookingRule.MONTH_RESERVATIONS_MAX, 10, 30);
+        set(place, 15, BookingRule.TERM_MINUTES_MAX, 3_000, 12_000);
+        set(place, 15, BookingRule.TERM_RESERVATIONS_MAX, 20, 60);
+        setText(Scope.ALL, 60, BookingRule.TERM_STARTS, "04-01, 10-01", "03-20, 04-20, 05-20");
     }
 
     private void addPresence() {
@@ -112,15 +163,24 @@ final class RuleMix {
                         BookingRule.PRESENCE_ON_RETURN)
                 .forEach(flag -> set(Scope.ALL, 40, flag, 1));
         set(Scope.ALL, 5, BookingRule.NO_CHECK_IN, 1);
-        if (random.chance(45)) {
-            texts.computeIfAbsent(Scope.ALL, any -> new TreeMap<>())
-                    .put(BookingRule.PRESENCE, random.oneOf(List.of("code", "desk", "network")));
+        set(Scope.ALL, 30, BookingRule.NO_SHOW_DAYS, 3, 14);
+        setText(Scope.ALL, 20, BookingRule.FURTHER_PAUSE_DAYS, "2, 3");
+        setText(Scope.ALL, 45, BookingRule.PRESENCE, "code", "code", "desk", "network");
+        setText(Scope.ALL, 50, BookingRule.NETWORKS, "192.0.2.0/24");
+    }
+
+    private void addMealtimes() {
+        if (random.chance(30)) {
+            set(Scope.ALL, 100, BookingRule.MEAL_AWAY_MINUTES, 45, 60);
+            set(Scope.ALL, 100, BookingRule.MEAL_FROM, 690);
+            set(Scope.ALL, 100, BookingRule.MEAL_UNTIL, 840);
+            setText(Scope.ALL, 50, BookingRule.MEALTIMES, "11:00-13:00, 17:00-19:00");
         }
     }
 
     private void addReleaseRules() {
-        set(Scope.ALL, 55, BookingRule.HOLD_MINUTES, 10, 30, 120);
-        set(Scope.ALL, 70, BookingRule.OFFER_MINUTES, 10, 30);
+        set(Scope.ALL, 45, BookingRule.HOLD_MINUTES, 10, 30, 120);
+        set(Scope.ALL, 50, BookingRule.OFFER_MINUTES, 10, 30);
         if (random.chance(70)) {
             set(Scope.ALL, 100, BookingRule.AHEAD_DAYS_MAX, 1, 1, 2, 3);
             set(Scope.ALL, 100, BookingRule.AHEAD_FROM, 420, 1_080);
@@ -140,6 +200,21 @@ final class RuleMix {
         set(carrels, 50, BookingRule.RESERVATION_NEEDED, 1);
         set(carrels, 20, BookingRule.WEEK_MINUTES_MAX, 240);
         set(carrels, 10, BookingRule.AHEAD_FROM, 720);
+        setText(carrels, 30, BookingRule.GROUPS_EXCLUDED, "guest");
+        set(rooms, 25, BookingRule.CONFIRM_MINUTES, 60, 600);
+        setText(rooms, 30, BookingRule.ROOM_QUESTION, "What is the meeting about?");
+        set(new Scope(Layout.MAIN, "Groups"), 20, BookingRule.RESERVE_BEFORE_DAYS, 1);
+    }
+
+    /** These rules refuse so much that they would leave little to judge if they applied everywhere. */
+    private void addAnnexRestrictions() {
+        var annex = new Scope(Layout.ANNEX, "");
+        set(annex, 15, BookingRule.ONLY_FOR_NOW, 1);
+        set(annex, 15, BookingRule.AHEAD_HOURS_MAX, 2, 36);
+        set(annex, 15, BookingRule.RESERVE_BEFORE_MINUTES, 30);
+        set(annex, 15, BookingRule.START_STEP_MINUTES, 30, 60);
+        set(annex, 15, BookingRule.LENGTH_STEP_MINUTES, 30, 60);
+        set(annex, 15, BookingRule.NO_CHECK_IN, 1);
     }
 
     private void addSpecialDays(LocalDate today) {
@@ -175,6 +250,28 @@ final class RuleMix {
                     List.of(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY),
                     "");
             dateSpecificRules.add(new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(), terms));
+        }
+    }
+
+    private void addWeekdayQuota() {
+        if (random.chance(30)) {
+            var rules = new TreeMap<>(random.oneOf(List.of(
+                    Map.of(BookingRule.WEEK_MINUTES_MAX, 720),
+                    Map.of(BookingRule.WEEK_RESERVATIONS_MAX, 4),
+                    Map.of(BookingRule.MONTH_RESERVATIONS_MAX, 15))));
+            List<DayOfWeek> weekdays = List.copyOf(
+                    random.chance(70)
+                            ? EnumSet.range(DayOfWeek.MONDAY, DayOfWeek.FRIDAY)
+                            : EnumSet.range(DayOfWeek.FRIDAY, DayOfWeek.SUNDAY));
+            dateSpecificRules.add(new LibraryCommand.SetBookingRules(
+                    new Scope(Layout.MAIN, ""), rules, new RuleTerms(Map.of(), Optional.empty(), weekdays, "")));
+        }
+    }
+
+    private void setText(Scope place, double percent, BookingRule rule, String... choices) {
+        if (random.chance(percent)) {
+            values.computeIfAbsent(place, any -> new TreeMap<>());
+            texts.computeIfAbsent(place, any -> new TreeMap<>()).put(rule, random.oneOf(List.of(choices)));
         }
     }
 

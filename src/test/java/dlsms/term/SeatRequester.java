@@ -2,14 +2,13 @@ package dlsms.term;
 
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
-import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.Seat;
+import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatPreference;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -18,8 +17,9 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** How a student asks for seats: by a daily plan, on impulse, and by taking offers. */
+/** How a student asks for seats: by a daily plan, on impulse, and from the seat that they have. */
 final class SeatRequester {
 
     private static final List<String> ROOM_FEATURES = List.of(SeatFeature.GROUP_ROOM.fieldName());
@@ -27,9 +27,11 @@ final class SeatRequester {
     private final UserView pages;
     private final Person person;
     private final SimulatedService service;
+    private final WaitlistUse waitlist;
     private Instant nextPlan = Instant.EPOCH;
 
-    SeatRequester(UserView pages) {
+    SeatRequester(UserView pages, WaitlistUse waitlist) {
+        this.waitlist = waitlist;
         this.pages = pages;
         this.person = pages.person();
         this.service = pages.service();
@@ -44,14 +46,18 @@ final class SeatRequester {
         if (draw.isPresent()) {
             enterDraw(draw.get(), dice);
         } else {
-            reserveAhead(pages.today().plusDays(dice.between(1, 2)), dice);
+            reserveAhead(pages.today().plusDays(dice.between(1, dice.oneOf(2, 2, 6))), dice);
         }
         if (dice.chance(35)) {
             reserveToday(dice);
         }
         if (dice.chance(15)) {
-            cancelOne(dice);
+            changeOne(dice);
         }
+        if (dice.chance(3)) {
+            dice.anyOf(pages.drawEntries()).ifPresent(entry -> send(new DrawCommand.LeaveDraw(entry.number())));
+        }
+        waitlist.tidyUp(dice);
     }
 
     private SeatCriteria defaultCriteria(LocalDate day, SeededRandom dice) {
@@ -77,44 +83,100 @@ final class SeatRequester {
                 defaultCriteria(day.plusDays(person.kind() == Person.Kind.NIGHT_WORKER ? dice.between(0, 2) : 0), dice);
         if (pages.drawEntries().stream()
                         .noneMatch(entry -> entry.criteria().slot().overlaps(wish.slot()))
-                && isFreeDuring(wish.slot())) {
+                && pages.hasNothingDuring(wish.slot())) {
             List<DayOfWeek> weekdays = dice.chance(60)
                     ? List.of()
                     : dice.chance(70)
                             ? List.of(DayOfWeek.values())
                             : List.of(pages.calendar().day(wish.slot().start()).getDayOfWeek());
-            send(new DrawCommand.EnterDraw(wish, weekdays));
+            send(new DrawCommand.EnterDraw(dice.chance(10) ? withFavourite(wish, dice) : wish, weekdays));
         }
     }
 
     private void reserveAhead(LocalDate day, SeededRandom dice) {
         SeatCriteria wish = defaultCriteria(day, dice);
-        if (isFreeDuring(wish.slot())) {
+        if (pages.hasNothingDuring(wish.slot())) {
             reserve(wish, dice);
         }
     }
 
+    /** Puts a seat, its neighbours or its area first, and sometimes accepts nothing else. */
+    private SeatCriteria withFavourite(SeatCriteria wish, SeededRandom dice) {
+        SeatPreference any = wish.preferences().getFirst();
+        return dice.anyOf(pages.usableSeats())
+                .map(seat -> dice.oneOf(List.of(
+                        SeatPreference.of(seat.id()),
+                        any.withPlace(Scope.of(seat)),
+                        new SeatPreference(Optional.empty(), Scope.of(seat), any.features(), Optional.of(seat.id())))))
+                .map(first -> wish.with(dice.chance(70) ? List.of(first, any) : List.of(first)))
+                .orElse(wish);
+    }
+
     private void reserve(SeatCriteria wish, SeededRandom dice) {
-        if (person.kind() == Person.Kind.RELIABLE && dice.chance(12)) {
-            Optional<Seat> usable = dice.anyOf(usableSeats());
-            Optional<SeatId> seat = usable.isPresent() && dice.chance(40) ? usable.map(Seat::id) : Optional.empty();
-            send(new LibraryCommand.JoinWaitlist(
-                    person.id(),
-                    seat,
-                    person.branch(),
-                    Optional.of(wish.slot().start()),
-                    Optional.of(wish.slot().end())));
-        } else if (send(new LibraryCommand.ReserveAny(wish, 1, true))
+        boolean isHost = person.kind() == Person.Kind.HOST;
+        if (!isHost && dice.chance(12)) {
+            waitlist.join(wish.slot(), dice);
+        } else if (dice.chance(isHost ? 10 : 4)) {
+            reserveSeries(wish, dice);
+        } else if (!isHost && dice.chance(3)) {
+            send(new LibraryCommand.ReserveAny(wish, 2, false));
+        } else if (send(new LibraryCommand.ReserveAny(dice.chance(25) ? withFavourite(wish, dice) : wish, 1, true))
                         instanceof Outcome.ReservedSeveral(List<Reservation> made)
-                && person.kind() == Person.Kind.HOST
-                && dice.chance(40)) {
-            Slot first = made.getFirst().slot();
+                && dice.chance(isHost ? 40 : 15)) {
+            reserveNext(made.getFirst(), dice);
+        }
+    }
+
+    private void reserveSeries(SeatCriteria wish, SeededRandom dice) {
+        Duration interval = Duration.ofDays(dice.oneOf(1, 1, 7));
+        dice.anyOf(pages.usableSeats())
+                .ifPresent(seat -> send(new LibraryCommand.ReserveSeveral(
+                        person.id(),
+                        Stream.iterate(wish.slot(), slot -> shifted(slot, interval))
+                                .limit(dice.between(2, 3))
+                                .filter(pages::hasNothingDuring)
+                                .map(slot -> new LibraryCommand.SeatTime(seat.id(), slot))
+                                .toList(),
+                        wish.party())));
+    }
+
+    private static Slot shifted(Slot slot, Duration time) {
+        return new Slot(slot.start().plus(time), slot.end().plus(time));
+    }
+
+    /** Reserves the same seat for the time that follows. */
+    private void reserveNext(Reservation own, SeededRandom dice) {
+        Instant start = own.slot().end();
+        var slot = new Slot(start, start.plus(dice.chance(50) ? own.slot().length() : Duration.ofHours(1)));
+        if (pages.hasNothingDuring(slot)) {
             send(new LibraryCommand.Reserve(
-                    person.id(),
-                    made.getFirst().seat(),
-                    new Slot(first.end(), first.end().plus(first.length())),
-                    false,
-                    wish.party()));
+                    person.id(), own.seat(), slot, false, criteria(slot).party()));
+        }
+    }
+
+    /** Asks for more or less time at the seat in use, or waits for a better one. */
+    void changeStay(Reservation there, SeededRandom dice) {
+        Instant end = there.slot().end();
+        Duration change = Duration.ofMinutes(dice.oneOf(15, 60, 60));
+        switch (dice.between(0, 5)) {
+            case 0 -> reserveNext(there, dice);
+            case 1 ->
+                waitlist.join(new Slot(service.now().plusSeconds(1), dice.chance(70) ? end.plus(change) : end), dice);
+            case 2 -> send(new LibraryCommand.ChangeEnd(there.id(), end.minus(change)));
+            default -> {
+                if (pages.hasNothingDuring(new Slot(end, end.plus(change)))) {
+                    send(new LibraryCommand.ChangeEnd(there.id(), end.plus(change)));
+                }
+            }
+        }
+    }
+
+    /** Asks for another seat instead of a lost one. */
+    void replace(Reservation lost, SeededRandom dice) {
+        if (!lost.slot().start().isAfter(service.now())) {
+            reserveToday(dice);
+        } else if (pages.hasNothingDuring(lost.slot())) {
+            reserve(criteria(lost.slot()), dice);
         }
     }
 
@@ -124,7 +186,7 @@ final class SeatRequester {
                 ? service.now().plusSeconds(1)
                 : service.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(dice.between(1, 3)));
         var slot = new Slot(start, start.plus(Duration.ofMinutes(dice.oneOf(60, 120))));
-        if (isFreeDuring(slot)) {
+        if (pages.hasNothingDuring(slot)) {
             reserve(criteria(slot), dice);
         }
     }
@@ -132,52 +194,31 @@ final class SeatRequester {
     /** Returns a seat at which to sit down now, and until when. */
     Optional<LibraryCommand.SeatTime> walkIn(SeededRandom dice) {
         Instant now = service.now();
-        return dice.anyOf(usableSeats()).flatMap(seat -> {
+        return dice.anyOf(pages.usableSeats()).flatMap(seat -> {
             Instant next = service.state()
                     .findOverlapping(seat.id(), new Slot(now, now.plus(Duration.ofHours(2))))
                     .map(other -> other.slot().start())
                     .orElse(now.plus(Duration.ofHours(2)));
             var slot = new Slot(now, next);
-            return next.isAfter(now) && isFreeDuring(slot)
+            return next.isAfter(now) && pages.hasNothingDuring(slot)
                     ? Optional.of(new LibraryCommand.SeatTime(seat.id(), slot))
                     : Optional.empty();
         });
     }
 
-    private List<Seat> usableSeats() {
-        return pages.seats().stream()
-                .filter(seat -> !seat.isRoom() && seat.features().containsAll(person.needs()))
-                .toList();
-    }
-
-    /** Cancels a future reservation, which half of the time is a mistake. */
-    private void cancelOne(SeededRandom dice) {
+    /** Reschedules a future reservation, or cancels it, which half of the time is a mistake. */
+    private void changeOne(SeededRandom dice) {
         dice.anyOf(pages.ownReservations())
-                .filter(own -> own.slot().start().isAfter(service.now().plus(Duration.ofHours(1))))
+                .filter(own -> own.slot().start().isAfter(service.now().plus(SimulatedTerm.STEP)))
                 .ifPresent(own -> {
-                    if (send(new LibraryCommand.Cancel(own.id())) instanceof Outcome.Cancelled && dice.chance(50)) {
+                    if (dice.chance(20)) {
+                        Slot later = shifted(own.slot(), Duration.ofHours(dice.oneOf(1, 24)));
+                        send(new LibraryCommand.Move(own.id(), own.seat(), Optional.empty(), Optional.of(later)));
+                    } else if (send(new LibraryCommand.Cancel(own.id())) instanceof Outcome.Cancelled
+                            && dice.chance(50)) {
                         send(new LibraryCommand.Undo(own.id(), Optional.empty()));
                     }
                 });
-    }
-
-    void takeOffer(PersonalNotice offer) {
-        service.state().waitlistOf(person.id()).stream()
-                .filter(entry -> offer.since().equals(Optional.of(entry.created())))
-                .flatMap(entry -> entry.requestedPeriod().stream())
-                .map(span -> span.from(service.now().plusSeconds(1)))
-                .filter(slot -> slot.length().toMinutes() >= 15 && isFreeDuring(slot))
-                .findFirst()
-                .ifPresent(slot -> send(new LibraryCommand.Reserve(
-                        person.id(),
-                        offer.seat().orElseThrow(),
-                        slot,
-                        false,
-                        criteria(slot).party())));
-    }
-
-    private boolean isFreeDuring(Slot slot) {
-        return pages.agenda().stream().noneMatch(each -> each.slot().overlaps(slot));
     }
 
     private Outcome send(LibraryCommand command) {

@@ -16,7 +16,7 @@ final class SeededRandom {
     }
 
     boolean chance(double chance) {
-        return random.nextDouble(100) < chance;
+        return random.nextDouble() * 100 < chance;
     }
 
     /** Returns a number from {@code min} to {@code max}, both included. */

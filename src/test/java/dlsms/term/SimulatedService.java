@@ -6,17 +6,14 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
-import dlsms.core.model.Reservation;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Passage;
 import dlsms.core.model.value.Proof;
-import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
-import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.LibraryRules;
@@ -27,15 +24,10 @@ import dlsms.engine.raft.LogPosition;
 import dlsms.term.judge.Step;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** The system as people meet it: the real rules and state, with simulated time and outages, and without Raft. */
 final class SimulatedService {
@@ -47,7 +39,8 @@ final class SimulatedService {
     private final LibraryRules dryRunRules = new LibraryRules(Policy.DEFAULT);
     private final SeededRandom random;
     private final Consumer<Step> observer;
-    private final Map<UserId, SortedMap<ReservationId, Reservation>> recentReservations = new TreeMap<>();
+    private final ReservationLists reservations;
+    private Instant due = Instant.MAX;
     private Instant downUntil = Instant.EPOCH;
     private Instant lastCommandTime = Instant.EPOCH;
     private long index;
@@ -56,11 +49,16 @@ final class SimulatedService {
         this.library = new Library(Policy.DEFAULT, spec.level(), spec.defect()::injectInto);
         this.random = new SeededRandom(spec.seed(), "draws", 0);
         this.observer = observer;
+        this.reservations = new ReservationLists(library.state);
         library.waitUntil(begin);
     }
 
     LibraryState state() {
         return library.state;
+    }
+
+    ReservationLists reservations() {
+        return reservations;
     }
 
     Instant now() {
@@ -77,11 +75,7 @@ final class SimulatedService {
 
     /** Lets time pass. Like a leader, the service acts on each deadline and draw when it is due. */
     void advanceTo(Instant moment) {
-        while (true) {
-            Instant due = Stream.of(state().nextDeadline(), state().draws().nextDueTime())
-                    .flatMap(Optional::stream)
-                    .min(Instant::compareTo)
-                    .orElse(Instant.MAX);
+        while (!due.isAfter(moment)) {
             Instant next = Collections.max(List.of(due, downUntil, now()));
             if (next.isAfter(moment)) {
                 break;
@@ -94,7 +88,9 @@ final class SimulatedService {
                 throw new IllegalStateException("what is due at " + due + " stays due");
             }
         }
-        library.waitUntil(Collections.max(List.of(moment, now())));
+        if (moment.isAfter(now())) {
+            library.waitUntil(moment);
+        }
     }
 
     /** Sends a command, which takes a second. Commands of a higher level are refused, as by a node. */
@@ -121,11 +117,9 @@ final class SimulatedService {
         Outcome outcome = library.does(actor, command);
         List<LibraryEvent> events = List.copyOf(library.events);
         library.events.clear();
-        events.stream()
-                .flatMap(event -> Library.reservationOf(event).stream())
-                .forEach(each -> recentReservations
-                        .computeIfAbsent(each.user(), any -> new TreeMap<>())
-                        .put(each.id(), each));
+        events.forEach(event -> event.recordChange().ifPresent(reservations::update));
+        Instant deadline = state().nextDeadline().orElse(Instant.MAX);
+        due = state().draws().nextDueTime().filter(deadline::isAfter).orElse(deadline);
         var entry = new OutboxEntry(new LogPosition(1, ++index), now(), actor, events);
         var step =
                 new Step(now(), actor, command, outcome, events, PersonalNotices.of(entry, Optional.of(user -> true)));
@@ -139,19 +133,8 @@ final class SimulatedService {
                 .outcome();
     }
 
-    /** Reports a passage with the reservations that a node would add. */
     void reportPassage(UserId user, Passage passage) {
-        var concerned = new Slot(passage.time(), passage.time().plus(Passage.PRESENCE_DURATION_MAX));
-        Collection<Reservation> own =
-                recentReservations.getOrDefault(user, new TreeMap<>()).values();
-        own.removeIf(each -> each.slot().end().isBefore(now().minus(Duration.ofDays(2))));
-        send(new PresenceCommand.PassGate(
-                user,
-                passage,
-                own.stream()
-                        .filter(each -> each.slot().overlaps(concerned))
-                        .map(Reservation::id)
-                        .toList()));
+        send(new PresenceCommand.PassGate(user, passage, reservations.concernedByArrival(user, passage.time())));
     }
 
     /** Holds a card to a room's lock, and returns whether it opens. */

@@ -2,6 +2,7 @@ package dlsms.term;
 
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.ReservationId;
@@ -11,6 +12,7 @@ import dlsms.term.judge.Judge;
 import dlsms.term.judge.Step;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -62,7 +64,7 @@ final class SimulatedTerm implements GroundTruth {
 
     SimulatedTerm run() {
         layout.setup.forEach(service::send);
-        new Staff(this).setRules(new SeededRandom(spec.seed(), "rules", 0));
+        new RuleChanges(this).replaceAll(new SeededRandom(spec.seed(), "rules", 0));
         List<Participant> participants = participants();
         for (int day = spec.firstDay(); day < spec.days(); day++) {
             int number = day;
@@ -83,7 +85,8 @@ final class SimulatedTerm implements GroundTruth {
     }
 
     List<Participant> participants() {
-        return Stream.concat(people.values().stream(), new Staff(this).actions().stream())
+        return Stream.of(people.values(), new Staff(this).actions(), new ServiceDesk(this).actions(), new RuleChanges(this).actions())
+                .flatMap(Collection::stream)
                 .filter(each -> !spec.excluded().contains(each.name()))
                 .toList();
     }
@@ -132,12 +135,13 @@ final class SimulatedTerm implements GroundTruth {
 
     @Override
     public boolean isExempt(UserId user) {
-        // The setting is missing for a moment while staff replace all rules.
-        boolean isMissing = service.state().level().has(Behaviour.DESK_STAFF_LIMITS)
-                && !service.state().rules().isSet(BookingRule.LIMITS_FOR_DESK_STAFF);
-        return user.value() > 0
-                && person(user).kind() == Person.Kind.DESK_ASSISTANT
-                && (!layout.limitsDeskStaff || isMissing);
+        if (user.value() == 0 || person(user).kind() != Person.Kind.DESK_ASSISTANT) {
+            return false;
+        }
+        // The setting is missing for a moment while staff replace all rules, and some presets cover only one area.
+        return !layout.limitsDeskStaff
+                || service.state().has(Behaviour.DESK_STAFF_LIMITS)
+                        && !service.state().rules().at(Scope.ALL, service.now()).isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF);
     }
 
     @Override

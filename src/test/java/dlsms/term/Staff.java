@@ -4,21 +4,21 @@ import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Actor;
-import dlsms.core.model.BookingRules;
 import dlsms.core.model.IssuedKey;
-import dlsms.core.model.Offer;
 import dlsms.core.model.Picture;
+import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.command.ImportReservations;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LoanCommand;
-import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.command.UserChange;
@@ -31,9 +31,7 @@ import dlsms.core.rules.Library;
 import dlsms.core.rules.SeatChanges;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,28 +39,29 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What staff do during a term, and what goes wrong by itself. */
+/** How staff manage seats, opening hours and accounts during a term, and what goes wrong by itself. */
 final class Staff {
 
     private final SimulatedTerm term;
     private final SimulatedService service;
     private final LibraryState state;
+    private final StaffView pages;
 
     Staff(SimulatedTerm term) {
         this.term = term;
         this.service = term.service;
         this.state = service.state();
+        this.pages = new StaffView(term);
     }
 
     List<Participant> actions() {
         return List.of(
-                new RandomEvent("approvals", 200, this::decideApproval),
-                new RandomEvent("seat closures", 3, this::closeSeat),
+                new RandomEvent("seat closures", 4, this::closeSeat),
                 new RandomEvent(
                         "reopenings",
                         3,
                         dice -> changeSeat(
-                                anySeat(dice),
+                                pages.anySeat(dice),
                                 SeatChange.builder()
                                         .maintenance(false)
                                         .closing(SeatDetails.Closure.NONE)
@@ -88,27 +87,14 @@ final class Staff {
                                         .zone()
                                         .orElseThrow())),
                 new RandomEvent("zone corrections", 0.1, dice -> setHours(dice, Layout.zone(dice.oneOf(Layout.ZONES)))),
-                new RandomEvent("new rules", 0.15, this::setRules),
+                new RandomEvent("changes of accessibility", 1, this::changeAccessibility),
                 new RandomEvent("imports", 7, this::importReservation),
-                new RandomEvent("reservations by staff", 10, this::reserve),
-                new RandomEvent(
-                        "moves by staff",
-                        10,
-                        dice -> anyReservation(dice)
-                                .ifPresent(one ->
-                                        service.send(new LibraryCommand.Move(one.id(), seatOfSameKind(one, dice))))),
-                new RandomEvent(
-                        "cancellations by staff",
-                        2,
-                        dice -> anyReservation(dice)
-                                .filter(one -> one.checkedIn().isEmpty())
-                                .ifPresent(one -> service.send(new LibraryCommand.Cancel(one.id())))),
                 new RandomEvent("loans", 0.5, this::lend),
                 new RandomEvent(
                         "changes of group",
                         0.5,
                         dice -> service.send(new LibraryCommand.ChangeUser(
-                                anyPerson(dice),
+                                pages.anyPerson(dice),
                                 UserChange.ofBasicFields(
                                         Optional.empty(),
                                         Optional.empty(),
@@ -117,7 +103,7 @@ final class Staff {
                         "blocks",
                         1,
                         dice -> service.send(new LibraryCommand.ChangeUser(
-                                anyPerson(dice), UserChange.NONE.withBlocked(Optional.of(true))))),
+                                pages.anyPerson(dice), UserChange.NONE.withBlocked(Optional.of(true))))),
                 new RandomEvent(
                         "unblocks",
                         3,
@@ -126,15 +112,18 @@ final class Staff {
                                 .findFirst()
                                 .ifPresent(user -> service.send(new LibraryCommand.ChangeUser(
                                         user.id(), UserChange.NONE.withBlocked(Optional.of(false)))))),
-                new RandomEvent("erasures", 0.05, dice -> service.send(new LibraryCommand.EraseUser(anyPerson(dice)))),
+                new RandomEvent("erasures", 0.05, dice -> service.send(new LibraryCommand.EraseUser(pages.anyPerson(dice)))),
                 new RandomEvent(
                         "broken seats",
                         3,
-                        dice -> term.building.obstruct(anySeat(dice), SeatProblem.Kind.BROKEN, dice.minutes(120, 900))),
+                        dice -> term.building.obstruct(pages.anySeat(dice), SeatProblem.Kind.BROKEN, dice.minutes(120, 900))),
                 new RandomEvent(
                         "strangers",
                         15,
-                        dice -> term.building.obstruct(anySeat(dice), SeatProblem.Kind.OCCUPIED, dice.minutes(20, 60))),
+                        dice -> term.building.obstruct(pages.anySeat(dice), SeatProblem.Kind.OCCUPIED, dice.minutes(20, 60))),
+                new RandomEvent("offline screens", 7, this::loseScreen),
+                new RandomEvent("repaired screens", 40, dice -> dice.anyOf(List.copyOf(state.places().areasWithScreensOffline()))
+                        .ifPresent(area -> service.send(new PresenceCommand.SeeScreen(area)))),
                 new RandomEvent("offline gates", 5, dice -> term.building.disconnectGate(dice.minutes(10, 400), dice)),
                 new RandomEvent(
                         "outages",
@@ -142,72 +131,31 @@ final class Staff {
                         dice -> service.failFor(dice.chance(50) ? dice.minutes(2, 60) : dice.minutes(600, 1_800))));
     }
 
-    void setRules(SeededRandom dice) {
-        for (BookingRules old : List.copyOf(state.rules().all())) {
-            service.send(new LibraryCommand.SetBookingRules(
-                    old.scope(),
-                    new TreeMap<>(),
-                    new RuleTerms(Map.of(), old.terms().days(), old.terms().weekdays(), "")));
-        }
-        // People aren't told of new rules, so they may act by the old ones for the stays that they already have.
-        reservations().forEach(each -> term.neglectedStays.add(each.stayId()));
-        RuleMix.generate(dice, state.level(), term.layout.limitsDeskStaff, today())
-                .forEach(service::send);
-    }
-
-    private LocalDate today() {
-        return state.calendars().at(Scope.ALL).day(service.now());
-    }
-
-    private SeatId anySeat(SeededRandom dice) {
-        return new SeatId(dice.between(1, state.seats().size()));
-    }
-
-    private UserId anyPerson(SeededRandom dice) {
-        return dice.oneOf(term.layout.people).id();
-    }
-
-    private List<Reservation> reservations() {
-        return state.users().stream()
-                .flatMap(user -> state.reservationsOf(user.id()).stream())
-                .filter(each -> each.status().isOpen())
-                .toList();
-    }
-
-    /** Prefers the reservations that need attention: those whose user is away. */
-    private Optional<Reservation> anyReservation(SeededRandom dice) {
-        List<Reservation> all = reservations();
-        return dice.anyOf(all.stream().filter(Reservation::isAway).toList()).or(() -> dice.anyOf(all));
-    }
-
-    private SeatId seatOfSameKind(Reservation reservation, SeededRandom dice) {
-        Seat own = state.seat(reservation.seat()).orElseThrow();
-        return dice.oneOf(state.seats().stream()
-                        .filter(seat -> seat.branch().equals(own.branch()) && seat.isRoom() == own.isRoom())
-                        .toList())
-                .id();
-    }
-
-    private Slot futureSlot(SeededRandom dice, int daysMax) {
-        Instant start =
-                service.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(dice.between(2, 24 * daysMax)));
-        return new Slot(start, start.plus(Duration.ofMinutes(dice.oneOf(45, 60, 120, 300))));
-    }
-
-    private void decideApproval(SeededRandom dice) {
-        state.parties()
-                .awaitingApproval()
-                .findFirst()
-                .ifPresent(room -> service.send(new PartyCommand.DecideApproval(room.id(), dice.chance(85))));
-    }
-
     private void closeSeat(SeededRandom dice) {
         Slot slot = dice.chance(40)
-                ? new Slot(service.now(), service.now().plus(dice.minutes(30, 600)))
-                : futureSlot(dice, 2);
-        Optional<Reservation> reserved = anyReservation(dice);
-        SeatId seat = reserved.isPresent() && dice.chance(50) ? reserved.get().seat() : anySeat(dice);
+                ? new Slot(service.now(), service.now().plus(dice.minutes(15, dice.oneOf(90, 600))))
+                : pages.futureSlot(dice, 2);
+        Optional<Reservation> reserved = pages.anyReservation(dice);
+        SeatId seat = reserved.isPresent() && dice.chance(50) ? reserved.get().seat() : pages.anySeat(dice);
         changeSeat(seat, dice.chance(15) ? Library.maintenance(true) : SeatChanges.closed(slot, "Repairs"), dice);
+    }
+
+    /** Moves the equipment of an accessible desk to another desk of its branch. */
+    private void changeAccessibility(SeededRandom dice) {
+        dice.anyOf(state.seats().stream().filter(Seat::isAccessible).toList()).ifPresent(old -> {
+            Seat next = dice.oneOf(state.seats().stream()
+                    .filter(seat -> seat.branch().equals(old.branch()) && !seat.isRoom())
+                    .toList());
+            changeSeat(old.id(), SeatChanges.unequipped(SeatFeature.ACCESSIBLE), dice);
+            changeSeat(next.id(), SeatChanges.equipped(SeatFeature.ACCESSIBLE, 1), dice);
+        });
+    }
+
+    private void loseScreen(SeededRandom dice) {
+        Scope area = Scope.of(state.seat(pages.anySeat(dice)).orElseThrow());
+        if (PresenceRequirement.of(state.rules().at(area, service.now())) == PresenceRequirement.CODE) {
+            service.send(Actor.SYSTEM, new PresenceCommand.SuspendPresence(area));
+        }
     }
 
     private void changeSeat(SeatId seat, SeatChange change, SeededRandom dice) {
@@ -218,7 +166,7 @@ final class Staff {
     private void setSpecialDay(SeededRandom dice) {
         List<OpenSpan> open =
                 dice.oneOf(List.of(List.of(), List.of(OpenSpan.of(480, 720)), List.of(OpenSpan.of(660, 1_200))));
-        var days = new TreeMap<>(Map.of(today().plusDays(dice.between(0, 5)), new SpecialDay(open, "Staff meeting")));
+        var days = new TreeMap<>(Map.of(pages.today().plusDays(dice.between(0, 5)), new SpecialDay(open, "Staff meeting")));
         service.send(new LibraryCommand.SetOpeningHours(
                 dice.chance(50) ? Scope.ALL : new Scope(Layout.MAIN, ""),
                 Optional.empty(),
@@ -236,11 +184,11 @@ final class Staff {
                 .filter(person ->
                         person.kind() == Person.Kind.SWITCHED || person.kind().isGreedy())
                 .toList();
-        UserId user = dice.chance(60) ? dice.oneOf(switched).id() : anyPerson(dice);
+        UserId user = dice.chance(60) ? dice.oneOf(switched).id() : pages.anyPerson(dice);
         var row = new ImportReservations.Row(
                 user,
-                anySeat(dice),
-                futureSlot(dice, dice.oneOf(1, 1, 10)),
+                pages.anySeat(dice),
+                pages.futureSlot(dice, dice.oneOf(1, 1, 10)),
                 Reservation.Status.CONFIRMED,
                 service.now(),
                 Optional.empty(),
@@ -249,26 +197,11 @@ final class Staff {
         service.send(new ImportReservations(List.of(row), state.lastIds().reservation()));
     }
 
-    /** Staff may reserve any seat, even one that is offered to somebody. */
-    private void reserve(SeededRandom dice) {
-        UserId user = anyPerson(dice);
-        Optional<Offer> offer = dice.anyOf(state.waitlist().all().stream()
-                .flatMap(entry -> entry.offer().stream())
-                .filter(each -> each.slot().start().isAfter(service.now().plus(Duration.ofHours(1))))
-                .toList());
-        if (term.person(user).kind() != Person.Kind.SWITCHED) {
-            service.send(new LibraryCommand.Reserve(
-                    user,
-                    offer.map(Offer::seat).orElseGet(() -> anySeat(dice)),
-                    offer.map(Offer::slot).orElseGet(() -> futureSlot(dice, 5))));
-        }
-    }
-
     private void lend(SeededRandom dice) {
-        LocalDate first = today().plusDays(dice.between(0, 3));
+        LocalDate first = pages.today().plusDays(dice.between(0, 3));
         service.send(new LoanCommand.Lend(
                 dice.between(1, 4),
-                anyPerson(dice),
+                pages.anyPerson(dice),
                 new RuleTerms.Days(first, first.plusDays(dice.between(0, 3))),
                 0,
                 true));
@@ -301,7 +234,7 @@ final class Staff {
     }
 
     private void setPicture(SeededRandom dice) {
-        Seat seat = state.seat(anySeat(dice)).orElseThrow();
+        Seat seat = state.seat(pages.anySeat(dice)).orElseThrow();
         byte version = (byte) dice.between(1, 3);
         var upload = new Picture.Upload(
                 new Picture.File("hash" + version, 1, 4, 3),

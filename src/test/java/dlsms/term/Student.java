@@ -13,6 +13,7 @@ final class Student implements Participant {
     private final Person person;
     private final SimulatedService service;
     private final UserView pages;
+    private final WaitlistUse waitlist;
     private final SeatRequester requests;
     private final Attendance attendance;
     private final Deque<PersonalNotice> unread = new ArrayDeque<>();
@@ -21,7 +22,8 @@ final class Student implements Participant {
         this.person = person;
         this.service = term.service;
         this.pages = new UserView(service, person);
-        this.requests = new SeatRequester(pages);
+        this.waitlist = new WaitlistUse(pages);
+        this.requests = new SeatRequester(pages, waitlist);
         this.attendance = new Attendance(pages, term, requests);
     }
 
@@ -53,14 +55,16 @@ final class Student implements Participant {
         if (person.kind() == Person.Kind.GUEST && dice.chance(5)) {
             reconsider(dice);
         }
+        waitlist.act(dice);
         attendance.act(dice);
         requests.act(dice);
     }
 
     private void read(PersonalNotice notice, SeededRandom dice) {
-        if (notice.kind() == PersonalNotice.Kind.SEAT_FREE
-                && dice.chance(person.kind() == Person.Kind.FORGETFUL ? 30 : 75)) {
-            requests.takeOffer(notice);
+        if (notice.kind() == PersonalNotice.Kind.SEAT_FREE) {
+            waitlist.answer(notice, dice);
+        } else if (notice.kind() == PersonalNotice.Kind.CANCELLED && dice.chance(50)) {
+            requests.replace(notice.reservation().orElseThrow(), dice);
         } else if (notice.kind() == PersonalNotice.Kind.INVITED && dice.chance(85)) {
             answer(notice.reservation().orElseThrow(), dice.chance(92));
         }

@@ -61,6 +61,7 @@ final class Summary {
     }
 
     private synchronized void add(Throwable crash, long seed) {
+        System.out.println("seed " + seed + ": " + crash);
         seedsByFinding
                 .computeIfAbsent("exception at " + crash.getStackTrace()[0], first -> {
                     crash.printStackTrace();

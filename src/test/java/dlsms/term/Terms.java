@@ -17,6 +17,9 @@ final class Terms {
             "usage: simulate --term [--seed N | --seeds FROM..TO | --minutes M [--seed FROM]]\n"
                     + "       [--days N] [--level N] [--threads N] [--explain TEXT]";
 
+    private static final int TERMS_PER_PROGRESS_LINE = 25;
+
+    private final AtomicLong finishedTerms = new AtomicLong();
     private final Summary summary = new Summary();
     private final AtomicLong nextSeed = new AtomicLong(1);
     private long lastSeed = 1;
@@ -100,15 +103,18 @@ final class Terms {
                         : seed <= lastSeed;
                 seed = nextSeed.getAndIncrement()) {
             summary.run(TermSpec.of(seed, level, days)).ifPresent(this::recordFindings);
+            long count = finishedTerms.incrementAndGet();
+            if (count % TERMS_PER_PROGRESS_LINE == 0) {
+                System.out.println(count + " terms in " + Duration.ofNanos(System.nanoTime() - began).toSeconds() + " s");
+            }
         }
     }
 
     /** Keeps the finding that needs the fewest days, because it is the quickest to reduce. */
     private synchronized void recordFindings(SimulatedTerm term) {
-        if (duration.isPresent()) {
-            term.judge
-                    .findings()
-                    .forEach(finding -> System.err.println("seed " + term.spec.seed() + ": " + finding.kind()));
+        for (Finding finding : term.judge.findings()) {
+            long day = new Failure(term, finding).delay().toDays() + 1;
+            System.out.println("seed " + term.spec.seed() + ": " + finding.kind() + " (day " + day + ")");
         }
         term.judge.findings().stream()
                 .filter(finding -> finding.kind().contains(explainFilter))

@@ -12,42 +12,41 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatPreference;
 import dlsms.core.model.User;
-import dlsms.core.model.state.LiveReservation;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What a person's pages show. People decide only by these and by their messages. */
 record UserView(SimulatedService service, Person person) {
 
     /** Returns the open reservations and confirmed meetings, ordered by start. */
     List<Reservation> agenda() {
-        return Stream.concat(
-                        ownReservations().stream(), service.state().parties().confirmedBy(person.id()))
-                .sorted(Comparator.comparing(Reservation::slot, Slot.ORDER))
-                .toList();
+        return service.reservations().agendaOf(person.id());
     }
 
+    /** Returns the open reservations that the person has made, ordered by start. */
     List<Reservation> ownReservations() {
-        List<Reservation> open = new ArrayList<>();
-        for (LiveReservation each : service.state().liveReservationsOf(person.id())) {
-            if (each.status().isOpen()) {
-                open.add(each.toReservation());
-            }
-        }
-        return open;
+        List<Reservation> own = new ArrayList<>(agenda());
+        own.removeIf(each -> !each.user().equals(person.id()));
+        return own;
+    }
+
+    boolean hasNothingDuring(Slot slot) {
+        return agenda().stream().noneMatch(each -> each.slot().overlaps(slot));
     }
 
     Optional<Reservation> current(Reservation earlier) {
-        return service.state()
-                .reservation(earlier.id())
-                .filter(each -> each.status().isOpen());
+        Reservation latest = service.reservations().latest(earlier);
+        return latest.status().isOpen() ? Optional.of(latest) : Optional.empty();
+    }
+
+    List<WaitlistEntry> waitlistEntries() {
+        return service.state().waitlistOf(person.id());
     }
 
     List<DrawEntry> drawEntries() {
@@ -63,6 +62,14 @@ record UserView(SimulatedService service, Person person) {
     List<Seat> seats() {
         return service.state().seats().stream()
                 .filter(seat -> seat.branch().equals(person.branch()))
+                .toList();
+    }
+
+    /** Returns the rooms for a host, and for others the desks that meet their needs. */
+    List<Seat> usableSeats() {
+        return seats().stream()
+                .filter(seat -> seat.isRoom() == (person.kind() == Person.Kind.HOST)
+                        && seat.features().containsAll(person.needs()))
                 .toList();
     }
 

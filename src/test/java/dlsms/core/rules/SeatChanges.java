@@ -23,13 +23,22 @@ public final class SeatChanges {
 
     /** Returns a change that adds a feature and sets the capacity. */
     public static SeatChange equipped(SeatFeature feature, int people) {
+        return ofFeature(feature, true, Map.of(SeatQuantity.PEOPLE, people));
+    }
+
+    /** Returns a change that removes a feature. */
+    public static SeatChange unequipped(SeatFeature feature) {
+        return ofFeature(feature, false, Map.of());
+    }
+
+    private static SeatChange ofFeature(SeatFeature feature, boolean isPresent, Map<SeatQuantity, Integer> quantities) {
         return new SeatChange(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                new TreeMap<>(Map.of(feature, true)),
-                new TreeMap<>(Map.of(SeatQuantity.PEOPLE, people)),
+                new TreeMap<>(Map.of(feature, isPresent)),
+                new TreeMap<>(quantities),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
