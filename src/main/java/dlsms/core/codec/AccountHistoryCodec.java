@@ -15,6 +15,7 @@ import dlsms.wire.command.AreaUse;
 import dlsms.wire.command.LocalPenalties;
 import dlsms.wire.command.Standing;
 import dlsms.wire.command.WeekUse;
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,10 +133,11 @@ final class AccountHistoryCodec {
     }
 
     private static List<AreaUse> convertAreas(PeriodUsage usage) {
-        return usage.areas().entrySet().stream()
+        return usage.buckets().entrySet().stream()
                 .map(each -> AreaUse.newBuilder()
-                        .setBranch(each.getKey().branch())
-                        .setArea(each.getKey().area())
+                        .setBranch(each.getKey().area().branch())
+                        .setArea(each.getKey().area().area())
+                        .setWeekday(each.getKey().weekdayNumber())
                         .setMinutes(each.getValue().minutes())
                         .setReservations(each.getValue().reservations())
                         .build())
@@ -200,10 +202,12 @@ final class AccountHistoryCodec {
                 convertAreas(record.getAreasList()));
     }
 
-    private static SortedMap<Scope, PeriodUsage.Amount> convertAreas(List<AreaUse> records) {
-        var areas = new TreeMap<Scope, PeriodUsage.Amount>();
+    private static SortedMap<PeriodUsage.Bucket, PeriodUsage.Amount> convertAreas(List<AreaUse> records) {
+        var areas = new TreeMap<PeriodUsage.Bucket, PeriodUsage.Amount>();
         records.forEach(each -> areas.put(
-                new Scope(each.getBranch(), each.getArea()),
+                new PeriodUsage.Bucket(
+                        new Scope(each.getBranch(), each.getArea()),
+                        each.getWeekday() == 0 ? Optional.empty() : Optional.of(DayOfWeek.of(each.getWeekday()))),
                 new PeriodUsage.Amount(each.getMinutes(), each.getReservations())));
         return areas;
     }

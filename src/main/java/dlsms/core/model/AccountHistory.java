@@ -249,11 +249,11 @@ public record AccountHistory(
             }
             hash.add(use.firstDay().toEpochDay());
             hash.add(use.unattributed().minutes()).add(use.unattributed().reservations());
-            use.areas()
-                    .forEach((area, amount) -> hash.add(area.branch())
-                            .add(area.area())
-                            .add(amount.minutes())
-                            .add(amount.reservations()));
+            use.buckets().forEach((bucket, amount) -> {
+                hash.add(bucket.area().branch()).add(bucket.area().area());
+                bucket.weekday().ifPresent(weekday -> hash.add(weekday.name()));
+                hash.add(amount.minutes()).add(amount.reservations());
+            });
         }
         pauses.forEach(suspension ->
                 hash.add("pause").add(Micros.of(suspension.start())).add(Micros.of(suspension.end())));

@@ -1,7 +1,10 @@
 package dlsms.core.model;
 
+import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -11,12 +14,37 @@ import java.util.TreeMap;
  * @param firstDay the first day of the period, in the time zone of the seats
  * @param unattributed the usage that was recorded before level 2, when usage was stored without an area. It counts
  *     towards every area's quota until the week ends
- * @param areas the usage recorded from level 2 on, by area
+ * @param buckets the usage recorded from level 2 on
  */
-public record PeriodUsage(QuotaPeriod period, LocalDate firstDay, Amount unattributed, SortedMap<Scope, Amount> areas) {
+public record PeriodUsage(QuotaPeriod period, LocalDate firstDay, Amount unattributed, SortedMap<Bucket, Amount> buckets) {
 
     public PeriodUsage {
-        areas = Collections.unmodifiableSortedMap(new TreeMap<>(areas));
+        buckets = Collections.unmodifiableSortedMap(new TreeMap<>(buckets));
+    }
+
+    /**
+     * Where and on which weekday reservations began.
+     *
+     * @param weekday empty for usage that was recorded before level 5, which counts on every weekday
+     */
+    public record Bucket(Scope area, Optional<DayOfWeek> weekday) implements Comparable<Bucket> {
+
+        private static final Comparator<Bucket> ORDER =
+                Comparator.comparing(Bucket::area).thenComparingInt(Bucket::weekdayNumber);
+
+        public static Bucket withoutWeekday(Scope area) {
+            return new Bucket(area, Optional.empty());
+        }
+
+        /** Returns 1 for Monday to 7 for Sunday, or 0 if the weekday is unknown. */
+        public int weekdayNumber() {
+            return weekday.map(DayOfWeek::getValue).orElse(0);
+        }
+
+        @Override
+        public int compareTo(Bucket other) {
+            return ORDER.compare(this, other);
+        }
     }
 
     /** The total duration and count of a set of reservations. */
@@ -33,15 +61,15 @@ public record PeriodUsage(QuotaPeriod period, LocalDate firstDay, Amount unattri
         return new PeriodUsage(QuotaPeriod.WEEK, monday, amount, new TreeMap<>());
     }
 
-    public static PeriodUsage inArea(Scope area, QuotaPeriod period, LocalDate first, Amount amount) {
-        var areas = new TreeMap<Scope, Amount>();
-        areas.put(area, amount);
-        return new PeriodUsage(period, first, Amount.NONE, areas);
+    public static PeriodUsage of(Bucket bucket, QuotaPeriod period, LocalDate first, Amount amount) {
+        var buckets = new TreeMap<Bucket, Amount>();
+        buckets.put(bucket, amount);
+        return new PeriodUsage(period, first, Amount.NONE, buckets);
     }
 
     public PeriodUsage plus(PeriodUsage other) {
-        var all = new TreeMap<>(areas);
-        other.areas.forEach((area, amount) -> all.merge(area, amount, Amount::plus));
+        var all = new TreeMap<>(buckets);
+        other.buckets.forEach((bucket, amount) -> all.merge(bucket, amount, Amount::plus));
         return new PeriodUsage(period, firstDay, unattributed.plus(other.unattributed), all);
     }
 }

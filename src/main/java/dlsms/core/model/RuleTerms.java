@@ -35,8 +35,13 @@ public record RuleTerms(
 
     /** Returns whether the rules apply on this day. */
     public boolean appliesOn(LocalDate day) {
+        return appliesOn(day, day.getDayOfWeek());
+    }
+
+    /** Returns whether the dates include {@code day}, and the weekdays include {@code weekday}. */
+    public boolean appliesOn(LocalDate day, DayOfWeek weekday) {
         return (days.isEmpty() || days.get().contains(day))
-                && (weekdays.isEmpty() || weekdays.contains(day.getDayOfWeek()));
+                && (weekdays.isEmpty() || weekdays.contains(weekday));
     }
 
     /**

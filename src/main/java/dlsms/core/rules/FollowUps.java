@@ -13,6 +13,7 @@ import dlsms.core.rules.eligibility.Parties;
 import dlsms.core.rules.eligibility.PartyChecks;
 import dlsms.core.rules.penalties.Consequence;
 import dlsms.core.rules.penalties.Excuses;
+import dlsms.core.rules.presence.CarriedCheckIns;
 import dlsms.core.rules.presence.PartyPresence;
 import dlsms.core.rules.presence.RemovedGuests;
 import dlsms.core.rules.waitlist.OfferRules;
@@ -86,7 +87,9 @@ final class FollowUps {
             return;
         }
         if (cause == Cause.COMPLETED) {
-            PartyPresence.checkInNextReservation(context, before).ifPresent(this::apply);
+            PartyPresence.checkInNextReservation(context, before)
+                    .or(() -> CarriedCheckIns.checkInNext(context, before))
+                    .ifPresent(this::apply);
         } else if (cause == Cause.NO_SHOW) {
             after.party().confirmedGuests().forEach(guest -> recordMissedMeeting(after, guest));
         } else if (cause == Cause.REPORTED_EMPTY && !before.isAway()) {

@@ -49,6 +49,7 @@ import dlsms.core.rules.eligibility.PeriodQuotaRules;
 import dlsms.core.rules.eligibility.QuotaChargeRules;
 import dlsms.core.rules.loans.AllocationRules;
 import dlsms.core.rules.loans.LoanRules;
+import dlsms.core.rules.presence.CarriedCheckIns;
 import dlsms.core.rules.presence.DeadlineExtensions;
 import dlsms.core.rules.reservations.AnySeatRules;
 import dlsms.core.rules.reservations.ArrivalRules;
@@ -156,6 +157,11 @@ public final class LibraryRules {
         decision = SeatProblemRules.withReportsEnded(context, command, decision);
         return DrawEntryRules.withDrawEntryUpdates(
                 context, QuotaChargeRules.withCharges(context, PeriodQuotaRules.withUsageCounted(context, decision)));
+    }
+
+    /** Returns whether the reservation needs no check-in if its user stays at the desk until it starts. */
+    public static boolean willCarryCheckInOver(LibraryState state, Reservation reservation, Instant now) {
+        return CarriedCheckIns.isExpected(new RuleContext(state, Actor.SYSTEM, now), reservation);
     }
 
     /**

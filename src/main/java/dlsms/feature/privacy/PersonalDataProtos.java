@@ -30,6 +30,7 @@ import dlsms.wire.v1.PersonalAuditEntry;
 import dlsms.wire.v1.PersonalData;
 import dlsms.wire.v1.ReportedReservation;
 import java.net.URI;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -113,9 +114,9 @@ final class PersonalDataProtos {
                         .setAsGuest(charge.asGuest())));
         for (PeriodUsage usage : history.uses()) {
             if (!usage.unattributed().equals(PeriodUsage.Amount.NONE)) {
-                data.addUses(toCountedUse(usage, Scope.ALL, usage.unattributed()));
+                data.addUses(toCountedUse(usage, PeriodUsage.Bucket.withoutWeekday(Scope.ALL), usage.unattributed()));
             }
-            usage.areas().forEach((area, amount) -> data.addUses(toCountedUse(usage, area, amount)));
+            usage.buckets().forEach((bucket, amount) -> data.addUses(toCountedUse(usage, bucket, amount)));
         }
         history.passage()
                 .ifPresent(passage -> data.setPassage(GatePassage.newBuilder()
@@ -135,12 +136,13 @@ final class PersonalDataProtos {
                         .setReturned(spent.isRefunded()));
     }
 
-    private static CountedUse toCountedUse(PeriodUsage usage, Scope area, PeriodUsage.Amount amount) {
+    private static CountedUse toCountedUse(PeriodUsage usage, PeriodUsage.Bucket bucket, PeriodUsage.Amount amount) {
         return CountedUse.newBuilder()
                 .setPeriod(usage.period().name().toLowerCase(Locale.ROOT))
                 .setFirstDay(usage.firstDay().toString())
-                .setBranch(area.branch())
-                .setArea(area.area())
+                .setBranch(bucket.area().branch())
+                .setArea(bucket.area().area())
+                .setWeekday(bucket.weekday().map(DayOfWeek::name).orElse(""))
                 .setMinutes(amount.minutes())
                 .setReservations(amount.reservations())
                 .build();

@@ -10,9 +10,11 @@ import dlsms.core.model.value.Passage;
 import dlsms.core.model.value.Slot;
 import dlsms.wire.command.Standing;
 import dlsms.wire.command.WeekUse;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AccountHistoryCodecTest {
@@ -48,7 +50,10 @@ class AccountHistoryCodecTest {
                 .with(new Passage("Main", now, 7, true));
         for (QuotaPeriod period : QuotaPeriod.ALL) {
             for (String area : List.of("Rooms", "Silent")) {
-                history = history.with(PeriodUsage.inArea(new Scope("Main", area), period, MONDAY, AMOUNT));
+                var sundays = new PeriodUsage.Bucket(new Scope("Main", area), Optional.of(DayOfWeek.SUNDAY));
+                for (var bucket : List.of(sundays, PeriodUsage.Bucket.withoutWeekday(sundays.area()))) {
+                    history = history.with(PeriodUsage.of(bucket, period, MONDAY, AMOUNT));
+                }
             }
         }
 

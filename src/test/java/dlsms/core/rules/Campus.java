@@ -16,6 +16,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Passage;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Role;
@@ -51,14 +52,24 @@ public final class Campus {
 
     private static final int ROOM_PEOPLE = 6;
 
-    public final Library library = Library.open();
-    public final Student ann = new Student(library, new UserId(1));
-    public final Student ben = new Student(library, new UserId(2));
-    public final Student cem = register("Cem");
-    public final Student dana = register("Dana");
-    public final Student eli = register("Eli");
+    public final Library library;
+    public final Student ann;
+    public final Student ben;
+    public final Student cem;
+    public final Student dana;
+    public final Student eli;
 
     public Campus() {
+        this(Level.NEWEST);
+    }
+
+    public Campus(Level level) {
+        library = Library.openAt(level);
+        ann = new Student(library, new UserId(1));
+        ben = new Student(library, new UserId(2));
+        cem = register("Cem");
+        dana = register("Dana");
+        eli = register("Eli");
         Stream.of("Groups", "Groups", "Rooms", "Rooms", "Doctoral").forEach(area -> addSeat("Main", area));
         Stream.of("Hall", "Hall").forEach(area -> addSeat("Annex", area));
         Stream.of(ROOM, OTHER_ROOM, ANNEX_ROOM)

@@ -44,6 +44,7 @@ public final class RuleBook {
             new TreeSet<>(); // days on which rules begin or cease to apply
     private final Set<BookingRule> rulesSetAnywhere = EnumSet.noneOf(BookingRule.class);
     private final Set<BookingRule> rulesSetForBranchOrArea = EnumSet.noneOf(BookingRule.class);
+    private final Set<BookingRule> rulesSetForWeekdays = EnumSet.noneOf(BookingRule.class);
     private boolean hasWeekdayRules;
 
     // Caches the effective rules by firstEquivalentDay() and scope, because one command looks up the same rules many
@@ -88,6 +89,7 @@ public final class RuleBook {
         dateRangeBoundaries.clear();
         rulesSetAnywhere.clear();
         rulesSetForBranchOrArea.clear();
+        rulesSetForWeekdays.clear();
         hasWeekdayRules = false;
         cache.clear();
         lastLookup = Optional.empty();
@@ -99,6 +101,9 @@ public final class RuleBook {
                             List.of(days.first(), days.last().plusDays(1))));
             hasWeekdayRules |= !each.terms().weekdays().isEmpty();
             each.rules().forEach(rulesSetAnywhere::add);
+            if (!each.terms().weekdays().isEmpty()) {
+                each.rules().forEach(rulesSetForWeekdays::add);
+            }
             if (!each.scope().branch().isEmpty()) {
                 each.rules().forEach(rulesSetForBranchOrArea::add);
             }
@@ -140,6 +145,14 @@ public final class RuleBook {
                 ? Optional.empty()
                 : Optional.ofNullable(lookUpCached(scope, moment).sources().get(rule))
                         .map(BookingRules::scope);
+    }
+
+    /** Returns the record that supplies the rule's value for a weekday, among those whose dates include {@code day}. */
+    public Optional<BookingRules> source(BookingRule rule, Scope scope, LocalDate day, DayOfWeek weekday) {
+        return scope.selfAndEnclosingScopes().stream()
+                .flatMap(place -> byScope.getOrDefault(place, List.of()).stream())
+                .filter(each -> each.has(rule) && each.terms().appliesOn(day, weekday))
+                .findFirst();
     }
 
     private EffectiveRules lookUpCached(Scope scope, Instant moment) {
@@ -186,6 +199,11 @@ public final class RuleBook {
     /** Returns whether the rule is set in any scope. */
     public boolean isSet(BookingRule rule) {
         return rulesSetAnywhere.contains(rule);
+    }
+
+    /** Returns whether any weekdays have their own value for the rule. */
+    public boolean dependsOnWeekday(BookingRule rule) {
+        return rulesSetForWeekdays.contains(rule);
     }
 
     /** Returns whether any branch or area has its own value for the rule. */

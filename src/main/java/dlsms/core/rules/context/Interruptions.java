@@ -1,5 +1,6 @@
 package dlsms.core.rules.context;
 
+import dlsms.core.model.Actor;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
@@ -26,6 +27,19 @@ public final class Interruptions {
         boolean isAffected = reservation.status() == Reservation.Status.CONFIRMED
                 && reservation.details().source().isEmpty();
         return isAffected ? withMark(reservation, true) : reservation;
+    }
+
+    /**
+     * Marks somebody else's reservation that staff cancel, check out or shorten with a reason. Without a reason they
+     * act at the user's request, or through the original API.
+     */
+    public static Reservation afterCutByStaff(RuleContext context, Reservation cut) {
+        Actor actor = context.actor();
+        boolean isForLibrary = context.has(Behaviour.STAFF_INTERRUPT_STAYS)
+                && actor.isStaff()
+                && !actor.user().equals(cut.user())
+                && !actor.reason().isBlank();
+        return isForLibrary ? withMark(cut, true) : cut;
     }
 
     /** Marks a reservation that was won in a draw too shortly before its start. */

@@ -37,11 +37,20 @@ public final class Stays {
         Optional<Instant> lastArrival = old.isAway() ? old.details().stay().lastArrival() : Optional.empty();
         ReservationDetails details = ReservationDetails.movedFrom(old.isAway() ? old : old.withoutPenaltyWaiver())
                 .withSource(keepsCheckInExemption ? Optional.of(ImportSource.MOVED) : Optional.empty())
-                .withNoCheckIn(keepsCheckInExemption || continuation.details().noCheckIn());
+                .withNoCheckIn(keepsCheckInExemption || keepsAutomaticCheckIn(context, old) || continuation.details().noCheckIn());
         return withStay(
                 context,
                 Interruptions.inherit(context, old, continuation.with(details)),
                 new Stay(start, Optional.empty(), Optional.empty(), false, lastArrival, Optional.empty()));
+    }
+
+    /** An automatic check-in stays one when staff move the stay, because that doesn't show that the user is there. */
+    private static boolean keepsAutomaticCheckIn(RuleContext context, Reservation old) {
+        return context.has(Behaviour.CHECK_IN_CARRIES_OVER)
+                && old.status() == Status.CHECKED_IN
+                && old.details().noCheckIn()
+                && !context.seatOf(old).isShared()
+                && !context.actor().user().equals(old.user());
     }
 
     /** Records a cancellation or check-out. Undo is allowed only if the actor is the reservation's own user. */
@@ -51,7 +60,7 @@ public final class Stays {
                 : Optional.empty();
         return withStay(
                 context,
-                Interruptions.afterRelinquishing(context, before, ended),
+                Interruptions.afterRelinquishing(context, before, Interruptions.afterCutByStaff(context, ended)),
                 new Stay(before.details().stay().start(), Optional.of(context.now()), resumableUntil, false));
     }
 

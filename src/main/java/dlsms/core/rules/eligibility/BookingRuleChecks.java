@@ -215,7 +215,7 @@ public final class BookingRuleChecks {
             return Optional.empty();
         }
         List<Slot> openSlots = openReservationSlots(
-                        attempt.now(), attempt.reservationsCountedFor(BookingRule.OPEN_RESERVATIONS_MAX))
+                        attempt.now(), LimitCoverage.reservations(attempt, BookingRule.OPEN_RESERVATIONS_MAX))
                 .toList();
         // The user can reserve again as soon as enough open reservations have ended.
         return openSlots.size() >= max
@@ -242,7 +242,7 @@ public final class BookingRuleChecks {
                 .orElse(attempt.slot())
                 .start();
         return attempt.reservationsCountedFor(BookingRule.GAP_MINUTES).stream()
-                .filter(each -> QuotaUsage.countsTowardsGap(attempt.context(), each))
+                .filter(each -> QuotaUsage.countsTowardsGap(attempt, each))
                 .map(LiveReservation::toReservation)
                 .filter(each -> each.slot().overlaps(paddedSlot)
                         && !attempt.request().isSameStay(each)

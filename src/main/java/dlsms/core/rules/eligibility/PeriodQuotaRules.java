@@ -10,7 +10,6 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.PeriodUsage;
 import dlsms.core.model.QuotaPeriod;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.state.RuleBook;
@@ -171,7 +170,8 @@ public final class PeriodQuotaRules {
                         .map(changed -> (Reservation) changed.record())
                         .anyMatch(next -> next.user().equals(previous.user())
                                 && next.slot().start().equals(previous.slot().end())
-                                && context.seatsShareLimit(limit, previous.user(), previous.seat(), next.seat()));
+                                && new LimitCoverage(context, limit, context.seatOf(previous), previous.user())
+                                        .includes(next.seat(), next.slot().start()));
     }
 
     /** Returns the usage that a completed reservation adds to each period that has a quota. */
@@ -192,7 +192,7 @@ public final class PeriodQuotaRules {
                             ? usageCorrectionForUndo(
                                     context, (Reservation) changed.before().orElseThrow(), window)
                             : QuotaUsage.ofFinished(context, completed, window, isContinued)
-                                    .map(amount -> toUsage(context, seat, window, amount));
+                                    .map(amount -> toUsage(context, completed, window, amount));
                     return usage.stream();
                 });
     }
@@ -202,11 +202,13 @@ public final class PeriodQuotaRules {
         return book.isSet(kind.minutesRule()) || book.isSet(kind.reservationsRule());
     }
 
-    private static PeriodUsage toUsage(RuleContext context, Seat seat, QuotaWindow window, PeriodUsage.Amount amount) {
+    private static PeriodUsage toUsage(
+            RuleContext context, Reservation completed, QuotaWindow window, PeriodUsage.Amount amount) {
         if (!context.has(Behaviour.LIMITS_PER_PLACE)) {
             return PeriodUsage.unattributed(window.firstDay(), amount);
         }
-        return PeriodUsage.inArea(Scope.of(seat), window.kind().orElseThrow(), window.firstDay(), amount);
+        PeriodUsage.Bucket bucket = LimitCoverage.bucketOf(context, completed.seat(), completed.slot().start());
+        return PeriodUsage.of(bucket, window.kind().orElseThrow(), window.firstDay(), amount);
     }
 
     /**
@@ -217,15 +219,15 @@ public final class PeriodQuotaRules {
     private static Optional<PeriodUsage> usageCorrectionForUndo(
             RuleContext context, Reservation checkedOut, QuotaWindow window) {
         QuotaPeriod kind = window.kind().orElseThrow();
-        Scope area = Scope.of(context.seatOf(checkedOut));
+        PeriodUsage.Bucket bucket = LimitCoverage.bucketOf(context, checkedOut.seat(), checkedOut.slot().start());
         return QuotaUsage.ofFinished(context, checkedOut, window, false)
                 .filter(counted -> counted.reservations() > 0)
                 .flatMap(counted -> context.state().user(checkedOut.user()))
                 .flatMap(user -> user.details().history().findUsage(kind, window.firstDay()))
-                .filter(usage -> usage.areas()
-                                .getOrDefault(area, PeriodUsage.Amount.NONE)
-                                .reservations()
-                        > 0)
-                .map(any -> PeriodUsage.inArea(area, kind, window.firstDay(), new PeriodUsage.Amount(0, -1)));
+                // The check-out may have been counted before the upgrade to level 5.
+                .flatMap(usage -> Stream.of(bucket, PeriodUsage.Bucket.withoutWeekday(bucket.area()))
+                        .filter(each -> usage.buckets().getOrDefault(each, PeriodUsage.Amount.NONE).reservations() > 0)
+                        .findFirst())
+                .map(counted -> PeriodUsage.of(counted, kind, window.firstDay(), new PeriodUsage.Amount(0, -1)));
     }
 }

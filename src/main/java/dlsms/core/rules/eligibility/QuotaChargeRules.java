@@ -62,8 +62,7 @@ public final class QuotaChargeRules {
                 .map(room ->
                         newCharge(context, room, room.slot(), true, room.slot().end()));
         return Stream.concat(storedCharges, meetings)
-                .filter(each -> context.seatsShareLimit(
-                        limit, attempt.user(), each.seat(), attempt.seat().id()))
+                .filter(each -> LimitCoverage.of(attempt, limit).includes(each.seat(), each.slot().start()))
                 .toList();
     }
 

@@ -7,7 +7,6 @@ import dlsms.core.model.PeriodUsage;
 import dlsms.core.model.QuotaCharge;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Reservation.Status;
-import dlsms.core.model.Scope;
 import dlsms.core.model.state.LiveReservation;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Micros;
@@ -51,7 +50,8 @@ final class QuotaUsage {
         /** Towards a day, from the open and finished reservations in memory. */
         DAY(always(Trait.SPLIT_AT_BOUNDS, Trait.BY_STAY)),
         /** Towards a week, month or term, while the reservation is open. */
-        OPEN(always(Trait.WHOLE_MINUTES)),
+        OPEN(always(Trait.WHOLE_MINUTES)
+                .changedBy(Behaviour.QUOTAS_COUNT_OWN_WEEKDAYS, Trait.WHOLE_MINUTES, Trait.NEEDS_OWN_QUOTA)),
         /** Towards a week, month or term, when the reservation finishes and is added to the account's totals. */
         FINISHED(always(Trait.WHOLE_MINUTES, Trait.NEEDS_OWN_QUOTA));
 
@@ -122,8 +122,14 @@ final class QuotaUsage {
     }
 
     /** Returns whether {@code gap_minutes} must be kept to the reservation. */
-    static boolean countsTowardsGap(RuleContext context, LiveReservation other) {
-        return !other.isUncounted() && isAlwaysInMemory(context, other) && !isExcused(context, other);
+    static boolean countsTowardsGap(BookingAttempt attempt, LiveReservation other) {
+        RuleContext context = attempt.context();
+        if (other.isUncounted() || !isAlwaysInMemory(context, other)) {
+            return false;
+        }
+        return context.has(Behaviour.STAFF_INTERRUPT_STAYS)
+                ? !isStayExcused(attempt, other.stayNumber())
+                : !isExcused(context, other);
     }
 
     /** Returns whether the reservation has been added to the account's totals, if it is under a quota. */
@@ -137,7 +143,7 @@ final class QuotaUsage {
         RuleContext context = attempt.context();
         Counting counting = Counting.ofMemory(window);
         List<LiveReservation> counted = new ArrayList<>();
-        for (LiveReservation each : attempt.reservationsCountedFor(limit)) {
+        for (LiveReservation each : LimitCoverage.reservations(attempt, limit)) {
             if (isInWindow(context, counting, window, each.start(), each.end())
                     && counts(context, counting, window, each)) {
                 counted.add(each);
@@ -207,9 +213,13 @@ final class QuotaUsage {
                 .mapToInt(LiveReservation::stayNumber)
                 .filter(stay -> stay != ownStay)
                 .distinct()
-                .filter(stay -> attempt.otherReservations().stream()
-                        .noneMatch(part -> part.stayNumber() == stay && isExcused(attempt.context(), part)))
+                .filter(stay -> !isStayExcused(attempt, stay))
                 .count();
+    }
+
+    private static boolean isStayExcused(BookingAttempt attempt, int stayNumber) {
+        return attempt.otherReservations().stream()
+                .anyMatch(part -> part.stayNumber() == stayNumber && isExcused(attempt.context(), part));
     }
 
     private static List<QuotaCharge> countedCharges(BookingAttempt attempt, BookingRule limit, QuotaWindow window) {
@@ -249,7 +259,7 @@ final class QuotaUsage {
                 .anyMatch(part -> part.interrupted() && part.stay().equals(charge.stay()));
     }
 
-    /** Returns the account's total for the areas that share the limit with the seat. A day has no stored total. */
+    /** Returns the account's total for the areas and weekdays that the limit covers. A day has no stored total. */
     private static PeriodUsage.Amount storedTotal(BookingAttempt attempt, BookingRule limit, QuotaWindow window) {
         RuleContext context = attempt.context();
         Optional<PeriodUsage> usage = window.kind()
@@ -259,10 +269,9 @@ final class QuotaUsage {
         if (usage.isEmpty()) {
             return PeriodUsage.Amount.NONE;
         }
-        Optional<Scope> place = context.definingScope(limit, Scope.of(attempt.seat()), attempt.user());
-        return usage.get().areas().entrySet().stream()
-                .filter(area -> context.definingScope(limit, area.getKey(), attempt.user())
-                        .equals(place))
+        LimitCoverage coverage = LimitCoverage.of(attempt, limit);
+        return usage.get().buckets().entrySet().stream()
+                .filter(bucket -> coverage.includes(bucket.getKey()))
                 .map(Map.Entry::getValue)
                 .reduce(usage.get().unattributed(), PeriodUsage.Amount::plus);
     }
@@ -275,6 +284,8 @@ final class QuotaUsage {
                         .filter(old -> isFinishedAndCounted(old)
                                 && old.user().equals(attempt.user())
                                 && window.time().contains(old.slot().start())
+                                && LimitCoverage.of(attempt, window.reservationsRule())
+                                        .includes(attempt.seat().id(), old.slot().start())
                                 && !Excuses.of(attempt.context(), old).waive(Consequence.QUOTA))
                         .isPresent();
     }

@@ -32,8 +32,14 @@ enum Excuse {
                     CANCELLATION_DEADLINE)),
     /** The area's screens were off while the user needed a code to check in or return. */
     SCREENS_OFFLINE(always(NO_SHOW, LATE_RETURN, LATE_CANCELLATION)),
-    /** The seat has had an open report, by anybody, since the reservation's start. */
-    SEAT_REPORTED(always(NO_SHOW)),
+    /** The seat has a report, by anybody, that lasts beyond the reservation's start. */
+    SEAT_REPORTED(always(NO_SHOW)
+            .changedBy(
+                    Behaviour.REPORTED_SEAT_EXCUSES_CANCELLATION,
+                    NO_SHOW,
+                    LATE_RETURN,
+                    LATE_CANCELLATION,
+                    CANCELLATION_DEADLINE)),
     /** The user reported a problem with the seat during this reservation. */
     OWN_SEAT_REPORT(since(Behaviour.SEAT_REPORTS, LATE_RETURN)),
     /** The room still awaits confirmations or approval. */

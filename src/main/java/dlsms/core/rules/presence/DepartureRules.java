@@ -93,12 +93,17 @@ public final class DepartureRules {
                         deadline));
     }
 
-    /**
-     * Returns the deadline for returning after an exit, which is normally the end of the break. If a party member
-     * leaves before the reservation starts, the party has at least until its normal check-in deadline, even if the
-     * break would end sooner.
-     */
+    /** Returns the deadline for returning after an exit, or empty if the exit starts no break. */
     private static Optional<Instant> returnDeadline(RuleContext context, Reservation reservation, Instant exitTime) {
+        if (!context.has(Behaviour.BREAKS_LAST_UNTIL_CHECK_IN_DEADLINE)) {
+            return legacyReturnDeadline(context, reservation, exitTime);
+        }
+        return breakEnd(context, reservation, exitTime).map(end -> BreakDeadlines.returnBy(context, reservation, end));
+    }
+
+    /** Below level 5, only a party that leaves before the start has until its check-in deadline. */
+    private static Optional<Instant> legacyReturnDeadline(
+            RuleContext context, Reservation reservation, Instant exitTime) {
         Optional<Instant> end = breakEnd(context, reservation, exitTime);
         Slot slot = reservation.slot();
         if (!KnownPresence.isTracked(context, reservation) || !exitTime.isBefore(slot.start())) {

@@ -17,8 +17,11 @@ import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.context.Stays;
 import dlsms.core.rules.eligibility.LocalDayRules;
+import dlsms.core.rules.presence.BreakDeadlines;
+import dlsms.core.rules.presence.CarriedCheckIns;
 import dlsms.core.rules.presence.PartyPresence;
 import dlsms.core.rules.presence.ProofRules;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -72,10 +75,11 @@ public final class AttendanceRules {
         }
         return LocalDayRules.breakLength(context, reservation, context.now())
                 .map(breakLength -> {
+                    Instant returnBy = BreakDeadlines.returnBy(context, reservation, context.now().plus(breakLength));
                     Reservation awayReservation = PartyPresence.withPresence(
-                                    context, reservation, reservation.user(), false)
+                                    context, CarriedCheckIns.afterOwnBreak(context, reservation), reservation.user(), false)
                             .withGuestLeftLast(false)
-                            .withCheckInDeadline(Optional.of(context.now().plus(breakLength)));
+                            .withCheckInDeadline(Optional.of(returnBy));
                     return Decision.of(
                             new Outcome.Changed(awayReservation),
                             LibraryEvent.Changed.updated(Cause.WENT_AWAY, reservation, awayReservation));

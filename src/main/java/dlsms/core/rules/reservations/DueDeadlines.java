@@ -12,6 +12,7 @@ import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.Stays;
 import dlsms.core.rules.penalties.NoShowRules;
+import dlsms.core.rules.presence.CarriedCheckIns;
 import dlsms.core.rules.presence.DeadlineExtensions;
 import dlsms.core.rules.presence.ProofRules;
 import dlsms.core.rules.waitlist.OfferRules;
@@ -50,7 +51,8 @@ public final class DueDeadlines {
     public UpToDateReservation applyDueDeadlines(RuleContext context, Reservation before, PartialDecision partial) {
         List<LibraryEvent> events = new ArrayList<>();
         Optional<Reservation> autoCheckedIn = ProofRules.tryCheckInByGate(context, before, context.now())
-                .or(() -> checkInAutomatically(context, before));
+                .or(() -> checkInAutomatically(context, before))
+                .or(() -> CarriedCheckIns.tryCheckIn(context, before));
         Reservation current = autoCheckedIn.orElseGet(() -> deadlineExtensions.extendDeadlines(context, before));
         if (!current.equals(before)) {
             Cause changeCause = autoCheckedIn.isPresent() ? Cause.CHECKED_IN : Cause.DEADLINE_EXTENDED;

@@ -18,6 +18,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.eligibility.LocalDayRules;
+import dlsms.core.rules.presence.BreakDeadlines;
 import dlsms.core.rules.presence.ProofRules;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -101,7 +102,7 @@ public final class PresenceRules {
         Duration responseTime =
                 LocalDayRules.breakLength(context, occupied, context.now()).orElse(DEFAULT_RESPONSE_TIME);
         Reservation reportedReservation = occupied.withCheckInDeadline(
-                        Optional.of(context.now().plus(responseTime)))
+                        Optional.of(BreakDeadlines.returnBy(context, occupied, context.now().plus(responseTime))))
                 .with(occupied.details().with(new ReservationDetails.EmptyReport(context.now(), true)));
         return Decision.of(
                 new Outcome.Changed(reportedReservation),

@@ -202,7 +202,19 @@ public final class MessageFactory {
                     entry -> LibraryRules.offeredPeriod(state, entry, notice.time())
                             .or(entry::requestedPeriod));
         }
+        if (notice.kind() == PersonalNotice.Kind.CHECK_IN_SOON) {
+            return refresh(notice).map(this::adjustForCarriedCheckIn);
+        }
         return OpenRequests.isRequest(notice) ? OpenRequests.refresh(state, notice) : refresh(notice);
+    }
+
+    /** Keeps a reminder from asking for a check-in that will carry over from the user's current reservation. */
+    private PersonalNotice adjustForCarriedCheckIn(PersonalNotice reminder) {
+        Reservation original = reminder.reservation().orElseThrow();
+        Reservation current = state.reservation(original.id()).orElseThrow();
+        boolean isAutomatic =
+                current.details().noCheckIn() || LibraryRules.willCarryCheckInOver(state, current, reminder.time());
+        return Reminders.withReservation(reminder, original.with(original.details().withNoCheckIn(isAutomatic)));
     }
 
     /**

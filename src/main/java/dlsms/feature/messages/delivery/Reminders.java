@@ -1,7 +1,9 @@
 package dlsms.feature.messages.delivery;
 
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.Slot;
@@ -31,11 +33,42 @@ final class Reminders {
 
     /** @param period the period from the previous run of reminders until now */
     static Stream<Reminder> findDue(Timetable timetable, Slot period, NoticeId position) {
-        return timetable.seats().stream()
+        Stream<Reminder> inAdvance = timetable.seats().stream()
                 .flatMap(seat -> seat.reservationsEndingAfter(period.start(), RESERVATIONS_PER_SEAT_MAX).stream())
                 .flatMap(reservation -> Stream.concat(
                         findDue(reservation, period, position).stream(),
                         findDueForGuests(reservation, period, position)));
+        return Stream.concat(
+                inAdvance, timetable.seats().stream().flatMap(seat -> findDueAtStart(seat, period, position)));
+    }
+
+    /**
+     * Reminds users who have just had the same desk, but whose check-in didn't carry over. The earlier reminder may
+     * have come before they could check in, or have said that they needn't.
+     */
+    private static Stream<Reminder> findDueAtStart(SeatSchedule seat, Slot period, NoticeId position) {
+        if (seat.seat().isShared()) {
+            return Stream.empty();
+        }
+        return seat.reservationsEndingAfter(period.start(), RESERVATIONS_PER_SEAT_MAX).stream()
+                .filter(next -> next.status() == Reservation.Status.CONFIRMED
+                        && !next.startsAutomatically()
+                        && isDue(next, next.slot().start(), period)
+                        && followsOwnStay(seat, next))
+                .map(next -> create(
+                        next,
+                        PersonalNotice.Kind.CHECK_IN_SOON,
+                        Policy.DEFAULT.seatReleaseTime(next).orElseThrow(),
+                        period,
+                        position));
+    }
+
+    private static boolean followsOwnStay(SeatSchedule seat, Reservation next) {
+        Instant start = next.slot().start();
+        return seat.reservationsEndingAfter(start.minus(LEAD_TIME), RESERVATIONS_PER_SEAT_MAX).stream()
+                .anyMatch(previous -> previous.user().equals(next.user())
+                        && previous.checkedIn().isPresent()
+                        && !previous.slot().end().isAfter(start));
     }
 
     private static Optional<Reminder> findDue(Reservation reservation, Slot period, NoticeId position) {
@@ -77,19 +110,37 @@ final class Reminders {
 
     private static Optional<Reminder> createIfDue(
             Reservation reservation, PersonalNotice.Kind kind, Instant eventTime, Slot period, NoticeId position) {
-        Instant dueAt = eventTime.minus(LEAD_TIME);
-        // A person who reserved less than a quarter of an hour before the start needs no reminder.
-        if (!dueAt.isAfter(period.start())
-                || dueAt.isAfter(period.end())
-                || !eventTime.isAfter(period.end())
-                || dueAt.isBefore(reservation.created())) {
-            return Optional.empty();
-        }
-        var notice = new PersonalNotice(
+        return isDue(reservation, eventTime.minus(LEAD_TIME), period) && eventTime.isAfter(period.end())
+                ? Optional.of(create(reservation, kind, eventTime, period, position))
+                : Optional.empty();
+    }
+
+    /** A person who reserved after a reminder's time doesn't need it. */
+    private static boolean isDue(Reservation reservation, Instant dueAt, Slot period) {
+        return dueAt.isAfter(period.start()) && !dueAt.isAfter(period.end()) && !dueAt.isBefore(reservation.created());
+    }
+
+    private static Reminder create(
+            Reservation reservation, PersonalNotice.Kind kind, Instant eventTime, Slot period, NoticeId position) {
+        PersonalNotice notice = notice(reservation, kind, eventTime, period.end(), position);
+        return new Reminder(
+                notice,
+                "reservation-" + reservation.id() + "-" + kind.name().toLowerCase(Locale.ROOT) + "-"
+                        + eventTime.getEpochSecond());
+    }
+
+    /** Returns a host's reminder for another version of its reservation. */
+    static PersonalNotice withReservation(PersonalNotice reminder, Reservation reservation) {
+        return notice(reservation, reminder.kind(), reminder.until().orElseThrow(), reminder.time(), reminder.id());
+    }
+
+    private static PersonalNotice notice(
+            Reservation reservation, PersonalNotice.Kind kind, Instant eventTime, Instant now, NoticeId position) {
+        return new PersonalNotice(
                 position,
                 reservation.user(),
                 kind,
-                period.end(),
+                now,
                 Optional.of(reservation),
                 Optional.of(reservation.seat()),
                 Optional.of(eventTime),
@@ -97,9 +148,5 @@ final class Reminders {
                 "",
                 Optional.empty(),
                 Optional.empty());
-        return Optional.of(new Reminder(
-                notice,
-                "reservation-" + reservation.id() + "-" + kind.name().toLowerCase(Locale.ROOT) + "-"
-                        + eventTime.getEpochSecond()));
     }
 }

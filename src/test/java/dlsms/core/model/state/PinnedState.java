@@ -160,7 +160,7 @@ public final class PinnedState {
         var amount = new PeriodUsage.Amount(90, 2);
         var history = new AccountHistory(
                 Stream.of(QuotaPeriod.WEEK, QuotaPeriod.MONTH, QuotaPeriod.TERM)
-                        .map(period -> new PeriodUsage(period, DAY, amount, new TreeMap<>(Map.of(AREA, amount))))
+                        .map(period -> new PeriodUsage(period, DAY, amount, new TreeMap<>(Map.of(PeriodUsage.Bucket.withoutWeekday(AREA), amount))))
                         .toList(),
                 List.of(slot(1)),
                 List.of(time(2)),

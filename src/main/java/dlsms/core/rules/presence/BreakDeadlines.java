@@ -1,0 +1,38 @@
+package dlsms.core.rules.presence;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.rules.context.RuleContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * Decides by when an absent user must be back, however the absence began. Somebody who came and left again has at least
+ * as much time as somebody who hasn't come yet.
+ */
+public final class BreakDeadlines {
+
+    private BreakDeadlines() {}
+
+    /** Returns the later of a break's normal end and the reservation's regular check-in deadline. */
+    public static Instant returnBy(RuleContext context, Reservation checkedIn, Instant breakEnd) {
+        return context.has(Behaviour.BREAKS_LAST_UNTIL_CHECK_IN_DEADLINE)
+                ? Collections.max(List.of(breakEnd, checkInDeadline(context, checkedIn)))
+                : breakEnd;
+    }
+
+    /** Computes the deadline again, because the check-in has cleared it. A later move or undo doesn't renew it. */
+    private static Instant checkInDeadline(RuleContext context, Reservation reservation) {
+        boolean wasCreatedCheckedIn = !reservation.checkedIn().orElseThrow().isAfter(reservation.created());
+        Instant start = (wasCreatedCheckedIn ? reservation.staySlot() : reservation.slot()).start();
+        Instant created = ReservationDetails.Origin.of(reservation).created();
+        return context.rules(reservation)
+                .positiveValue(BookingRule.CHECK_IN_LATE_MINUTES)
+                .map(minutes -> Collections.max(List.of(start, created)).plus(Duration.ofMinutes(minutes)))
+                .orElseGet(() -> start.plus(context.state().policy().noShowGrace()));
+    }
+}

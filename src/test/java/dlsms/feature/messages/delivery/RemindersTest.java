@@ -1,0 +1,65 @@
+package dlsms.feature.messages.delivery;
+
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.accepted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.Campus;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Checks the reminders of a user who also has the next reservation of a desk. The clock starts at 08:00. */
+class RemindersTest {
+
+    @Test
+    void reminderAsksForNoCheckInThatWillCarryOver() {
+        var campus = new Campus();
+        accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
+        accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));
+
+        assertThat(remindersAt(campus, "09:45")).singleElement().matches(PersonalNotice::isReminderWithoutCheckIn);
+        assertThat(remindersAt(campus, "10:00")).isEmpty();
+    }
+
+    @Test
+    void userWhoNeedsAProofIsRemindedEvenAfterReservingAtShortNotice() {
+        var campus = new Campus();
+        accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
+        campus.sets("{presence: 'code'}");
+        campus.waitsUntil("09:50");
+        accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));
+
+        PersonalNotice reminder = remindersAt(campus, "10:00").getFirst();
+
+        assertThat(reminder.isReminderWithoutCheckIn()).isFalse();
+        assertThat(MessageFactory.expiresAt(reminder)).isEqualTo(campus.at("10:15"));
+        assertThat(remindersAt(campus, "10:01")).isEmpty();
+    }
+
+    @Test
+    void userWhoTakesABreakAfterTheFirstReminderIsAskedToCheckIn() {
+        var campus = new Campus();
+        campus.sets("{away_minutes: 30}");
+        Reservation first = accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
+        accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));
+        campus.waitsUntil("09:50");
+        accepted(campus.ann.stepsAway(first));
+
+        assertThat(remindersAt(campus, "10:00")).singleElement().matches(each -> !each.isReminderWithoutCheckIn());
+    }
+
+    private static List<PersonalNotice> remindersAt(Campus campus, String time) {
+        campus.waitsUntil(time);
+        var factory = new MessageFactory(campus.library.state, Set.of());
+        var lastMinute = new Slot(campus.at(time).minusSeconds(60), campus.at(time));
+        return Reminders.findDue(campus.library.state.timetable(), lastMinute, new NoticeId(1, 1))
+                .flatMap(reminder -> factory.refreshForUser(reminder.notice()).stream())
+                .filter(notice -> notice.kind() == PersonalNotice.Kind.CHECK_IN_SOON)
+                .toList();
+    }
+}
