@@ -21,6 +21,7 @@ import dlsms.core.rules.presence.DoorAccess;
 import dlsms.core.statemachine.OutageDetector;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.engine.raft.LogPosition;
+import dlsms.term.judge.Judge;
 import dlsms.term.judge.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +45,7 @@ final class SimulatedService {
     private Instant downUntil = Instant.EPOCH;
     private Instant lastCommandTime = Instant.EPOCH;
     private long index;
+    private Optional<Judge> judge = Optional.empty();
 
     SimulatedService(TermSpec spec, Instant begin, Consumer<Step> observer) {
         this.library = new Library(Policy.DEFAULT, spec.level(), spec.defect()::injectInto);
@@ -51,6 +53,11 @@ final class SimulatedService {
         this.observer = observer;
         this.reservations = new ReservationLists(library.state);
         library.waitUntil(begin);
+    }
+
+    /** Lets the judge look at the times that it asks for, even if no command runs then. */
+    void showTimeTo(Judge watching) {
+        judge = Optional.of(watching);
     }
 
     LibraryState state() {
@@ -77,6 +84,12 @@ final class SimulatedService {
     void advanceTo(Instant moment) {
         while (!due.isAfter(moment)) {
             Instant next = Collections.max(List.of(due, downUntil, now()));
+            Instant look = Collections.max(List.of(judge.map(Judge::nextCheckTime).orElse(Instant.MAX), downUntil, now()));
+            if (look.isBefore(next) && !look.isAfter(moment)) {
+                library.waitUntil(look);
+                judge.orElseThrow().observeTime(look);
+                continue;
+            }
             if (next.isAfter(moment)) {
                 break;
             }

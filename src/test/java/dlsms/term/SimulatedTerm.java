@@ -49,6 +49,7 @@ final class SimulatedTerm implements GroundTruth {
         service = new SimulatedService(spec, layout.start.minus(Duration.ofHours(1)), this::observe);
         building = new Building(layout, service, story);
         judge = new Judge(service.state(), this);
+        service.showTimeTo(judge);
         for (Person person : layout.people) {
             people.put(
                     person.id(),

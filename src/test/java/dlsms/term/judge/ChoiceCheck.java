@@ -2,11 +2,6 @@ package dlsms.term.judge;
 
 import dlsms.core.model.Cause;
 import dlsms.core.model.DrawEntry;
-import dlsms.core.model.LibraryEvent;
-import dlsms.core.model.Offer;
-import dlsms.core.model.Outcome;
-import dlsms.core.model.PartyRequest;
-import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
@@ -17,14 +12,11 @@ import dlsms.core.model.SeatRequirements;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Checks the seats that the system chooses: that they are usable ({@link Promise#GIVEN_SEATS_ARE_USABLE}), and that
@@ -33,25 +25,6 @@ import java.util.Set;
 final class ChoiceCheck {
 
     private static final String ACCESSIBLE = SeatFeature.ACCESSIBLE.fieldName();
-
-    /** The refusals that make an offer worthless, whenever they begin to apply. */
-    private static final Set<Refusal> UNAVAILABLE_REFUSALS = EnumSet.of(
-            Refusal.SEAT_TAKEN,
-            Refusal.OFFERED,
-            Refusal.SEAT_IN_MAINTENANCE,
-            Refusal.SEAT_CLOSED_THEN,
-            Refusal.SEAT_LENT,
-            Refusal.NOT_FOR_GROUP,
-            Refusal.CLOSED);
-
-    /** The refusals of a new offer that its user can overcome: by naming guests, waiting seconds, or a proof. */
-    private static final Set<Refusal> RECOVERABLE_REFUSALS = EnumSet.of(
-            Refusal.TOO_FEW_GUESTS,
-            Refusal.DRAW_UNDER_WAY,
-            Refusal.NETWORK_NEEDED,
-            Refusal.CODE_NEEDED,
-            Refusal.DESK_NEEDED,
-            Refusal.CHECK_IN_FIRST);
 
     private final Observations observations;
 
@@ -66,18 +39,20 @@ final class ChoiceCheck {
                 requiredFeatures(step, given).ifPresent(features -> checkAssigned(step, given, features));
             }
         }
-        for (LibraryEvent event : step.events()) {
-            if (event instanceof LibraryEvent.WaiterNotified told
-                    && told.entry().requestedPeriod().isPresent()
-                    && !isWithdrawn(told)) {
-                checkNewOffer(step, told);
+        for (Notifications.Notification told : observations.notifications.latest()) {
+            if (!observations.isOvertaken(told)) {
+                checkOffered(told);
             }
         }
-        if (!step.events().isEmpty()) {
-            observations.state.waitlist().all().stream()
-                    .filter(entry ->
-                            entry.offer().isPresent() && entry.requestedPeriod().isPresent())
-                    .forEach(entry -> checkOpenOffer(step, entry));
+        step.changes(Seat.class).forEach(change -> checkStillAccessible(step, change));
+    }
+
+    private void checkStillAccessible(Step step, Step.Change<Seat> change) {
+        Seat seat = change.record();
+        if (change.before().filter(Seat::isAccessible).isPresent() && !seat.isAccessible()) {
+            observations.state.schedule(seat.id()).orElseThrow().reservationsEndingAfter(step.time(), Short.MAX_VALUE).stream()
+                    .filter(each -> each.status().isOpen() && !step.notifies(each.user()))
+                    .forEach(each -> report("a reserved desk stops being accessible without a word", each.user(), "reservation " + each.id()));
         }
     }
 
@@ -147,7 +122,7 @@ final class ChoiceCheck {
                 .filter(old -> old.stayId().equals(given.stayId()) && !old.id().equals(given.id()))
                 .map(old -> observations.seat(old.seat()).details().people())
                 .findFirst()
-                .map(capacity -> stated > 1 ? Math.min(stated, capacity) : capacity)
+                .map(capacity -> stated == 1 || observations.excuses(Exemption.SMALL_SEAT_BY_STAFF, capacity < stated) ? capacity : stated)
                 .orElse(stated);
     }
 
@@ -158,15 +133,14 @@ final class ChoiceCheck {
         if (!needs.areMetBy(seat)) {
             report(how + " a seat that lacks what was asked for", user, "seat " + seat.id());
         }
-        boolean isNeedless = couldSpare
-                && seat.isAccessible()
+        boolean isNeedless = seat.isAccessible()
                 && !needs.features().contains(ACCESSIBLE)
                 && observations.state.seats().stream()
                         .anyMatch(other -> Scope.of(other).equals(Scope.of(seat))
                                 && !other.isAccessible()
                                 && needs.areMetBy(other)
                                 && observations.isFree(other, slot));
-        if (isNeedless) {
+        if (isNeedless && !observations.excuses(Exemption.OTHER_DESK_UNSUITABLE, !couldSpare)) {
             observations.report(
                     Promise.EQUAL_CHANCES,
                     how + " an accessible desk away while another is free",
@@ -175,51 +149,16 @@ final class ChoiceCheck {
         }
     }
 
-    /** A draw can make an offer and then withdraw it, because a later entry of the same user has won. */
-    private boolean isWithdrawn(LibraryEvent.WaiterNotified told) {
-        return observations
-                .state
-                .waitlistEntry(told.entry().id())
-                .filter(entry -> entry.notified().isEmpty())
-                .isPresent();
-    }
-
-    private void checkNewOffer(Step step, LibraryEvent.WaiterNotified told) {
+    private void checkOffered(Notifications.Notification told) {
         WaitlistEntry entry = told.entry();
-        Slot slot = step.remainder(entry.requestedPeriod().orElseThrow());
+        Seat seat = observations.seat(told.seat());
+        // Naming a seat asks for its features.
+        SeatRequirements needs = entry.seat().isPresent()
+                ? new SeatRequirements(seat.features(), Waiting.party(entry).people(), true)
+                : entry.requirements().orElse(new SeatRequirements(List.of(), 1, true));
         // A user who has a seat then may have to move, and the other desk must be free for that whole stay.
-        boolean couldSpare = entry.seat().isEmpty()
-                && entry.offer().isPresent()
-                && observations.state.reservationsOf(entry.user()).stream()
-                        .noneMatch(own -> own.status().isOpen() && own.slot().overlaps(slot));
-        checkSeat(
-                "an offer gives",
-                entry.user(),
-                observations.seat(told.seat()),
-                slot,
-                entry.requirements().orElse(new SeatRequirements(List.of(), 1, true)),
-                couldSpare);
-        refusal(entry, told.seat(), slot)
-                .filter(why -> !RECOVERABLE_REFUSALS.contains(why) && !UNAVAILABLE_REFUSALS.contains(why))
-                .ifPresent(why -> report("an offer can't be taken: " + why, entry.user(), "seat " + told.seat()));
-    }
-
-    private void checkOpenOffer(Step step, WaitlistEntry entry) {
-        Offer offer = entry.offer().orElseThrow();
-        refusal(entry, offer.seat(), step.remainder(offer.slot()))
-                .filter(UNAVAILABLE_REFUSALS::contains)
-                .ifPresent(why -> report(
-                        "an offer stays after its seat is gone", entry.user(), why + " at seat " + offer.seat()));
-    }
-
-    private Optional<Refusal> refusal(WaitlistEntry entry, SeatId seat, Slot slot) {
-        var party = new PartyRequest(
-                entry.requirements().map(SeatRequirements::people).orElse(1), List.of());
-        return observations.groundTruth.dryRun(
-                                entry.user(), new LibraryCommand.Reserve(entry.user(), seat, slot, false, party))
-                        instanceof Outcome.Rejected why
-                ? Optional.of(why.refusal())
-                : Optional.empty();
+        boolean couldSpare = !observations.hasSeatDuring(entry.user(), told.slot());
+        checkSeat("an offer gives", entry.user(), seat, told.slot(), needs, couldSpare);
     }
 
     private void report(String what, UserId user, Object details) {

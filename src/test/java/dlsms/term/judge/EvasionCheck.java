@@ -34,9 +34,12 @@ final class EvasionCheck {
                 doubtfulStays.add(room.stayId());
             }
             if (change.cause() == Cause.STAYED_AWAY
-                    && !doubtfulStays.contains(room.stayId())
                     && hadNoGuests(room)
-                    && isPenaltyDue(room, step)) {
+                    && isPenaltyDue(room, step)
+                    && !observations.excuses(Exemption.GUEST_MAY_HAVE_COME, doubtfulStays.contains(room.stayId()))
+                    && !observations.excuses(
+                            Exemption.LEAVING_IS_FREE,
+                            room.details().interrupted() || room.details().noCheckIn() || room.details().problem().isPresent())) {
                 observations.report(
                         Promise.LIMITS_HOLD,
                         "no penalty for leaving a room whose guests never came",
@@ -60,9 +63,6 @@ final class EvasionCheck {
                 observations.settings(room.user(), room.seat(), room.slot().start());
         return settings.isEnabled(BookingRule.LATE_RETURN_COUNTS)
                 && settings.has(BookingRule.NO_SHOWS_MAX)
-                && !room.details().interrupted()
-                && !room.details().noCheckIn()
-                && room.details().problem().isEmpty()
                 && observations.accountDetails(room.user()).penalties().stream()
                         .noneMatch(each -> each.noShows().contains(room.slot().start())
                                 || each.activeSuspensionEnd(step.time()).isPresent());

@@ -77,13 +77,14 @@ public final class FairnessCheck {
         SeatCriteria wish = change.record().criteria();
         SeatPreference only = wish.preferences().getFirst();
         var needs = new SeatRequirements(only.features(), wish.party().people(), true);
-        return wish.preferences().size() == 1
-                && only.place().area().isEmpty()
-                && !only.features().contains(Seat.POWER)
-                && (change.cause() == Cause.DRAW_WON || !isLimited(wish, needs))
-                && step.changes(Reservation.class).stream()
-                        .anyMatch(won -> won.record().slot().overlaps(wish.slot())
-                                && needs.areMetBy(observations.seat(won.record().seat())));
+        boolean isNarrow = wish.preferences().size() > 1 || !only.place().area().isEmpty() || only.features().contains(Seat.POWER);
+        return !observations.excuses(Exemption.NARROW_ENTRY, isNarrow)
+                && !observations.excuses(Exemption.LIMITED_ENTRANT, change.cause() != Cause.DRAW_WON && isLimited(wish, needs))
+                && !observations.excuses(
+                        Exemption.NOTHING_TO_WIN,
+                        step.changes(Reservation.class).stream()
+                                .noneMatch(won -> won.record().slot().overlaps(wish.slot())
+                                        && needs.areMetBy(observations.seat(won.record().seat()))));
     }
 
     /** Returns whether the user's own limits exclude a seat that would fit. */
@@ -93,7 +94,7 @@ public final class FairnessCheck {
                 .filter(seat -> place.contains(seat) && needs.areMetBy(seat) && observations.isFree(seat, wish.slot()))
                 .map(seat -> new LibraryCommand.Reserve(wish.user(), seat.id(), wish.slot(), false, wish.party()))
                 .anyMatch(
-                        reserve -> observations.groundTruth.dryRun(wish.user(), reserve) instanceof Outcome.Rejected why
+                        reserve -> observations.dryRun(wish.user(), reserve) instanceof Outcome.Rejected why
                                 && why.limit().isPresent());
     }
 

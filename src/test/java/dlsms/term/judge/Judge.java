@@ -4,8 +4,10 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.ReservationId;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -17,28 +19,47 @@ public final class Judge {
     private final Observations observations;
     private final PenaltyCheck penalties;
     private final FairnessCheck fairness;
+    private final WasteCheck waste;
     private final List<Consumer<Step>> checks;
 
     public Judge(LibraryState state, GroundTruth facts) {
         observations = new Observations(state, facts);
         penalties = new PenaltyCheck(observations);
         fairness = new FairnessCheck(observations);
+        waste = new WasteCheck(observations);
         checks = List.of(
                 penalties::check,
-                new LossCheck(observations)::check,
                 new LimitCheck(observations)::check,
+                new LossCheck(observations)::check,
+                new PositionCheck(observations)::check,
+                new SuspensionCheck(observations)::check,
                 new EvasionCheck(observations)::check,
                 new ChoiceCheck(observations)::check,
-                new WasteCheck(observations)::check,
+                new OfferCheck(observations)::check,
+                waste::check,
                 fairness::check,
                 new RequestCheck(observations)::check,
+                new TimelinessCheck(observations)::check,
                 new MessageCheck(observations)::check);
     }
 
     /** Judges a command. Call it right after the command was applied. */
     public void observe(Step step) {
+        observations.advanceTo(step.time());
         observations.record(step);
         checks.forEach(check -> check.accept(step));
+        observations.refusals.check(step.command(), step.outcome());
+    }
+
+    /** Returns when a promise next falls due without a command, or {@link Instant#MAX}. */
+    public Instant nextCheckTime() {
+        return waste.nextCheckTime();
+    }
+
+    /** Judges what has fallen due. Call it after the system has acted on its own deadlines up to this time. */
+    public void observeTime(Instant now) {
+        observations.advanceTo(now);
+        waste.checkWhatIsDue();
     }
 
     /** Judges an arrival at a seat where somebody already sits. */
@@ -53,6 +74,11 @@ public final class Judge {
 
     public FairnessCheck fairness() {
         return fairness;
+    }
+
+    /** Returns how often each exemption has applied. */
+    public Map<Exemption, Long> exemptions() {
+        return Collections.unmodifiableMap(observations.exemptions);
     }
 
     /** Returns the first finding of each kind, earliest first. */

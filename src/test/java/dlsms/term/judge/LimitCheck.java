@@ -6,10 +6,7 @@ import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
 import dlsms.core.model.DrawEntry;
 import dlsms.core.model.PresenceRequirement;
-import dlsms.core.model.QuotaPeriod;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.RuleTerms;
-import dlsms.core.model.Scope;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
@@ -17,7 +14,6 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -36,7 +32,6 @@ final class LimitCheck {
     private static final int REPORTS_MAX = 4;
 
     private final Observations observations;
-    private final Map<ReservationId, Instant> exemptUntil = new TreeMap<>();
     private final Map<ReservationId, Instant> exemptionOfStay = new TreeMap<>();
     private final Map<UserId, Deque<Instant>> reports = new TreeMap<>();
     private final Set<ReservationId> staysNeedingProof = new TreeSet<>();
@@ -78,9 +73,9 @@ final class LimitCheck {
         boolean isGivenBack = change.cause() == Cause.UNDONE || change.cause() == Cause.GIVEN_AGAIN;
         boolean isReplacement = step.command() instanceof LibraryCommand.ReportProblem;
         Instant exempt = exemption(step, change, isChosen, isGivenBack || isReplacement);
-        exemptUntil.put(got.id(), exempt);
+        observations.usage.allowExemption(got, exempt);
         exemptionOfStay.put(got.stayId(), exempt);
-        if (!isChosen || isGivenBack) {
+        if (observations.excuses(Exemption.RESTORED, isGivenBack) || observations.excuses(Exemption.GIVEN_BY_STAFF, !isChosen)) {
             return;
         }
         BookingRules settings =
@@ -91,7 +86,7 @@ final class LimitCheck {
         if (change.before().isEmpty() && needsApproval && !got.awaitsApproval()) {
             report("a room without its approval", got);
         }
-        if (!isReplacement) {
+        if (!observations.excuses(Exemption.REPLACEMENT, isReplacement)) {
             Slot added = step.remainder(got.slot())
                     .from(change.before().map(before -> before.slot().end()).orElse(Instant.EPOCH));
             checkDays(step, got, added);
@@ -99,11 +94,15 @@ final class LimitCheck {
                     got,
                     observations.settings(got.user(), got.seat(), got.staySlot().start()));
             checkSeatsAtATime(got, added, settings);
-            if (exempt.isBefore(got.slot().end())) {
-                checkQuotas(got, added, settings);
-                if (change.before().isEmpty() && got.id().equals(got.stayId())) {
-                    checkCount(got, settings);
-                }
+            if (observations.isSuspended(got.user(), got.seat()) || observations.accountDetails(got.user()).isBlocked()) {
+                report("a seat during a suspension or a block", got);
+            }
+            if (change.before().isEmpty()) {
+                checkOpenReservations(step, got, settings);
+            }
+            if (!observations.excuses(Exemption.FREE_WALK_IN, !exempt.isBefore(got.slot().end()))) {
+                checkQuotas(got, added);
+                checkGap(got, settings);
             }
         }
     }
@@ -133,8 +132,8 @@ final class LimitCheck {
         for (Instant moment : List.of(added.start(), added.end().minusMillis(1))) {
             BookingRules settings = observations.settings(got.user(), got.seat(), moment);
             List<String> groups = settings.listValue(BookingRule.GROUPS_ONLY);
-            if (!groups.isEmpty()
-                    && !groups.contains(observations.accountDetails(got.user()).group())) {
+            String group = observations.accountDetails(got.user()).group();
+            if (!groups.isEmpty() && !groups.contains(group) || settings.listValue(BookingRule.GROUPS_EXCLUDED).contains(group)) {
                 report("a seat on a day for other groups", got);
             }
             if (settings.releaseTime(calendar, calendar.openingDay(moment))
@@ -142,7 +141,7 @@ final class LimitCheck {
                     .isPresent()) {
                 report("a seat before its day is released", got);
             }
-            if (got.party().people() < settings.value(BookingRule.PEOPLE_MIN).orElse(1) && isNewRequest(step)) {
+            if (got.party().people() < settings.value(BookingRule.PEOPLE_MIN).orElse(1) && !observations.excuses(Exemption.PARTY_ADMITTED, !isNewRequest(step))) {
                 report("a room for too few people", got);
             }
         }
@@ -153,101 +152,81 @@ final class LimitCheck {
         return !(step.command() instanceof LibraryCommand.ChangeEnd || step.command() instanceof LibraryCommand.Move);
     }
 
-    /** Counts the day's stays, except those that the library or a fault has cost at least half of their time. */
-    private void checkCount(Reservation got, BookingRules settings) {
-        Calendar calendar = observations.calendar(got.seat());
-        LocalDate day = calendar.day(got.slot().start());
-        long stays = sharingLimit(
-                        got, BookingRule.DAY_RESERVATIONS_MAX, got.slot().start())
-                .filter(each -> !each.isContinued()
-                        && calendar.day(each.slot().start()).equals(day)
-                        && !observations.wasInterruptedByLibrary(each))
-                .filter(each -> counted(each).equals(each.slot()) && each.slot().lengthMicros() > 0)
-                .filter(each -> !each.details().interrupted()
-                        || each.details().stay().relinquishedAt().isEmpty()
-                        || observations.wasRelinquishedLate(each))
-                .count();
-        if (stays > settings.upperLimit(BookingRule.DAY_RESERVATIONS_MAX)) {
-            report("more reservations than a day allows", got);
-        }
-    }
-
     private void checkLength(Reservation got, BookingRules settings) {
         long max = (long) settings.upperLimit(BookingRule.MINUTES_MAX)
                 + settings.value(BookingRule.EXTRA_MINUTES).orElse(0);
         if (got.staySlot().length().toMinutes() > max + 1
-                && !shortenedEntries.contains(List.of(got.user(), got.slot()))) {
+                && !observations.excuses(Exemption.CUT_BY_CLOSURE, shortenedEntries.contains(List.of(got.user(), got.slot())))) {
             report("a stay is longer than allowed", got);
         }
     }
 
     private void checkSeatsAtATime(Reservation got, Slot added, BookingRules settings) {
-        boolean hasAnother = observations.state.reservationsOf(got.user()).stream()
-                .anyMatch(other -> !other.id().equals(got.id())
-                        && other.status().isOpen()
-                        && other.slot().overlaps(added));
-        if (hasAnother && settings.upperLimit(BookingRule.SEATS_AT_A_TIME_MAX) == 1) {
-            report("two seats at a time", got);
+        settings.value(BookingRule.SEATS_AT_A_TIME_MAX).ifPresent(max -> {
+            List<Slot> held = Stream.concat(
+                            observations.state.reservationsOf(got.user()).stream(),
+                            observations.state.parties().confirmedBy(got.user()))
+                    .filter(each -> each.status().isOpen() && each.slot().overlaps(added))
+                    .map(each -> each.slot().intersection(added))
+                    .toList();
+            if (held.stream().anyMatch(one -> held.stream().filter(other -> other.contains(one.start())).count() > max)) {
+                report("too many seats at a time", got);
+            }
+        });
+    }
+
+    private void checkOpenReservations(Step step, Reservation got, BookingRules settings) {
+        long others = othersUnder(BookingRule.OPEN_RESERVATIONS_MAX, got)
+                .filter(each -> sourceOf(BookingRule.OPEN_RESERVATIONS_MAX, each).equals(sourceOf(BookingRule.OPEN_RESERVATIONS_MAX, got)))
+                .filter(each -> each.status().isOpen() && each.slot().end().isAfter(step.time()) && each.id().compareTo(got.id()) < 0)
+                .count();
+        if (others >= settings.upperLimit(BookingRule.OPEN_RESERVATIONS_MAX)) {
+            report("too many open reservations", got);
         }
     }
 
-    private void checkQuotas(Reservation got, Slot added, BookingRules settings) {
-        Calendar calendar = observations.calendar(got.seat());
-        for (Instant moment : List.of(added.start(), added.end().minusMillis(1))) {
-            var day = new Slot(
-                    calendar.startOfDay(calendar.day(moment)),
-                    calendar.startOfDay(calendar.day(moment).plusDays(1)));
-            long minutes = counted(got, BookingRule.DAY_MINUTES_MAX, moment)
-                    .filter(day::overlaps)
-                    .mapToLong(slot -> slot.intersection(day).length().toMinutes())
-                    .sum();
-            if (minutes
-                    > observations.settings(got.user(), got.seat(), moment).upperLimit(BookingRule.DAY_MINUTES_MAX)) {
-                report("more time than a day allows", got);
+    private Optional<BookingRules> sourceOf(BookingRule limit, Reservation reservation) {
+        return observations.source(limit, reservation.user(), reservation.seat(), reservation.slot().start());
+    }
+
+    private void checkQuotas(Reservation got, Slot added) {
+        Usage usage = observations.usage;
+        for (Quota quota : Quota.ALL) {
+            if (!quota.limitsTime && isInterrupted(got)) {
+                continue;
+            }
+            for (Instant moment : quota.momentsOf(quota.period.isPresent() ? got.slot() : added)) {
+                usage.window(quota, got.user(), got.seat(), moment)
+                        .filter(window -> usage.exceeds(window, usage.uses(window), false))
+                        .ifPresent(window -> report("more than " + quota.rule.field() + " allows", got));
             }
         }
-        RuleTerms.Days days =
-                QuotaPeriod.WEEK.daysContaining(calendar.day(got.slot().start()), settings);
-        var week = new Slot(
-                calendar.startOfDay(days.first()),
-                calendar.startOfDay(days.last().plusDays(1)));
-        long minutes = sharingLimit(
-                        got, BookingRule.WEEK_MINUTES_MAX, got.slot().start())
-                .filter(each -> week.contains(each.slot().start()))
-                .mapToLong(each -> counted(each).length().toMinutes())
-                .sum();
-        if (minutes > settings.upperLimit(BookingRule.WEEK_MINUTES_MAX)) {
-            report("more time than a week allows", got);
-        }
     }
 
-    private Stream<Slot> counted(Reservation got, BookingRule limit, Instant moment) {
-        return sharingLimit(got, limit, moment).map(this::counted);
+    private void checkGap(Reservation got, BookingRules settings) {
+        settings.positiveValue(BookingRule.GAP_MINUTES).map(Duration::ofMinutes).ifPresent(gap -> {
+            var padded = new Slot(got.slot().start().minus(gap), got.slot().end().plus(gap));
+            if (othersUnder(BookingRule.GAP_MINUTES, got)
+                    .anyMatch(other -> other.slot().overlaps(padded)
+                            && !other.staySlot().start().equals(got.staySlot().start())
+                            && observations.usage.countedPart(other).lengthMicros() > 0
+                            && !isInterrupted(other))) {
+                report("two stays without the gap between them", got);
+            }
+        });
     }
 
-    private Slot counted(Reservation reservation) {
-        return reservation.slot().from(exemptUntil.getOrDefault(reservation.id(), Instant.MAX));
+    private boolean isInterrupted(Reservation reservation) {
+        return observations.losses.contains(reservation.stayId()) || observations.wasInterruptedByLibrary(reservation.stayId());
     }
 
-    /** Returns the user's reservations under the same limit. Those from before the current settings are left out. */
-    private Stream<Reservation> sharingLimit(Reservation got, BookingRule limit, Instant moment) {
-        Optional<Scope> place =
-                observations.state.rules().sourceScope(limit, observations.scope(got.user(), got.seat()), moment);
-        return place.isEmpty()
-                ? Stream.empty()
-                : observations.reservationsOf(got.user()).stream()
-                        .filter(each -> each.user().equals(got.user())
-                                && each.status().occupiesSeat()
-                                && (each.id().equals(got.id())
-                                        || each.created().isAfter(observations.settingsChangedAt())))
-                        .filter(each -> observations
-                                .state
-                                .rules()
-                                .sourceScope(
-                                        limit,
-                                        observations.scope(got.user(), each.seat()),
-                                        each.slot().start())
-                                .equals(place));
+    /** Returns the user's other current stays in the place that sets a limit. */
+    private Stream<Reservation> othersUnder(BookingRule limit, Reservation got) {
+        Instant start = got.slot().start();
+        return observations.source(limit, got.user(), got.seat(), start).stream()
+                .flatMap(source -> observations.state.reservationsOf(got.user()).stream()
+                        .filter(each -> !each.stayId().equals(got.stayId())
+                                && observations.isUnder(source, limit, got.user(), each.seat(), start)));
     }
 
     private void checkReports(Step step) {
@@ -255,7 +234,7 @@ final class LimitCheck {
         times.add(step.time());
         times.removeIf(step.time().minus(Duration.ofDays(1))::isAfter);
         if (times.size() > REPORTS_MAX
-                && !observations.groundTruth.isExempt(step.actor().user())) {
+                && !observations.excuses(Exemption.GIVEN_BY_STAFF, observations.groundTruth.isExempt(step.actor().user()))) {
             observations.report(
                     Promise.LIMITS_HOLD,
                     "one person reports seat after seat",
@@ -287,10 +266,11 @@ final class LimitCheck {
                     != PresenceRequirement.NONE;
             boolean mayBeThere = after.members().stream()
                     .anyMatch(member -> observations.groundTruth.isExempt(member)
-                            || observations.groundTruth.hasUnreportedPassage(member)
-                            || observations.state.seats().stream()
+                            || observations.groundTruth.hasUnreportedPassage(member));
+            boolean isThere = after.members().stream()
+                    .anyMatch(member -> observations.state.seats().stream()
                                     .anyMatch(seat -> observations.groundTruth.isInside(member, seat.branch())));
-            if (needsProof && !mayBeThere) {
+            if (needsProof && !isThere && !observations.excuses(Exemption.MAY_BE_PRESENT, mayBeThere)) {
                 report("an empty seat is kept from home", after);
             }
         }

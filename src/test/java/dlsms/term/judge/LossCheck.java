@@ -1,29 +1,25 @@
 package dlsms.term.judge;
 
-import dlsms.core.hours.Calendar;
 import dlsms.core.model.Cause;
-import dlsms.core.model.Outcome;
-import dlsms.core.model.Refusal;
+import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.User;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
-import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
-/** Checks {@link Promise#LOSSES_COST_NOTHING}. */
+/** Checks {@link Promise#LOSSES_COST_NOTHING} for quotas and the priority in the draw. */
 final class LossCheck {
 
+    private static final Duration WIN_USED_AFTER = Duration.ofMinutes(30);
+
     private final Observations observations;
-    private final Set<ReservationId> lostStays = new TreeSet<>();
     private final Map<ReservationId, Integer> priorityOfWin = new TreeMap<>();
     private final Map<UserId, Integer> priorities = new TreeMap<>();
     private final Map<ReservationId, Integer> returnedPriority = new TreeMap<>();
@@ -33,6 +29,12 @@ final class LossCheck {
     }
 
     void check(Step step) {
+        for (Losses.Loss loss : observations.losses.latest()) {
+            if (!loss.after().status().isOpen()) {
+                checkPriority(step, loss.after());
+                tryToReserveAgain(step, loss.before());
+            }
+        }
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             Reservation reservation = change.record();
             if (step.command() instanceof DrawCommand.ServeDraw
@@ -41,13 +43,6 @@ final class LossCheck {
                         reservation.stayId(),
                         Optional.ofNullable(priorities.remove(reservation.user()))
                                 .orElse(0));
-            } else if (isTakenAway(step, change)) {
-                lostStays.add(reservation.stayId());
-                checkPriority(reservation);
-            } else if (step.command() instanceof LibraryCommand.Cancel
-                    && !step.isBy(reservation.user())
-                    && change.cause() == Cause.CANCELLED) {
-                checkPriority(reservation);
             }
             checkUndo(step, change);
         }
@@ -55,22 +50,12 @@ final class LossCheck {
                 .forEach(change -> priorities.put(
                         change.record().id(),
                         change.record().details().history().drawLosses()));
-        if (step.outcome() instanceof Outcome.Rejected why
-                && why.refusal() == Refusal.DAY_HAS_ENOUGH
-                && step.command() instanceof LibraryCommand.ReserveAny any
-                && any.together() == 1) {
-            checkCount(any.criteria(), why.limit().orElseThrow().max());
-        }
     }
 
-    private boolean isTakenAway(Step step, Step.Change<Reservation> change) {
-        Reservation over = change.record();
-        boolean isByClosure = step.command() instanceof LibraryCommand.ChangeSeat
-                || step.command() instanceof LibraryCommand.SetOpeningHours;
-        boolean isGivenBackUnusable = over.details().problem().isPresent()
-                && over.details().stay().relinquishedAt().isPresent()
-                && !observations.wasRelinquishedLate(over);
-        return !over.status().isOpen() && !over.isContinued() && (isByClosure || isGivenBackUnusable);
+    /** Does what the message suggests, as a dry run whose answer {@link RefusalCheck} judges. */
+    private void tryToReserveAgain(Step step, Reservation lost) {
+        observations.mayHaveSeatLike(
+                lost.user(), lost.seat(), step.remainder(lost.slot()), new PartyRequest(lost.party().people(), List.of()));
     }
 
     /** An undo spends the priority that giving the seat back has returned, and no other. */
@@ -88,7 +73,6 @@ final class LossCheck {
                         Promise.EQUAL_CHANCES, "a win that was used returns its priority", stay.user(), stay.id());
             }
         } else if (change.cause() == Cause.UNDONE && change.before().isEmpty()) {
-            lostStays.remove(stay.stayId()); // its user has taken the seat again
             deductFromOwedPriority(stay, gained);
             int returned = returnedPriority.getOrDefault(stay.stayId(), 0);
             if (-gained > returned || gained == 0 && returned > 0 && before >= returned) {
@@ -106,36 +90,16 @@ final class LossCheck {
         priorityOfWin.computeIfPresent(stay.stayId(), (id, owed) -> owed - gained);
     }
 
-    private void checkPriority(Reservation lost) {
+    private void checkPriority(Step step, Reservation lost) {
         int spent = Optional.ofNullable(priorityOfWin.remove(lost.stayId())).orElse(0);
-        if (lost.checkedIn().isEmpty()
-                && observations.accountDetails(lost.user()).history().drawLosses() < spent) {
+        boolean wasUsed = lost.checkedIn().isPresent() && !step.time().isBefore(lost.staySlot().start().plus(WIN_USED_AFTER));
+        if (observations.accountDetails(lost.user()).history().drawLosses() < spent
+                && !observations.excuses(Exemption.WIN_USED, wasUsed)) {
             observations.report(
                     Promise.LOSSES_COST_NOTHING,
                     "a win that the library cancels uses up the priority",
                     lost.user(),
                     "reservation " + lost.id());
-        }
-    }
-
-    private void checkCount(SeatCriteria wish, long max) {
-        Calendar calendar =
-                observations.state.calendars().at(wish.preferences().getFirst().place());
-        var days = new Slot(
-                calendar.startOfDay(calendar.day(wish.slot().start())),
-                calendar.startOfDay(calendar.day(wish.slot().end()).plusDays(1)));
-        long stays = observations.reservationsOf(wish.user()).stream()
-                .filter(each -> each.slot().overlaps(days))
-                .map(Reservation::stayId)
-                .distinct()
-                .filter(stay -> !lostStays.contains(stay))
-                .count();
-        if (stays < max) {
-            observations.report(
-                    Promise.LOSSES_COST_NOTHING,
-                    "a seat that was taken away counts towards the day's reservations",
-                    wish.user(),
-                    wish.slot());
         }
     }
 }

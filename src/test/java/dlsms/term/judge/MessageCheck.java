@@ -6,6 +6,7 @@ import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.command.ImportReservations;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
@@ -61,11 +62,13 @@ final class MessageCheck {
                 ? observations.state.users().stream()
                         .flatMap(user -> observations.state.reservationsOf(user.id()).stream())
                 : changed.stream().map(each -> latest(changed, each));
-        shown.filter(each -> each.slot().end().isAfter(step.time())
-                        && each.details().source().isEmpty())
+        shown.filter(each -> each.slot().end().isAfter(step.time()))
                 .forEach(each -> compare(step, each));
-        if (changesSettings || !step.changes(DrawEntry.class).isEmpty()) {
+        if (changesSettings) {
             observations.state.draws().entries().forEach(entry -> checkOpen(step, entry));
+        }
+        for (Step.Change<DrawEntry> change : step.changes(DrawEntry.class)) {
+            observations.state.draws().entry(change.record().number()).ifPresent(entry -> checkOpen(step, entry));
         }
         if (step.command() instanceof LibraryCommand.Undo
                 && step.outcome() instanceof Outcome.Rejected why
@@ -106,7 +109,8 @@ final class MessageCheck {
                     ? !truth.isOpen() || !member.equals(shown.user())
                     : truth.isOpen() ? truth.equals(belief) : !belief.isOpen();
             if (!agrees
-                    && !observations.state.accounts().getOrPlaceholder(member).isErased()) {
+                    && !observations.excuses(Exemption.IMPORTED, shown.details().source().isPresent() && (belief == null || step.command() instanceof ImportReservations))
+                    && !observations.excuses(Exemption.ACCOUNT_ERASED, observations.state.accounts().getOrPlaceholder(member).isErased())) {
                 report(
                         step.command() instanceof LibraryCommand.SetOpeningHours
                                 ? "new opening hours or a new zone change a stay without a word"

@@ -2,40 +2,63 @@ package dlsms.term.judge;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.AccountDetails;
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
-import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.QuotaPeriod;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatPreference;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** What the checks share: the library's settings and pages, the reservations so far, and the findings. */
 final class Observations {
 
+    private static final List<BookingRule> PERSONAL_LIMITS = Stream.concat(
+                    QuotaPeriod.quotaRules(),
+                    Stream.of(BookingRule.SEATS_AT_A_TIME_MAX, BookingRule.OPEN_RESERVATIONS_MAX, BookingRule.GAP_MINUTES))
+            .toList();
+
     final LibraryState state;
     final GroundTruth groundTruth;
     final SortedMap<String, Finding> findings = new TreeMap<>();
+    final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class);
+    final Losses losses = new Losses(this);
+    final Usage usage = new Usage(this);
+    final Notifications notifications = new Notifications(this);
+    final RefusalCheck refusals = new RefusalCheck(this);
 
+    private final Map<Scope, Map<LocalDate, RuleBook.EffectiveRules>> rulesByDay = new HashMap<>();
     private final Map<UserId, SortedMap<ReservationId, Reservation>> reservations = new TreeMap<>();
     private final Map<SeatId, Slot> reportedSeats = new TreeMap<>();
-    private final Set<ReservationId> relinquishedLate = new TreeSet<>();
     private final Set<ReservationId> interruptedByLibrary = new TreeSet<>();
     private Instant now = Instant.EPOCH;
     private Instant settingsChangedAt = Instant.EPOCH;
@@ -43,10 +66,18 @@ final class Observations {
     Observations(LibraryState state, GroundTruth facts) {
         this.state = state;
         this.groundTruth = facts;
+        Stream.of(Exemption.values()).forEach(each -> exemptions.put(each, 0L));
+    }
+
+    void advanceTo(Instant time) {
+        now = time;
+    }
+
+    Instant now() {
+        return now;
     }
 
     void record(Step step) {
-        now = step.time();
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             Reservation reservation = change.record();
             reservation
@@ -54,12 +85,9 @@ final class Observations {
                     .forEach(member -> reservations
                             .computeIfAbsent(member, any -> new TreeMap<>())
                             .put(reservation.id(), reservation));
-            change.before()
-                    .filter(before -> (change.cause() == Cause.ENDED || change.cause() == Cause.CANCELLED)
-                            && !before.details().interrupted())
-                    .map(Reservation::staySlot)
-                    .filter(stay -> now.isAfter(stay.start().plus(stay.length().dividedBy(2))))
-                    .ifPresent(stay -> relinquishedLate.add(reservation.id()));
+            if (change.after().isEmpty()) {
+                reservations.get(reservation.user()).remove(reservation.id());
+            }
             if (reservation.details().interrupted() && !step.isBy(reservation.user())) {
                 interruptedByLibrary.add(reservation.stayId());
             }
@@ -72,15 +100,13 @@ final class Observations {
         if (step.command() instanceof LibraryCommand.EndSeatReport end) {
             reportedSeats.remove(end.seat());
         }
-        if (!step.changes(BookingRules.class).isEmpty()
-                || !step.changes(OpeningHours.class).isEmpty()
-                || step.changes(User.class).stream().anyMatch(Observations::changesGroup)) {
+        if (step.changesSettings()) {
             settingsChangedAt = now;
+            rulesByDay.clear();
         }
-    }
-
-    private static boolean changesGroup(Step.Change<User> change) {
-        return !User.groupOf(change.before()).equals(User.groupOf(change.after()));
+        losses.record(step);
+        usage.record(step);
+        notifications.record(step);
     }
 
     private static boolean isManualCheckIn(Step step) {
@@ -102,6 +128,55 @@ final class Observations {
         findings.putIfAbsent(finding.kind(), finding);
     }
 
+    /** Returns {@code applies}, and counts the exemption if it does. */
+    boolean excuses(Exemption exemption, boolean applies) {
+        if (applies) {
+            exemptions.merge(exemption, 1L, Long::sum);
+        }
+        return applies;
+    }
+
+    /** Returns what the system would answer the user now. A quota's refusal is judged like a real one. */
+    Outcome dryRun(UserId user, LibraryCommand command) {
+        Outcome outcome = groundTruth.dryRun(user, command);
+        refusals.check(command, outcome);
+        return outcome;
+    }
+
+    /** Returns whether the user could reserve a seat in the same area, or wait for one. */
+    boolean mayHaveSeatLike(UserId user, SeatId seat, Slot slot, PartyRequest party) {
+        var area = new SeatPreference(Optional.empty(), Scope.of(seat(seat)), List.of(), Optional.empty());
+        var criteria = new SeatCriteria(user, slot, List.of(area), party);
+        return !(dryRun(user, new LibraryCommand.ReserveAny(criteria, 1, true)) instanceof Outcome.Rejected);
+    }
+
+    boolean hasSeatDuring(UserId user, Slot slot) {
+        return state.reservationsOf(user).stream().anyMatch(own -> own.status().isOpen() && own.slot().overlaps(slot));
+    }
+
+    /** Returns whether the user has an offer, and the library has a limit towards which it may count. */
+    boolean hasOfferUnderLimits(UserId user) {
+        return PERSONAL_LIMITS.stream().anyMatch(state.rules()::isSet)
+                && state.waitlistOf(user).stream().anyMatch(entry -> entry.offer().isPresent());
+    }
+
+    /** A draw can make an offer and then withdraw it, because a later entry of the same user has won. */
+    boolean isOvertaken(Notifications.Notification told) {
+        return excuses(Exemption.OFFER_OVERTAKEN, !state.waitlistEntry(told.entry().id()).equals(Optional.of(told.entry())));
+    }
+
+    boolean isSuspended(UserId user, SeatId seat) {
+        return accountDetails(user).penalties().stream()
+                .anyMatch(each -> each.activeSuspensionEnd(now).isPresent() && each.place().contains(seat(seat)));
+    }
+
+    boolean wereScreensOffline(SeatId seat, Slot slot) {
+        return state.places().details().get(Scope.of(seat(seat)))
+                .flatMap(PlaceDetails::screenOutage)
+                .filter(outage -> outage.overlaps(slot))
+                .isPresent();
+    }
+
     /** Returns when staff last changed rules, opening hours or somebody's group. */
     Instant settingsChangedAt() {
         return settingsChangedAt;
@@ -112,14 +187,9 @@ final class Observations {
         return reservations.getOrDefault(user, Collections.emptySortedMap()).values();
     }
 
-    /** Returns whether the user checked out in the second half of a stay that the library had left alone. */
-    boolean wasRelinquishedLate(Reservation reservation) {
-        return relinquishedLate.contains(reservation.id());
-    }
-
     /** Returns whether the page has shown the stay as interrupted after something that its user didn't do. */
-    boolean wasInterruptedByLibrary(Reservation reservation) {
-        return interruptedByLibrary.contains(reservation.stayId());
+    boolean wasInterruptedByLibrary(ReservationId stay) {
+        return interruptedByLibrary.contains(stay);
     }
 
     /** Returns whether somebody has told the system that the seat can't be used then. */
@@ -129,10 +199,16 @@ final class Observations {
                         && reportedSeats.get(seat.id()).overlaps(slot);
     }
 
-    /** Returns whether the page shows the seat as free, and nobody has a report or an offer for it. */
-    boolean isFree(Seat seat, Slot slot) {
+    /** Returns whether the seat is open, and neither reserved nor held. */
+    boolean isVacant(Seat seat, Slot slot) {
         return !seat.maintenance()
                 && !state.schedule(seat.id()).orElseThrow().isTaken(slot)
+                && calendar(seat.id()).isOpen(slot.start(), slot.end());
+    }
+
+    /** Returns whether the page shows the seat as free, and nobody has a report or an offer for it. */
+    boolean isFree(Seat seat, Slot slot) {
+        return isVacant(seat, slot)
                 && !isReported(seat, slot)
                 && state.offersOf(seat.id()).stream()
                         .noneMatch(entry -> entry.offer().orElseThrow().slot().overlaps(slot));
@@ -153,6 +229,29 @@ final class Observations {
     /** Returns the settings for a user at a seat, on the opening day of a moment. */
     BookingRules settings(UserId user, SeatId seat, Instant moment) {
         return state.rules().at(scope(user, seat), calendar(seat).openingDay(moment));
+    }
+
+    BookingRules settings(Reservation reservation) {
+        return settings(reservation.user(), reservation.seat(), reservation.slot().start());
+    }
+
+    /** Returns the record that sets a rule for a user at a seat, on the opening day of a moment. */
+    Optional<BookingRules> source(BookingRule rule, UserId user, SeatId seat, Instant moment) {
+        if (!state.rules().isSet(rule)) {
+            return Optional.empty();
+        }
+        Scope scope = scope(user, seat);
+        LocalDate day = state.rules().dependsOnDay() ? calendar(seat).openingDay(moment) : LocalDate.EPOCH;
+        return Optional.ofNullable(rulesByDay.computeIfAbsent(scope, any -> new HashMap<>())
+                .computeIfAbsent(day, any -> state.rules().resolve(scope, day))
+                .sources()
+                .get(rule));
+    }
+
+    /** Returns whether the seat takes its value of a limit from the same place as {@code source}. */
+    boolean isUnder(BookingRules source, BookingRule limit, UserId user, SeatId seat, Instant moment) {
+        return !state.rules().dependsOnPlace(limit)
+                || source(limit, user, seat, moment).filter(own -> own.scope().equals(source.scope())).isPresent();
     }
 
     AccountDetails accountDetails(UserId user) {

@@ -1,12 +1,19 @@
 package dlsms.term.judge;
 
+import dlsms.core.model.AccountDetails;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Checks {@link Promise#NO_UNFAIR_PENALTY}. */
 final class PenaltyCheck {
@@ -16,6 +23,9 @@ final class PenaltyCheck {
     /** Reservations that were released although their user did as told. A late gate report may yet undo that. */
     private final List<Reservation> suspectReleases = new ArrayList<>();
 
+    /** The check-in deadline that the page last showed for each open reservation. */
+    private final Map<ReservationId, Instant> deadlines = new HashMap<>();
+
     PenaltyCheck(Observations seen) {
         this.observations = seen;
     }
@@ -23,9 +33,14 @@ final class PenaltyCheck {
     void check(Step step) {
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             Reservation released = change.record();
+            checkDeadline(step, change);
+            if (change.cause() == Cause.CANCELLED || change.cause() == Cause.ENDED) {
+                checkCancellation(step, change.before().orElseThrow());
+            }
             if ((change.cause() == Cause.NO_SHOW || change.cause() == Cause.STAYED_AWAY) && hasComplied(released)) {
                 suspectReleases.add(released);
-                if (observations.groundTruth.isInUse(released.id()) && areGatesUpToDate(released)) {
+                if (!observations.excuses(Exemption.GATE_OFFLINE, !areGatesUpToDate(released))
+                        && observations.groundTruth.isInUse(released.id())) {
                     report("a seat is released while it is in use", released);
                 }
             }
@@ -37,6 +52,40 @@ final class PenaltyCheck {
             }
             return isFinal;
         });
+    }
+
+    private void checkDeadline(Step step, Step.Change<Reservation> change) {
+        Reservation after = change.record();
+        if (after.status() == Reservation.Status.CONFIRMED) {
+            deadlines.put(after.id(), after.checkInDeadline().orElse(after.slot().start().plus(observations.state.policy().noShowGrace())));
+        } else if (!after.status().isOpen()
+                && deadlines.remove(after.id()) instanceof Instant deadline
+                && (change.cause() == Cause.NO_SHOW || change.cause() == Cause.STAYED_AWAY)
+                && step.time().isBefore(deadline)
+                && step.time().isBefore(change.before().orElseThrow().slot().end())) {
+            report("a seat is lost before its check-in deadline", after);
+        }
+    }
+
+    private void checkCancellation(Step step, Reservation open) {
+        boolean isPenalized = step.changes(User.class).stream()
+                .anyMatch(change -> change.record().id().equals(open.user())
+                        && hasPenalty(change.record().details(), open, open.usableFrom())
+                        && !hasPenalty(change.before().orElseThrow().details(), open, open.usableFrom()));
+        if (!isPenalized) {
+            return;
+        }
+        BookingRules settings = observations.settings(open);
+        boolean isLate = step.isBy(open.user())
+                && open.checkedIn().isEmpty()
+                && !open.isPending()
+                && !step.time().isBefore(open.slot().start())
+                && (settings.isEnabled(BookingRule.LATE_CANCEL_COUNTS) || settings.isEnabled(BookingRule.NO_SHOWS_USE_QUOTA));
+        if (observations.seat(open.seat()).hasOpenReport(new Slot(step.time(), step.time().plusMillis(1)))) {
+            report("a penalty for cancelling at a reported seat", open);
+        } else if (observations.losses.contains(open.stayId()) || !observations.excuses(Exemption.CANCELLED_LATE, isLate)) {
+            report("a penalty for a cancellation that is free", open);
+        }
     }
 
     void checkHolders(Reservation arriving, ReservationId sitting, Instant time) {
@@ -56,12 +105,14 @@ final class PenaltyCheck {
 
     /** Several seats with the same start count as one no-show, so the user must have followed for all of them. */
     private boolean hasComplied(Reservation released) {
-        return observations.reservationsOf(released.user()).stream()
+        boolean hasComplied = observations.reservationsOf(released.user()).stream()
                         .filter(each -> each.user().equals(released.user())
                                 && each.slot().start().equals(released.slot().start()))
-                        .allMatch(each -> observations.groundTruth.hasComplied(each.user(), each.stayId()))
-                && released.members().stream()
-                        .noneMatch(member -> observations.accountDetails(member).isBlocked());
+                        .allMatch(each -> observations.groundTruth.hasComplied(each.user(), each.stayId()));
+        return !observations.excuses(Exemption.NOT_COMPLIED, !hasComplied)
+                && !observations.excuses(
+                        Exemption.BLOCKED_MEMBER,
+                        released.members().stream().anyMatch(member -> observations.accountDetails(member).isBlocked()));
     }
 
     private boolean areGatesUpToDate(Reservation reservation) {
@@ -69,10 +120,13 @@ final class PenaltyCheck {
     }
 
     private boolean isPenalized(Reservation released) {
-        Instant start = released.slot().start();
-        return observations.accountDetails(released.user()).penalties().stream()
-                .anyMatch(each -> each.noShows().contains(start)
-                        || each.suspensionCauses().contains(start));
+        return hasPenalty(observations.accountDetails(released.user()), released, released.slot().start());
+    }
+
+    /** Returns whether the account shows a no-show with this start, or a charge to its quota for the stay. */
+    private static boolean hasPenalty(AccountDetails account, Reservation missed, Instant start) {
+        return account.penalties().stream().anyMatch(each -> each.noShows().contains(start) || each.suspensionCauses().contains(start))
+                || account.history().charges().stream().anyMatch(each -> !each.asGuest() && each.stay().equals(missed.stayId()));
     }
 
     private static String circumstances(Reservation released) {

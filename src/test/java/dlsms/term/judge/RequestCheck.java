@@ -4,6 +4,7 @@ import dlsms.core.hours.Calendar;
 import dlsms.core.model.Cause;
 import dlsms.core.model.DrawEntry;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.OpeningHours;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.WaitlistEntry;
@@ -16,10 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * Checks {@link Promise#REQUESTS_ARE_ANSWERED}. A waitlist entry needs no message when its period is over or its user
- * has got a seat for it, and neither does a draw entry whose user was told earlier that it has stopped.
- */
+/** Checks {@link Promise#REQUESTS_ARE_ANSWERED}: no request ends or changes without a message. */
 final class RequestCheck {
 
     private final Observations observations;
@@ -32,19 +30,19 @@ final class RequestCheck {
     }
 
     void check(Step step) {
-        if (step.command() instanceof LibraryCommand.EraseUser) {
+        if (observations.excuses(Exemption.ACCOUNT_ERASED, step.command() instanceof LibraryCommand.EraseUser)) {
             return;
         }
         step.changes(DrawEntry.class).forEach(change -> checkDrawEntry(step, change));
         for (Step.Change<WaitlistEntry> change : step.changes(WaitlistEntry.class)) {
             WaitlistEntry entry = change.record();
-            boolean isOver = entry.end().stream().anyMatch(end -> !end.isAfter(step.time()))
-                    || change.cause() == Cause.WAIT_FULFILLED
-                    || change.cause() == Cause.OFFER_TAKEN;
+            boolean hasSeat = change.cause() == Cause.WAIT_FULFILLED || change.cause() == Cause.OFFER_TAKEN;
             boolean ends = change.after().isEmpty() && entry.notified().isEmpty()
                     || change.before().filter(before -> hadOffer(step, before)).isPresent()
                             && entry.offer().isEmpty();
-            if (ends && !isOver && !step.isBy(entry.user()) && !step.notifies(entry.user())) {
+            if (ends && !step.isBy(entry.user()) && !step.notifies(entry.user())
+                    && !observations.excuses(Exemption.PERIOD_OVER, Waiting.isOver(entry, step.time()))
+                    && !observations.excuses(Exemption.GOT_A_SEAT, hasSeat)) {
                 report("a waitlist entry or an offer ends without a word", entry.user(), entry.id());
             }
         }
@@ -79,11 +77,10 @@ final class RequestCheck {
                     .isPresent()) {
                 report("a draw entry deletes the one for another day", entry.user(), entry.day());
             }
-        } else if (step.command() instanceof LibraryCommand.SetOpeningHours hours
-                && hours.usual().isPresent()) {
-            startTimes.remove(entry.number()); // the time zone may have changed
+        } else if (change.after().isPresent() && observations.excuses(Exemption.NEW_TIME_ZONE, changesZone(step))) {
+            startTimes.remove(entry.number());
         } else if (change.after().isEmpty()) {
-            if (entry.isActive() && !step.isBy(entry.user()) && !step.notifies(entry.user())) {
+            if (!step.isBy(entry.user()) && !step.notifies(entry.user()) && !observations.excuses(Exemption.TOLD_EARLIER, !entry.isActive())) {
                 report("a draw entry ends without a word", entry.user(), entry.day());
             }
         } else if (change.cause() == Cause.DRAW_ENTERED
@@ -94,6 +91,11 @@ final class RequestCheck {
                         .overlaps(entry.criteria().slot())) {
             checkRepetition(step, change.before().orElseThrow(), entry, calendar);
         }
+    }
+
+    private static boolean changesZone(Step step) {
+        return step.changes(OpeningHours.class).stream()
+                .anyMatch(change -> !change.before().flatMap(OpeningHours::zone).equals(change.after().flatMap(OpeningHours::zone)));
     }
 
     private void checkRepetition(Step step, DrawEntry before, DrawEntry next, Calendar calendar) {
@@ -107,7 +109,7 @@ final class RequestCheck {
                         dayOf(next).isAfter(dayOf(before))
                                 ? dayOf(next)
                                 : dayOf(before).plusDays(1))
-                .anyMatch(day -> next.weekdays().contains(day.getDayOfWeek()) && !hasEntry(step, user, day));
+                .anyMatch(day -> next.weekdays().contains(day.getDayOfWeek()) && !observations.excuses(Exemption.DAY_HAS_ENTRY, hasEntry(step, user, day)));
         if (skips && !step.notifies(user, PersonalNotice.Kind.DRAW_SKIPPED)) {
             report("a repeating entry skips a day without a word", user, dayOf(next));
         }

@@ -1,10 +1,13 @@
 package dlsms.term.judge;
 
 import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -33,14 +36,28 @@ public record Step(
     <T> List<Change<T>> changes(Class<T> type) {
         List<Change<T>> changes = new ArrayList<>();
         for (LibraryEvent event : events) {
-            event.recordChange()
-                    .filter(changed -> type.isInstance(changed.record()))
-                    .ifPresent(changed -> changes.add(new Change<>(
-                            changed.cause(),
-                            changed.before().map(type::cast),
-                            changed.after().map(type::cast))));
+            if (event.recordChange().orElse(null) instanceof LibraryEvent.Changed changed && type.isInstance(changed.record())) {
+                changes.add(new Change<>(changed.cause(), changed.before().map(type::cast), changed.after().map(type::cast)));
+            }
         }
         return changes;
+    }
+
+    <T> List<T> added(Class<T> type) {
+        return changes(type).stream().filter(change -> change.before().isEmpty()).map(Change::record).toList();
+    }
+
+    /** Returns whether staff changed rules, opening hours or somebody's group. */
+    boolean changesSettings() {
+        return command instanceof LibraryCommand.StaffOnly
+                && (!changes(BookingRules.class).isEmpty()
+                        || !changes(OpeningHours.class).isEmpty()
+                        || changes(User.class).stream()
+                                .anyMatch(change -> !User.groupOf(change.before()).equals(User.groupOf(change.after()))));
+    }
+
+    Instant notBeforeNow(Instant moment) {
+        return moment.isAfter(time) ? moment : time;
     }
 
     boolean isBy(UserId user) {

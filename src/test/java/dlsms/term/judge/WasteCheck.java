@@ -1,94 +1,192 @@
 package dlsms.term.judge;
 
 import dlsms.core.model.Cause;
-import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
-import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
-import dlsms.core.model.SeatRequirements;
 import dlsms.core.model.WaitlistEntry;
-import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Checks {@link Promise#NO_SEAT_IS_WASTED} whenever a seat becomes free or somebody begins to wait. A seat is not
- * wasted while somebody else has been told of it, or for a user who has another offer to answer.
+ * Checks {@link Promise#NO_SEAT_IS_WASTED} whenever a seat becomes free or somebody begins to wait. That includes the
+ * end of a closure and of a notified user's turn, which need no command.
  */
 final class WasteCheck {
 
     private final Observations observations;
+    private final TreeMap<Instant, List<Runnable>> laterChecks = new TreeMap<>();
+
+    /** The entries that wait for a notification. Most of the waitlist is spent or over. */
+    private final Map<WaitlistId, WaitlistEntry> waiting = new TreeMap<>();
+
+    private enum Occasion {
+        RELEASE("a released seat"),
+        END_OF_RESERVATION("a seat whose reservation is over"),
+        END_OF_OFFER("a seat whose offer has ended"),
+        END_OF_TURN("a seat that is free 15 minutes after a notification"),
+        END_OF_CLOSURE("a seat whose closure or report has ended"),
+        NEW_MATCH("a free seat");
+
+        final String subject;
+
+        Occasion(String subject) {
+            this.subject = subject;
+        }
+    }
+
+    private record Vacancy(Occasion occasion, SeatId seat, Slot slot, Optional<UserId> previousHolder) {}
 
     WasteCheck(Observations seen) {
         this.observations = seen;
     }
 
     void check(Step step) {
-        if (step.events().stream()
-                .anyMatch(event -> event instanceof LibraryEvent.WaiterNotified told
-                        && told.entry().offer().isEmpty())) {
-            return;
+        List<Step.Change<WaitlistEntry>> entries = step.changes(WaitlistEntry.class);
+        for (Step.Change<WaitlistEntry> change : entries) {
+            waiting.remove(change.record().id());
+            change.after().filter(entry -> entry.notified().isEmpty()).ifPresent(entry -> waiting.put(entry.id(), entry));
         }
-        for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
-            change.before().filter(before -> before.status().isOpen()).ifPresent(before -> {
-                Reservation after = change.record();
-                (after.status().occupiesSeat() ? before.slot().without(after.slot()) : Stream.of(before.slot()))
-                        .forEach(freed -> checkSeat(step, before.seat(), freed));
-            });
-        }
-        step.changes(Seat.class).stream()
-                .filter(change -> !change.before().equals(change.after()))
-                .forEach(change -> checkSeat(step, change.record().id(), new Slot(step.time(), Instant.MAX)));
-        for (Step.Change<WaitlistEntry> change : step.changes(WaitlistEntry.class)) {
-            change.before()
-                    .flatMap(WaitlistEntry::offer)
-                    .ifPresent(offer -> checkSeat(step, offer.seat(), offer.slot()));
-            if (change.cause() != Cause.WAIT_HOPELESS) {
-                observations
-                        .state
-                        .waitlistEntry(change.record().id())
-                        .ifPresent(entry -> observations.state.seats().forEach(seat -> check(step, entry, seat)));
+        step.changes(Reservation.class).forEach(this::checkReservation);
+        step.changes(Seat.class).forEach(this::checkSeat);
+        entries.forEach(this::checkEntry);
+        for (Notifications.Notification told : observations.notifications.latest()) {
+            if (!told.isRuled()) {
+                checkAt(observations.notifications.endOfTurn(told), () -> checkEndOfTurn(told));
             }
         }
     }
 
-    private void checkSeat(Step step, SeatId seat, Slot freed) {
-        if (freed.end().isAfter(step.time())) {
-            observations.state.waitlist().all().stream()
-                    .filter(entry -> entry.requestedPeriod()
-                            .filter(step.remainder(freed)::overlaps)
-                            .isPresent())
-                    .forEach(entry -> check(step, entry, observations.seat(seat)));
+    Instant nextCheckTime() {
+        return laterChecks.isEmpty() ? Instant.MAX : laterChecks.firstKey();
+    }
+
+    void checkWhatIsDue() {
+        while (!nextCheckTime().isAfter(observations.now())) {
+            laterChecks.pollFirstEntry().getValue().forEach(Runnable::run);
         }
     }
 
-    private void check(Step step, WaitlistEntry entry, Seat seat) {
-        boolean waits = entry.notified().isEmpty()
-                && entry.requestedPeriod()
-                        .filter(span -> span.end().isAfter(step.time()))
-                        .isPresent();
-        if (!waits || !entry.seat().map(seat.id()::equals).orElse(entry.isForPlaceOf(seat)) || !entry.accepts(seat)) {
+    private void checkAt(Instant time, Runnable check) {
+        laterChecks.computeIfAbsent(time, any -> new ArrayList<>()).add(check);
+    }
+
+    private void checkReservation(Step.Change<Reservation> change) {
+        change.before().filter(before -> before.status().isOpen()).ifPresent(before -> {
+            Reservation after = change.record();
+            Optional<UserId> holder = Optional.of(before.user());
+            if (change.cause() == Cause.COMPLETED) {
+                check(new Vacancy(Occasion.END_OF_RESERVATION, before.seat(), thisMoment(), holder));
+            } else {
+                (after.status().occupiesSeat() ? before.slot().without(after.slot()) : Stream.of(before.slot()))
+                        .forEach(freed -> check(new Vacancy(Occasion.RELEASE, before.seat(), freed, holder)));
+            }
+        });
+    }
+
+    private void checkSeat(Step.Change<Seat> change) {
+        Seat seat = change.record();
+        Seat before = change.before().orElse(seat);
+        if (before.isClosed(thisMoment()) && !seat.isClosed(thisMoment()) || change.cause() == Cause.SEAT_REPORT_ENDED) {
+            checkReopened(seat.id());
+        }
+        if (!change.before().equals(change.after())) {
+            waiting.values().stream().filter(entry -> entry.end().isPresent()).forEach(entry -> checkMatch(entry, seat));
+        }
+        seat.details().unavailablePeriods()
+                .filter(closed -> closed.end().isAfter(observations.now())
+                        && before.details().unavailablePeriods().noneMatch(closed::equals))
+                .forEach(closed -> checkAt(closed.end(), () -> {
+                    if (observations.seat(seat.id()).details().unavailablePeriods().anyMatch(closed::equals)) {
+                        checkReopened(seat.id());
+                    }
+                }));
+    }
+
+    private void checkReopened(SeatId seat) {
+        check(new Vacancy(Occasion.END_OF_CLOSURE, seat, thisMoment(), Optional.empty()));
+    }
+
+    private void checkEntry(Step.Change<WaitlistEntry> change) {
+        WaitlistEntry entry = change.record();
+        if (change.after().flatMap(WaitlistEntry::offer).isEmpty()) {
+            change.before().flatMap(WaitlistEntry::offer).ifPresent(offer ->
+                    check(new Vacancy(Occasion.END_OF_OFFER, offer.seat(), offer.slot(), Optional.of(entry.user()))));
+        }
+        if (entry.equals(waiting.get(entry.id())) && !change.before().equals(change.after())) {
+            observations.state.seats().forEach(seat -> checkMatch(entry, seat));
+        }
+    }
+
+    private void checkMatch(WaitlistEntry entry, Seat seat) {
+        check(entry, new Vacancy(Occasion.NEW_MATCH, seat.id(), new Slot(observations.now(), Instant.MAX), Optional.empty()));
+    }
+
+    private void checkEndOfTurn(Notifications.Notification told) {
+        Instant end = observations.notifications.endOfTurn(told);
+        if (end.isAfter(observations.now())) {
+            checkAt(end, () -> checkEndOfTurn(told));
+        } else if (observations.state.waitlistEntry(told.entry().id())
+                .filter(entry -> entry.notified().equals(told.entry().notified())
+                        && entry.offer().isPresent() == told.entry().offer().isPresent())
+                .isPresent()) {
+            check(new Vacancy(Occasion.END_OF_TURN, told.seat(), told.slot(), Optional.of(told.entry().user())));
+        }
+    }
+
+    private void check(Vacancy vacancy) {
+        if (vacancy.slot().end().isAfter(observations.now())) {
+            waiting.values().removeIf(entry -> Waiting.isOver(entry, observations.now()));
+            waiting.values().forEach(entry -> check(entry, vacancy));
+        }
+    }
+
+    private void check(WaitlistEntry entry, Vacancy vacancy) {
+        Seat seat = observations.seat(vacancy.seat());
+        Slot freed = vacancy.slot().from(observations.now());
+        if (!Waiting.matches(entry, seat) || Waiting.isOver(entry, observations.now())) {
             return;
         }
-        Slot slot = step.remainder(entry.requestedPeriod().orElseThrow());
-        var party = new PartyRequest(
-                entry.requirements().map(SeatRequirements::people).orElse(1), List.of());
-        if (observations.isFree(seat, slot)
-                && !observations.groundTruth.isExempt(entry.user())
-                && observations.state.waitlistOf(entry.user()).stream()
-                        .allMatch(other -> other.offer().isEmpty())
-                && observations.groundTruth.dryRun(
-                                entry.user(), new LibraryCommand.Reserve(entry.user(), seat.id(), slot, false, party))
-                        instanceof Outcome.Reserved) {
+        Slot wanted = Waiting.wantedTime(observations, entry, seat.id(), freed);
+        if (wanted.overlaps(freed) && observations.isVacant(seat, wanted) && !isExcused(entry, vacancy, wanted)) {
             observations.report(
                     Promise.NO_SEAT_IS_WASTED,
-                    "a free seat is not offered",
+                    vacancy.occasion().subject + " is not offered" + (entry.end().isEmpty() ? " to an entry without a period" : ""),
                     entry.user(),
-                    "seat " + seat.id() + ", entry " + entry.id());
+                    "seat " + seat.id() + ", entry " + entry.id() + ", " + wanted);
         }
+    }
+
+    private boolean isExcused(WaitlistEntry entry, Vacancy vacancy, Slot wanted) {
+        SeatId seat = vacancy.seat();
+        if (entry.end().isEmpty() && isExcusedWithoutPeriod(entry, vacancy)) {
+            return true;
+        }
+        Slot offerable = entry.end().isEmpty() ? wanted.union(vacancy.slot()) : wanted;
+        return observations.excuses(Exemption.OFFERED_TO_ANOTHER, observations.notifications.isSomebodysTurn(seat, offerable))
+                || observations.excuses(Exemption.SEAT_REPORTED, observations.isReported(observations.seat(seat), wanted))
+                || observations.excuses(
+                        Exemption.MAY_NOT_RESERVE,
+                        observations.dryRun(entry.user(), Waiting.reserve(entry, seat, wanted)) instanceof Outcome.Rejected)
+                || observations.excuses(Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(entry.user()));
+    }
+
+    private boolean isExcusedWithoutPeriod(WaitlistEntry entry, Vacancy vacancy) {
+        return observations.excuses(Exemption.ALREADY_FREE, vacancy.occasion() == Occasion.NEW_MATCH)
+                || observations.excuses(Exemption.ENDED_ON_TIME, vacancy.occasion() == Occasion.END_OF_RESERVATION)
+                || observations.excuses(Exemption.GAVE_SEAT_UP, vacancy.previousHolder().equals(Optional.of(entry.user())));
+    }
+
+    private Slot thisMoment() {
+        return new Slot(observations.now(), observations.now().plusNanos(1_000));
     }
 }

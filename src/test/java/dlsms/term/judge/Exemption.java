@@ -1,0 +1,77 @@
+package dlsms.term.judge;
+
+/**
+ * The cases in which the judge doesn't object although a promise seems broken. Each must follow from what the person
+ * did, or be stated in the manual. A check applies one through {@link Observations#excuses}, which counts it.
+ */
+public enum Exemption {
+    NOT_COMPLIED(1, "the user didn't do as told, for this seat or another with the same start"),
+    BLOCKED_MEMBER(1, "a member of the party is blocked, and so can't check in"),
+    GATE_OFFLINE(1, "a gate has yet to report; the penalty is judged when it has"),
+    CANCELLED_LATE(1, "the user cancelled a usable seat after its start, which the rules penalise"),
+
+    ENDED_ON_REQUEST(2, "staff gave no reason, so they acted at the user's request"),
+    GIVEN_BACK_LATE(2, "the user gave a reported seat back in the second half of the stay"),
+    STAY_RESUMED(2, "the user took the seat back, or moved the stay to another time"),
+    WIN_USED(2, "the winner had used the seat for 30 minutes"),
+    WINNER_MAY_NOT_WAIT(2, "the lost time is closed, too short, or against the rules or the winner's limits"),
+    OFFER_IGNORED(2, "the user let the deadline of an offer pass"),
+    NOTIFIED_BY_STAFF(2, "staff notified the user by hand, which answers the entry"),
+    ENTRIES_MERGED(2, "the user has another entry with the same request"),
+
+    GIVEN_BY_STAFF(3, "staff or an import gave the time, or the user is exempt as desk staff"),
+    FREE_WALK_IN(3, "the rules exempt walk-ins from quotas and gaps"),
+    RESTORED(3, "an undo or a late gate report gave back what the user had"),
+    REPLACEMENT(3, "the seat replaces one that the user reported"),
+    PARTY_ADMITTED(3, "the party was admitted earlier, and only extends or moves its stay"),
+    CUT_BY_CLOSURE(3, "a closure cut the draw entry, which then need not fit the rules for lengths"),
+    USED_UNDER_OTHER_RULES(3, "use that ended under other rules, or on a day with other rules, may count or not"),
+    STAY_CHANGED(3, "a stay that the library changed, or that went on under another quota, may count or not"),
+    NO_FAIR_CHECK_IN(3, "a no-show is free after an interruption, a report, offline screens or a short window"),
+    GUEST_MAY_HAVE_COME(3, "the stay changed while a gate had yet to report a guest"),
+    LEAVING_IS_FREE(3, "the room was interrupted or reported, or needed no check-in"),
+    MAY_BE_PRESENT(3, "a gate has yet to report the user who kept an empty seat, or they work at the desk"),
+
+    STEP_LEFT_TO_USER(4, "the user can take the offer after naming guests, checking in, or the seconds of a draw"),
+    OFFER_OVERTAKEN(4, "the command that made the offer also ended it"),
+    SMALL_SEAT_BY_STAFF(4, "the replacement is as large as the seat that staff had chosen"),
+
+    OFFERED_TO_ANOTHER(5, "another user has time to answer an offer of the seat"),
+    SEAT_REPORTED(5, "the seat has an open report"),
+    MAY_NOT_RESERVE(5, "the rules refuse the user this seat; a quota's refusal is checked against the judge's count"),
+    HAS_ANOTHER_OFFER(5, "the user's other offers count towards their limits"),
+    GAVE_SEAT_UP(5, "the user waits without a period, and gave up this seat or its offer"),
+    ALREADY_FREE(5, "the user began to wait without a period while the page showed a free seat"),
+    ENDED_ON_TIME(5, "the user waits without a period, and the reservation ended on time"),
+
+    NARROW_ENTRY(6, "the entry didn't accept every seat of the branch, so it has no equal"),
+    LIMITED_ENTRANT(6, "the entrant's own limits excluded a free seat"),
+    NOTHING_TO_WIN(6, "no seat that the entrant could use was drawn"),
+    OTHER_DESK_UNSUITABLE(6, "the other desk may have been in use at the start, just reported, or too short for a move"),
+
+    ACCOUNT_ERASED(7, "an erased account gets no messages"),
+    PERIOD_OVER(7, "the period of the waitlist entry has passed"),
+    GOT_A_SEAT(7, "the user has got a seat for the waitlist entry"),
+    TOLD_EARLIER(7, "the user was told earlier that the entry has stopped or is impossible"),
+    DAY_HAS_ENTRY(7, "a repeating entry skips a day for which the user has another"),
+    NEW_TIME_ZONE(7, "a new time zone moved the local time of a repeating entry"),
+    OUTAGE(7, "an outage delayed the draw"),
+
+    IMPORTED(8, "imports send no messages");
+
+    private final Promise promise;
+    private final String reason;
+
+    Exemption(int promiseNumber, String reason) {
+        this.promise = Promise.values()[promiseNumber - 1];
+        this.reason = reason;
+    }
+
+    public Promise promise() {
+        return promise;
+    }
+
+    public String reason() {
+        return reason;
+    }
+}

@@ -1,0 +1,96 @@
+package dlsms.term.judge;
+
+import dlsms.core.model.Cause;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Knows which stays the library or a fault has ended or shortened, from what happened and not from their marks. */
+final class Losses {
+
+    private static final Set<Cause> FAULTS =
+            EnumSet.of(Cause.APPROVAL_REFUSED, Cause.NOT_APPROVED, Cause.CHECK_IN_IMPOSSIBLE);
+    private static final Set<Cause> CUTS = EnumSet.of(Cause.CANCELLED, Cause.ENDED, Cause.SHORTENED);
+
+    private final Observations observations;
+    private final Map<ReservationId, Loss> byStay = new HashMap<>();
+    private final List<Loss> latest = new ArrayList<>();
+
+    enum Kind {
+        /** Staff closed or lent the seat, or changed the hours. */
+        CLOSED,
+        /** Staff ended or shortened the stay, and gave a reason. */
+        ENDED_BY_STAFF,
+        /** The user gave back a seat that they had reported. */
+        UNUSABLE,
+        /** The room wasn't approved, or nobody could check in. */
+        NEVER_AVAILABLE
+    }
+
+    record Loss(Kind kind, Reservation before, Reservation after) {}
+
+    Losses(Observations observations) {
+        this.observations = observations;
+    }
+
+    void record(Step step) {
+        latest.clear();
+        for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
+            Reservation after = change.record();
+            Reservation before = change.before().orElse(after);
+            if (change.before().isEmpty()) {
+                if (contains(after.stayId()) && observations.excuses(Exemption.STAY_RESUMED, resumes(step, after))) {
+                    byStay.remove(after.stayId());
+                }
+            } else if (before.status().isOpen() && !after.isContinued()) {
+                kindOf(step, change.cause(), before).ifPresent(kind -> {
+                    latest.add(new Loss(kind, before, after));
+                    byStay.put(after.stayId(), latest.getLast());
+                });
+            }
+        }
+    }
+
+    private boolean resumes(Step step, Reservation next) {
+        Loss loss = byStay.get(next.stayId());
+        return loss.kind() == Kind.UNUSABLE
+                || !step.remainder(next.slot()).start().equals(step.notBeforeNow(loss.after().slot().start()));
+    }
+
+    private Optional<Kind> kindOf(Step step, Cause cause, Reservation before) {
+        if (FAULTS.contains(cause)) {
+            return Optional.of(Kind.NEVER_AVAILABLE);
+        }
+        if (!CUTS.contains(cause) || step.command() instanceof LibraryCommand.AccountScoped) {
+            return Optional.empty();
+        }
+        boolean isRequested = step.command() instanceof LibraryCommand.ReservationScoped
+                && step.actor().reason().isBlank();
+        if (!step.isBy(before.user()) && !observations.excuses(Exemption.ENDED_ON_REQUEST, isRequested)) {
+            return Optional.of(step.command() instanceof LibraryCommand.ReservationScoped ? Kind.ENDED_BY_STAFF : Kind.CLOSED);
+        }
+        Slot stay = before.staySlot();
+        boolean isUnusable = cause != Cause.SHORTENED
+                && before.details().problem().isPresent()
+                && !observations.excuses(
+                        Exemption.GIVEN_BACK_LATE, 2 * step.remainder(stay).lengthMicros() < stay.lengthMicros());
+        return isUnusable ? Optional.of(Kind.UNUSABLE) : Optional.empty();
+    }
+
+    boolean contains(ReservationId stay) {
+        return byStay.containsKey(stay);
+    }
+
+    /** Returns the losses of the step that is being judged. */
+    List<Loss> latest() {
+        return latest;
+    }
+}

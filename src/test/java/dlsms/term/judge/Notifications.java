@@ -1,0 +1,95 @@
+package dlsms.term.judge;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.WaitlistId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Knows whom the waitlist has told of a free seat, with or without an offer, and how long others must then wait. */
+final class Notifications {
+
+    /** The time after which the next user is told, unless a rule sets another. */
+    private static final Duration DEFAULT_TURN = Duration.ofMinutes(15);
+
+    private final Observations observations;
+    private final Map<WaitlistId, Notification> byEntry = new HashMap<>();
+    private final List<Notification> withoutOffer = new ArrayList<>();
+    private final List<Notification> latest = new ArrayList<>();
+
+    /** @param isRuled whether a rule says how long the offer lasts */
+    record Notification(WaitlistEntry entry, SeatId seat, Slot slot, Instant time, boolean isRuled) {}
+
+    Notifications(Observations observations) {
+        this.observations = observations;
+    }
+
+    void record(Step step) {
+        latest.clear();
+        withoutOffer.removeIf(each -> !endOfTurn(each).isAfter(step.time()));
+        for (LibraryEvent event : step.events()) {
+            if (event instanceof LibraryEvent.WaiterNotified told && !(step.command() instanceof LibraryCommand.Notify)) {
+                WaitlistEntry entry = told.entry();
+                Slot slot = step.remainder(
+                        entry.offer().map(Offer::slot).or(entry::requestedPeriod).orElseGet(() -> freedTime(step, told.seat())));
+                BookingRules settings = observations.settings(entry.user(), told.seat(), slot.start());
+                boolean isRuled = settings.isEnabled(BookingRule.HOLD_MINUTES) || settings.has(BookingRule.OFFER_MINUTES);
+                var notification = new Notification(entry, told.seat(), slot, step.time(), isRuled);
+                latest.add(notification);
+                byEntry.put(entry.id(), notification);
+                if (entry.offer().isEmpty()) {
+                    withoutOffer.add(notification);
+                }
+            }
+        }
+    }
+
+    private static Slot freedTime(Step step, SeatId seat) {
+        return step.changes(Reservation.class).stream()
+                .flatMap(change -> change.before().stream())
+                .filter(each -> each.seat().equals(seat))
+                .map(Reservation::slot)
+                .findFirst()
+                .orElse(new Slot(step.time(), step.time().plus(DEFAULT_TURN)));
+    }
+
+    /** Returns the notifications of the step that is being judged. */
+    List<Notification> latest() {
+        return latest;
+    }
+
+    /** Returns the notifications without an offer whose users still have their turn. */
+    List<Notification> withoutOffer() {
+        return withoutOffer;
+    }
+
+    Notification of(WaitlistEntry offered) {
+        return byEntry.get(offered.id());
+    }
+
+    /** Returns when the next user must be told if no rule says so. An outage starts the turn again. */
+    Instant endOfTurn(Notification notification) {
+        return Collections.max(List.of(notification.time(), observations.state.outageEnd())).plus(DEFAULT_TURN);
+    }
+
+    /** Returns whether somebody has their turn to take the seat for a part of the slot. */
+    boolean isSomebodysTurn(SeatId seat, Slot slot) {
+        return Stream.concat(observations.state.offersOf(seat).stream().map(this::of), withoutOffer.stream())
+                .anyMatch(each -> each.seat().equals(seat)
+                        && each.slot().overlaps(slot)
+                        && (each.isRuled() || endOfTurn(each).isAfter(observations.now())));
+    }
+}

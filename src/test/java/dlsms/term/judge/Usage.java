@@ -1,0 +1,190 @@
+package dlsms.term.judge;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.QuotaCharge;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The judge's own count of what each user has used of a quota, as docs/using/rules.md describes it. */
+final class Usage {
+
+    private final Observations observations;
+    private final Map<ReservationId, Instant> exemptUntil = new HashMap<>();
+    private final Map<ReservationId, Ending> endings = new HashMap<>();
+
+    /** The day of a finished reservation and its rules, as they were when it ended. */
+    private record Ending(LocalDate day, BookingRules settings, Instant time) {}
+
+    /** One day, week, month or term of a user's quota, under the rules that apply at {@code moment}. */
+    record Window(Quota quota, UserId user, Instant moment, BookingRules source, LocalDate firstDay, Slot time) {
+
+        boolean includes(Slot slot) {
+            return quota.period.isPresent() ? time.contains(slot.start()) : time.overlaps(slot);
+        }
+
+        /** Returns the microseconds or the number of stays that the quota allows. */
+        long max() {
+            return quota.limitsTime ? Micros.ofMinutes(source.get(quota.rule)) : source.get(quota.rule);
+        }
+
+        /** Adds up uses, in the unit of {@link #max}. */
+        long total(Stream<Use> uses) {
+            return quota.limitsTime
+                    ? uses.mapToLong(use -> micros(use.slot())).sum()
+                    : uses.map(Use::stay).distinct().count();
+        }
+
+        private long micros(Slot slot) {
+            if (quota.period.isPresent()) {
+                return Micros.ofMinutes((int) slot.length().toMinutes());
+            }
+            return time.overlaps(slot) ? slot.intersection(time).lengthMicros() : 0;
+        }
+    }
+
+    /** @param doubt why the manual leaves open whether this use counts */
+    record Use(ReservationId stay, Slot slot, Optional<Exemption> doubt) {}
+
+    Usage(Observations observations) {
+        this.observations = observations;
+    }
+
+    void record(Step step) {
+        for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
+            Reservation each = change.record();
+            if (each.status() == Reservation.Status.COMPLETED) {
+                LocalDate day = observations.calendar(each.seat()).day(each.slot().start());
+                endings.putIfAbsent(each.id(), new Ending(day, observations.settings(each), step.time()));
+            }
+        }
+    }
+
+    /** Notes until when the library may leave a reservation uncounted. */
+    void allowExemption(Reservation reservation, Instant until) {
+        exemptUntil.put(reservation.id(), until);
+    }
+
+    /** Returns the window around a moment, if the quota applies then. */
+    Optional<Window> window(Quota quota, UserId user, SeatId seat, Instant moment) {
+        return observations.source(quota.rule, user, seat, moment).map(source -> {
+            Calendar calendar = observations.calendar(seat);
+            RuleTerms.Days days = quota.daysContaining(calendar.day(moment), observations.settings(user, seat, moment));
+            var time = new Slot(calendar.startOfDay(days.first()), calendar.startOfDay(days.last().plusDays(1)));
+            return new Window(quota, user, moment, source, days.first(), time);
+        });
+    }
+
+    /** Returns the reservations, meetings and charges in the window, including the stays that were taken away. */
+    List<Use> uses(Window window) {
+        List<Use> uses = new ArrayList<>();
+        // A new time zone can move a reservation out of the window in which it was counted.
+        var near = new Slot(window.time().start().minus(Duration.ofDays(1)), window.time().end().plus(Duration.ofDays(1)));
+        for (Reservation each : observations.reservationsOf(window.user())) {
+            if (each.slot().overlaps(near) && each.status().occupiesSeat() && each.user().equals(window.user())) {
+                ownUse(window, each).ifPresent(uses::add);
+            }
+        }
+        observations.state.parties().confirmedBy(window.user())
+                .filter(room -> window.includes(room.slot())
+                        && observations.settings(window.user(), room.seat(), room.slot().start())
+                                .isEnabled(BookingRule.LIMITS_FOR_GUESTS))
+                .forEach(room -> use(window, room.stayId(), room.seat(), room.slot(), room.details().interrupted())
+                        .ifPresent(uses::add));
+        for (QuotaCharge each : observations.accountDetails(window.user()).history().charges()) {
+            if (window.includes(each.slot())) {
+                BookingRule rule = each.asGuest() ? BookingRule.LIMITS_FOR_GUESTS : BookingRule.NO_SHOWS_USE_QUOTA;
+                use(window, each.stay(), each.seat(), each.slot(), each.interrupted())
+                        .map(use -> observations.state.rules().isSet(rule) ? use : underOtherRules(use.stay(), use.slot()))
+                        .ifPresent(uses::add);
+            }
+        }
+        return uses;
+    }
+
+    private Optional<Use> ownUse(Window window, Reservation own) {
+        Slot counted = countedPart(own);
+        if (own.details().uncounted() && counted.lengthMicros() == 0) {
+            return Optional.empty();
+        }
+        if (hasEndedUnderOtherRules(window, own)) {
+            return Optional.of(underOtherRules(own.stayId(), counted));
+        }
+        return window.includes(own.slot())
+                ? use(window, own.stayId(), own.seat(), own.slot(), own.isContinued())
+                        .map(use -> new Use(use.stay(), counted, use.doubt()))
+                : Optional.empty();
+    }
+
+    /** Returns the time that counts: all but what the page shows as exempt, as far as the library may exempt it. */
+    Slot countedPart(Reservation own) {
+        Instant shown = own.details().uncounted() ? own.slot().end() : own.countedSlot().start();
+        Instant allowed = exemptUntil.getOrDefault(own.id(), Instant.MAX);
+        return own.slot().from(shown.isBefore(allowed) ? shown : allowed);
+    }
+
+    private boolean hasEndedUnderOtherRules(Window window, Reservation own) {
+        Ending ending = endings.get(own.id());
+        if (ending == null || window.quota().period.isEmpty() || ending.time().isAfter(observations.settingsChangedAt())) {
+            return false;
+        }
+        boolean wasCounted = ending.settings().has(window.quota().rule)
+                && window.quota().daysContaining(ending.day(), ending.settings()).first().equals(window.firstDay());
+        return wasCounted != window.includes(own.slot())
+                || wasCounted && window.source().since().get(window.quota().rule).isAfter(ending.time());
+    }
+
+    private Optional<Use> use(Window window, ReservationId stay, SeatId seat, Slot slot, boolean isChanged) {
+        Quota quota = window.quota();
+        if (!observations.isUnder(window.source(), quota.rule, window.user(), seat, window.moment())) {
+            return Optional.empty();
+        }
+        if (quota.period.isPresent()
+                && !observations.source(quota.rule, window.user(), seat, slot.start()).equals(Optional.of(window.source()))) {
+            LocalDate day = observations.calendar(seat).openingDay(slot.start());
+            var weekdays = window.source().terms().weekdays();
+            boolean isOtherWeekday = !weekdays.isEmpty() && !weekdays.contains(day.getDayOfWeek());
+            return isOtherWeekday ? Optional.empty() : Optional.of(underOtherRules(stay, slot));
+        }
+        boolean isDoubtful = !quota.limitsTime && (isChanged || observations.wasInterruptedByLibrary(stay));
+        return Optional.of(new Use(stay, slot, isDoubtful ? Optional.of(Exemption.STAY_CHANGED) : Optional.empty()));
+    }
+
+    private static Use underOtherRules(ReservationId stay, Slot slot) {
+        return new Use(stay, slot, Optional.of(Exemption.USED_UNDER_OTHER_RULES));
+    }
+
+    /**
+     * Returns whether the uses exceed the quota. A stay that was taken away counts only with its time.
+     *
+     * @param inDoubt the answer if it depends on doubtful uses
+     */
+    boolean exceeds(Window window, List<Use> uses, boolean inDoubt) {
+        List<Use> counted = uses.stream()
+                .filter(use -> window.quota().limitsTime || !observations.losses.contains(use.stay()))
+                .toList();
+        if (window.total(counted.stream()) <= window.max()) {
+            return false;
+        }
+        if (window.total(counted.stream().filter(use -> use.doubt().isEmpty())) > window.max()) {
+            return true;
+        }
+        counted.stream().flatMap(use -> use.doubt().stream()).distinct().forEach(doubt -> observations.excuses(doubt, true));
+        return inDoubt;
+    }
+}

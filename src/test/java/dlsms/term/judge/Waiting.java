@@ -1,0 +1,54 @@
+package dlsms.term.judge;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.PartyRequest;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** What a waitlist entry asks for. */
+final class Waiting {
+
+    /** The shortest time that is worth an offer, unless the user has named a period. */
+    static final Duration USEFUL_TIME_MIN = Duration.ofMinutes(15);
+
+    private Waiting() {}
+
+    static boolean matches(WaitlistEntry entry, Seat seat) {
+        return (entry.seat().isPresent() ? entry.seat().get().equals(seat.id()) : entry.isForPlaceOf(seat))
+                && entry.accepts(seat);
+    }
+
+    /** Returns whether the entry's period or moment has passed. */
+    static boolean isOver(WaitlistEntry entry, Instant now) {
+        return entry.end().or(entry::desired).filter(end -> !end.isAfter(now)).isPresent();
+    }
+
+    /** Returns whether the entry has no offer and will get none. */
+    static boolean isSpent(WaitlistEntry entry) {
+        return entry.notified().isPresent() && entry.offer().isEmpty();
+    }
+
+    /** Returns the rest of the entry's period, or else the shortest reservation that it could make of free time. */
+    static Slot wantedTime(Observations observations, WaitlistEntry entry, SeatId seat, Slot free) {
+        return entry.requestedPeriod().map(period -> period.from(observations.now())).orElseGet(() -> {
+            Instant start = entry.desired().filter(free.start()::isBefore).orElse(free.start());
+            int minutes = observations.settings(entry.user(), seat, start).value(BookingRule.MINUTES_MIN).orElse(0);
+            return new Slot(start, start.plus(Duration.ofMinutes(Math.max(minutes, USEFUL_TIME_MIN.toMinutes()))));
+        });
+    }
+
+    static PartyRequest party(WaitlistEntry entry) {
+        return new PartyRequest(entry.requirements().map(SeatRequirements::people).orElse(1), List.of());
+    }
+
+    static LibraryCommand.Reserve reserve(WaitlistEntry entry, SeatId seat, Slot slot) {
+        return new LibraryCommand.Reserve(entry.user(), seat, slot, false, party(entry));
+    }
+}
