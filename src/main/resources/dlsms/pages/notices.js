@@ -26,6 +26,8 @@ export function noticeText(notice, seatValues) {
       return say('news.moved', { ...seatValues, when }) + reasonSuffix;
     case 'CHANGED':
       return say('news.changed', { ...seatValues, when }) + reasonSuffix;
+    case 'ACCESSIBILITY_LOST':
+      return say('news.accessibility-lost', { ...seatValues, when }) + reasonSuffix;
     case 'LENT_SEAT_CLOSED':
       return say('news.lent-seat-closed', { ...seatValues, from, until }) + reasonSuffix;
     case 'WAITS_ON':

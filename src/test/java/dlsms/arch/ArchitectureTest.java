@@ -136,6 +136,8 @@ class ArchitectureTest {
             "DisplacedRequests",
             "ImportConflicts",
             "RuleTrial",
+            "RuleConflicts",
+            "DrawExclusions",
             "ExpiredPersonalData");
 
     private final PackageTable table = PackageTable.read();

@@ -263,11 +263,13 @@ public enum Cause {
     PARTY_PRESENCE_CHANGED,
     /** The reservation's local times changed, because staff changed the time zone. */
     TIME_ZONE_CHANGED,
+    /** The holder was notified that the reserved seat is no longer accessible. The reservation is unchanged. */
+    ACCESSIBILITY_LOST,
     /** A closure shortened the period of a waitlist entry, or the time zone changed. */
     WAIT_CHANGED,
     /**
      * The period of a draw entry was adjusted, for example because a closure now covers part of the requested time, or
-     * because the time zone changed.
+     * because the time zone changed. Also used when the rules admit an excluded entry again.
      */
     DRAW_CHANGED,
     /** A draw entry is excluded from a day's draw, because the place is closed or the rules don't allow it. */

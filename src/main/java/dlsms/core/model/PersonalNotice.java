@@ -312,6 +312,8 @@ public record PersonalNotice(
         DRAW_PARTY_WON,
         /** The user's waitlist entry is now for the period {@code period}. */
         WAIT_CHANGED,
+        /** The seat that the user has reserved, or is invited to, is no longer accessible. */
+        ACCESSIBILITY_LOST,
         /** A loan or an application changed. {@link LoanUpdate} has the details. */
         LOAN,
         /**
@@ -356,7 +358,7 @@ public record PersonalNotice(
             return switch (this) {
                 case SEAT_RESTORED, NO_SHOW_WITHDRAWN, PAUSED_HERE, PAUSE_LIFTED, LENT_SEAT_CLOSED -> true;
                 case DRAW_WON, DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> true;
-                case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED -> true;
+                case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED, ACCESSIBILITY_LOST -> true;
                 case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON, APPROVAL_REQUESTED -> true;
                 default -> false;
             };
@@ -384,7 +386,7 @@ public record PersonalNotice(
         public boolean isChangeByStaff() {
             return switch (this) {
                 case CANCELLED, MOVED, CHANGED, WAITS_ON, CLOSED_THEN, WAIT_ENDED, TAKEN_OFF_WAITLIST -> true;
-                case WAIT_CHANGED -> true;
+                case WAIT_CHANGED, ACCESSIBILITY_LOST -> true;
                 default -> false;
             };
         }

@@ -300,6 +300,7 @@ public final class PersonalNotices {
             case NO_SHOW -> Optional.of(PersonalNotice.Kind.NO_SHOW);
             case STAYED_AWAY -> Optional.of(PersonalNotice.Kind.STAYED_AWAY);
             case TIME_ZONE_CHANGED -> Optional.of(PersonalNotice.Kind.CHANGED);
+            case ACCESSIBILITY_LOST -> Optional.of(PersonalNotice.Kind.ACCESSIBILITY_LOST);
             case GIVEN_AGAIN -> Optional.of(PersonalNotice.Kind.SEAT_RESTORED);
             case NO_SHOW_WITHDRAWN ->
                 reservation.isContinued() ? Optional.empty() : Optional.of(PersonalNotice.Kind.NO_SHOW_WITHDRAWN);

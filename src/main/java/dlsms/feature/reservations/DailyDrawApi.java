@@ -112,6 +112,7 @@ public final class DailyDrawApi extends DailyDrawServiceGrpc.DailyDrawServiceImp
     public static DailyDrawEntry entry(DailyDraws.EntryView view) {
         DrawEntry entry = view.entry();
         var message = DailyDrawEntry.newBuilder()
+                .setExcluded(view.isExcluded())
                 .setId(entry.number())
                 .setUserId(entry.user().value())
                 .setBranch(entry.area().branch())

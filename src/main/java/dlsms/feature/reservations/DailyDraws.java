@@ -14,6 +14,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.SeatIndex;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.draw.DrawExclusions;
 import dlsms.core.statemachine.CommandAnswer;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -43,7 +44,7 @@ public final class DailyDraws {
      *
      * @param requestedSlot the period that the user asked for, if it differs from the entry's current period
      */
-    public record EntryView(DrawEntry entry, Instant drawTime, List<String> guests, Optional<Slot> requestedSlot) {
+    public record EntryView(DrawEntry entry, Instant drawTime, List<String> guests, Optional<Slot> requestedSlot, boolean isExcluded) {
 
         public static EntryView of(LibraryState state, DrawEntry entry) {
             return new EntryView(
@@ -56,7 +57,8 @@ public final class DailyDraws {
                     entry.requested()
                             .map(drawTimes -> drawTimes.toSlot(
                                     state.calendars().at(entry.area()).zone()))
-                            .filter(slot -> !slot.equals(entry.criteria().slot())));
+                            .filter(slot -> !slot.equals(entry.criteria().slot())),
+                    DrawExclusions.isExcluded(state, entry));
         }
     }
 

@@ -74,6 +74,7 @@ public record ChangePreview(
         for (LibraryEvent event : decision.events()) {
             if (event instanceof LibraryEvent.Changed changed
                     && changed.cause() != Cause.TIME_ZONE_CHANGED
+                    && changed.cause() != Cause.ACCESSIBILITY_LOST
                     && changed.record() instanceof Reservation next) {
                 changed.before().ifPresent(old -> before.put(next.stayId(), (Reservation) old));
                 if (next.status().isOpen()) {

@@ -53,7 +53,7 @@ const loanOf = (notice) => knownLoans()?.loans.find(({ id }) => id === notice.lo
 
 /** @param {Notice} notice */
 const hasDrawEntry = ({ start_time: start, end_time: end }) =>
-  page.overview?.draw_entries?.some((each) => each.start_time === start && each.end_time === end);
+  page.overview?.draw_entries?.some((each) => !each.excluded && each.start_time === start && each.end_time === end);
 
 /**
  * Whether the user still needs to replace the reservation that a notice is about. This is true until the reservation's
@@ -83,6 +83,7 @@ const relevanceChecks = [
   // Never listed: these get their own card with buttons while they apply, and approvals appear on the staff pages.
   [['SEAT_FREE', 'INVITED', 'PLACE_OFFERED', 'KEY_OVERDUE', 'APPROVAL_REQUESTED'], () => false],
   [['RESERVED', 'MOVED', 'CHANGED', 'SEAT_RESTORED', 'DRAW_WON', 'MEETING_MOVED', 'MEETING_CHANGED'], stayOf],
+  [['ACCESSIBILITY_LOST'], (notice) => [...page.mine, ...page.invitations].some(({ id }) => id === notice.reservation_id)],
   [['REPORTED_EMPTY'], (notice) => stayOf(notice)?.reported_empty],
   [['APPROVED'], (notice) => stayOf(notice)?.party?.approved],
   [['GUESTS_CONFIRMED', 'MEETING_CONFIRMED'], (notice) => stayOf(notice) && !stayOf(notice)?.party?.confirm_deadline],

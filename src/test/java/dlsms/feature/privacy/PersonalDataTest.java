@@ -126,7 +126,7 @@ class PersonalDataTest {
                 own,
                 List.of(new Waitlist.EntryView(full(WaitlistEntry.class), user, 1, Optional.empty())),
                 List.of(new DailyDraws.EntryView(
-                        full(DrawEntry.class), NOW, List.of("S2"), Optional.of(new Slot(NOW, NOW.plusSeconds(120))))),
+                        full(DrawEntry.class), NOW, List.of("S2"), Optional.of(new Slot(NOW, NOW.plusSeconds(120))), true)),
                 List.of(full(PersonalNotice.class)),
                 List.of(full(QueuedMessage.class)),
                 List.of(full(Announcement.class)),

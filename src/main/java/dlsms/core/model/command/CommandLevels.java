@@ -88,6 +88,9 @@ final class CommandLevels {
             when choice.pageLanguage().isPresent() -> Behaviour.FALLBACK_LANGUAGES;
             case LibraryCommand.ChooseMessages choice when choice.withoutPassword() -> Behaviour.PASSWORD_RESETS;
             case MessagingCommand.SetWebhook(Webhook webhook)
+            when webhook.extraKinds().contains(PersonalNotice.Kind.ACCESSIBILITY_LOST) ->
+                Behaviour.LOST_ACCESSIBILITY_NOTICES;
+            case MessagingCommand.SetWebhook(Webhook webhook)
             when webhook.extraKinds().stream().anyMatch(PersonalNotice.Kind::isAboutDisplacedRequest) ->
                 Behaviour.DISPLACED_REQUESTS;
             case MessagingCommand.SetWebhook(Webhook webhook) when hasOptions(webhook) -> Behaviour.WEBHOOK_OPTIONS;

@@ -2,6 +2,7 @@ package dlsms.core.rules.administration;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
 import dlsms.core.model.DrawEntry;
 import dlsms.core.model.LibraryEvent;
@@ -18,6 +19,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.draw.DrawExclusions;
 import dlsms.core.rules.draw.RepeatingDrawEntries;
 import dlsms.core.rules.seating.Displacement;
 import dlsms.core.rules.seating.OpenTimes;
@@ -40,6 +42,9 @@ import java.util.function.Consumer;
  * Updates the draw entries and waitlist entries affected by a change of seats, opening hours or time zones, from level
  * 4 on. Like a reservation in {@link Displacement}, each entry is shortened to the part that is still open, and its
  * user is notified.
+ *
+ * <p>From level 5 on, users are also notified when a change of rules {@linkplain DrawExclusions excludes} their draw
+ * entry or admits it again.
  */
 public final class DisplacedRequests {
 
@@ -50,6 +55,8 @@ public final class DisplacedRequests {
     // Stopped draw entries that are removed because the time zone has changed. If such an entry resumed, it would be
     // for different local times than its user requested.
     private final List<DrawEntry> entriesToRemove = new ArrayList<>();
+    // Whether each draw entry that the change may affect was excluded before it, by entry number.
+    private final SortedMap<Integer, Boolean> oldExclusions = new TreeMap<>();
     private final Calendars oldCalendars;
 
     private DisplacedRequests(RuleContext context) {
@@ -89,6 +96,8 @@ public final class DisplacedRequests {
             if (event instanceof LibraryEvent.Changed changed) {
                 if (changed.record() instanceof OpeningHours hours && changed.cause() == Cause.OPENING_HOURS_SET) {
                     calendars = changed.after().isPresent() ? calendars.with(hours) : calendars.without(hours.number());
+                } else if (changed.record() instanceof BookingRules rules) {
+                    recordExclusionsIn(new Scope(rules.scope().branch(), ""));
                 } else if (changed.record() instanceof Seat seat
                         && changed.before().orElse(seat) instanceof Seat before
                         && UnsatisfiableWaitlistEntries.mayAffectAvailability(before, seat)) {
@@ -98,6 +107,7 @@ public final class DisplacedRequests {
                         && changed.after().orElse(null) instanceof DrawEntry resumedEntry
                         && resumedEntry.isActive()) {
                     applyMissedClosures(resumedEntry);
+                    oldExclusions.put(resumedEntry.number(), false); // it got no notices while it was stopped
                 }
             }
         }
@@ -107,6 +117,21 @@ public final class DisplacedRequests {
             context.state().draws().entries().forEach(entry -> addIfAffected(entry, before, after));
             context.state().waitlist().all().forEach(entry -> addIfAffected(entry, before, after));
         }
+    }
+
+    private void recordExclusionsIn(Scope place) {
+        context.state().draws().entries().stream()
+                .filter(entry -> entry.isActive() && place.encloses(entry.area()))
+                .forEach(entry -> oldExclusions.put(entry.number(), isExcluded(entry)));
+    }
+
+    private boolean isExcluded(DrawEntry entry) {
+        return awaitsDraw(entry) && DrawExclusions.isExcluded(context.state(), entry);
+    }
+
+    /** Returns whether the entry's draw is still to come. The user of a due entry is about to get the result anyway. */
+    private boolean awaitsDraw(DrawEntry entry) {
+        return context.state().draws().dueTime(entry.area(), entry.day()).isAfter(context.now());
     }
 
     /**
@@ -178,7 +203,7 @@ public final class DisplacedRequests {
      * @return the events that were applied
      */
     public List<LibraryEvent> apply(Consumer<LibraryEvent> eventSink) {
-        if (drawEntrySlots.isEmpty() && waitlistEntrySlots.isEmpty() && entriesToRemove.isEmpty()) {
+        if (drawEntrySlots.isEmpty() && waitlistEntrySlots.isEmpty() && entriesToRemove.isEmpty() && oldExclusions.isEmpty()) {
             return List.of();
         }
         List<LibraryEvent> appliedEvents = new ArrayList<>();
@@ -189,6 +214,12 @@ public final class DisplacedRequests {
                 .draws()
                 .entry(number)
                 .ifPresent(entry -> displace(entry, reservablePart, openTimes).forEach(recordingSink)));
+        oldExclusions.forEach((number, wasExcluded) -> context.state()
+                .draws()
+                .entry(number)
+                .filter(entry -> !drawEntrySlots.containsKey(number) && awaitsDraw(entry))
+                .filter(entry -> isExcluded(entry) != wasExcluded)
+                .ifPresent(entry -> recordingSink.accept(announce(entry, entry))));
         waitlistEntrySlots.forEach((id, reservablePart) -> {
             context.state()
                     .waitlistEntry(id)
@@ -229,12 +260,17 @@ public final class DisplacedRequests {
                     changed.criteria(), changed.area(), OpeningPeriods.lastOpeningDay(calendar, requestedSlot));
         }
         if (reservablePart.isPresent()) {
-            return List.of(LibraryEvent.Changed.updated(Cause.DRAW_CHANGED, entry, changed));
+            return List.of(announce(entry, changed));
         }
         if (entry.weekdays().isEmpty()) {
             return List.of(LibraryEvent.Changed.removed(Cause.DRAW_SKIPPED, entry));
         }
         return RepeatingDrawEntries.skipDay(context, entry, changed, openTimes);
+    }
+
+    /** Returns the event that tells the user whether an entry that is kept takes part in its draw. */
+    private LibraryEvent announce(DrawEntry before, DrawEntry after) {
+        return LibraryEvent.Changed.updated(isExcluded(after) ? Cause.DRAW_SKIPPED : Cause.DRAW_CHANGED, before, after);
     }
 
     /**

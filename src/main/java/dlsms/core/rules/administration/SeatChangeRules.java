@@ -13,6 +13,7 @@ import dlsms.core.model.state.Capacity;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.LoanBook;
 import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.BookingPath;
 import dlsms.core.rules.context.Decision;
@@ -30,6 +31,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Changes seats. {@link Displacement} decides what happens to their reservations. */
@@ -83,6 +86,7 @@ public final class SeatChangeRules {
         var changed = LibraryEvent.Changed.updated(Cause.SEAT_CHANGED, before, after);
         events.add(changed);
         events.addAll(notifyLoanHolders(context, before, after));
+        events.addAll(notifyOfLostAccessibility(context, after, events));
         events.addAll(OfferWithdrawals.withdrawOffers(context, after));
         events.addAll(OfferRules.offerAtOnce(context, changed, new PartialDecision()));
         return new Decision(new Outcome.Changed(after), List.copyOf(events));
@@ -133,6 +137,34 @@ public final class SeatChangeRules {
                         .filter(loan -> loan.owner().isPresent()
                                 && loan.heldPeriod().filter(closure::overlaps).isPresent()))
                 .<LibraryEvent>map(loan -> LibraryEvent.Changed.updated(Cause.LENT_SEAT_CLOSED, loan, loan))
+                .toList();
+    }
+
+    /**
+     * Returns an event for each reservation that remains at a seat which is no longer accessible. Nobody is moved,
+     * because a reservation doesn't record whether its holder needs an accessible seat.
+     *
+     * @param earlierEvents the same command's events, which may have shortened or ended some reservations
+     */
+    static List<LibraryEvent> notifyOfLostAccessibility(
+            RuleContext context, Seat after, List<LibraryEvent> earlierEvents) {
+        if (!context.has(Behaviour.LOST_ACCESSIBILITY_NOTICES)
+                || after.isAccessible()
+                || context.state().seat(after.id()).filter(Seat::isAccessible).isEmpty()) {
+            return List.of();
+        }
+        SortedMap<ReservationId, Reservation> reservations = new TreeMap<>();
+        context.state().schedule(after.id()).stream()
+                .flatMap(schedule -> schedule.reservationsEndingAfter(context.now(), Integer.MAX_VALUE).stream())
+                .forEach(each -> reservations.put(each.id(), each));
+        for (LibraryEvent event : earlierEvents) {
+            if (event instanceof LibraryEvent.Changed changed && changed.record() instanceof Reservation latest) {
+                reservations.replace(latest.id(), latest);
+            }
+        }
+        return reservations.values().stream()
+                .filter(each -> each.status().isOpen())
+                .<LibraryEvent>map(each -> LibraryEvent.Changed.updated(Cause.ACCESSIBILITY_LOST, each, each))
                 .toList();
     }
 

@@ -17,12 +17,14 @@ import dlsms.core.rules.context.ImportedChanges;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.seating.Displacement;
 import dlsms.core.rules.waitlist.OfferWithdrawals;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** The import of one list of seats. */
 final class SeatImport {
@@ -62,7 +64,10 @@ final class SeatImport {
     /** Returns the import's decision. Call it after all rows have been accepted. */
     Decision decision() {
         return changes.toDecision(changedSeats.stream()
-                .flatMap(number -> OfferWithdrawals.withdrawOffers(context, seatsByNumber.get(number)).stream())
+                .map(seatsByNumber::get)
+                .flatMap(seat -> Stream.concat(
+                        SeatChangeRules.notifyOfLostAccessibility(context, seat, List.of()).stream(),
+                        OfferWithdrawals.withdrawOffers(context, seat).stream()))
                 .toList());
     }
 

@@ -6,6 +6,7 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.DrawEntry;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
@@ -123,6 +124,18 @@ public final class DrawEntryRules {
         ZoneOffsets zone = context.state().calendars().at(entry.area()).zone();
         return new SeatRequest(path, entry.user(), entry.criteria().slot())
                 .withRequestedSlot(entry.requestedSlot(zone));
+    }
+
+    static SeatCriteria withoutErasedGuests(RuleContext context, SeatCriteria criteria) {
+        PartyRequest party = criteria.party();
+        return party.guests().isEmpty()
+                ? criteria
+                : criteria.with(new PartyRequest(
+                        party.people(),
+                        party.guests().stream()
+                                .filter(guest -> context.hasAccount(guest.user()))
+                                .toList(),
+                        party.roomAnswer()));
     }
 
     /** A draw that accepts entries. The seat is a representative of the area being drawn. */

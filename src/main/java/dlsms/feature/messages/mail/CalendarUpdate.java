@@ -35,6 +35,7 @@ public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, I
                     WAITS_ON,
                     CLOSED_THEN,
                     LENT_SEAT_CLOSED,
+                    ACCESSIBILITY_LOST,
                     WAIT_ENDED,
                     TAKEN_OFF_WAITLIST,
                     PAUSED,

@@ -57,6 +57,7 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                     WAITS_ON,
                     CLOSED_THEN,
                     LENT_SEAT_CLOSED,
+                    ACCESSIBILITY_LOST,
                     CHECK_IN_SOON,
                     ENDS_SOON,
                     CLOSES_SOON,

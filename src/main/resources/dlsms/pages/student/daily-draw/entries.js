@@ -19,6 +19,9 @@ const drawEntries = () => page.overview?.draw_entries ?? [];
 /** @param {Entry} entry */
 const isDue = (entry) => parseTime(entry.draw_time) <= libraryNow();
 
+/** @param {Entry} entry */
+const isExcluded = (entry) => entry.excluded && !isDue(entry);
+
 let isReloadScheduled = false;
 
 /**
@@ -63,12 +66,12 @@ const dayNames = (weekdays) => weekdays.map((each) => formatWeekday(each, 'short
 /** @param {Entry} entry */
 const card = (entry) => html`
   <section class="card waits entered">
-    <div class="grow"><h2>${say('daily.entered', {
+    <div class="grow"><h2>${say(isExcluded(entry) ? 'daily.excluded' : 'daily.entered', {
       when: formatPeriod(parseTime(entry.start_time), parseTime(entry.end_time)),
     })}</h2>
       <p class="where detail">${locationText(entry)}</p>
       <small>${
-        isDue(entry) ? say('daily.under-way') : say('daily.result-at', { time: formatDeadline(entry.draw_time) })
+        isDue(entry) ? say('daily.under-way') : say(isExcluded(entry) ? 'daily.excluded-hint' : 'daily.result-at', { time: formatDeadline(entry.draw_time) })
       }
         ${entry.weekdays.length ? say('daily.repeats', { days: dayNames(entry.weekdays) }) : nothing}</small></div>
     ${
