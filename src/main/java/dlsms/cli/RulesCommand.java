@@ -87,7 +87,7 @@ final class RulesCommand {
                 .setDayCount(days);
         try (LibraryClient client = cluster.open()) {
             BookingRulesTrial trial = client.call(BookingRulesServiceGrpc.getTryBookingRulesMethod(), request.build());
-            output.print(() -> formatTrial(trial), () -> Json.of(trial));
+            output.print(() -> formatTrial(trial) + formatConflicts(trial), () -> Json.of(trial));
             return ExitCode.OK.number();
         }
     }
@@ -123,6 +123,19 @@ final class RulesCommand {
                                 ? ""
                                 : "\nPast reservations don't show the effect of: "
                                         + String.join(", ", trial.getUntriedRulesList()));
+    }
+
+    private static String formatConflicts(BookingRulesTrial trial) {
+        var text = new StringBuilder();
+        for (BookingRulesTrial.Conflict each : trial.getConflictsList()) {
+            String where = Stream.of(each.getBranch(), each.getArea(), each.getGroup(), each.getDay())
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining(", "));
+            text.append("\nWarning: together, these rules allow no reservation: ")
+                    .append(String.join(", ", each.getRulesList()))
+                    .append(where.isEmpty() ? "" : " (" + where + ")");
+        }
+        return text.toString();
     }
 
     private static List<String> row(BookingRules rules) {

@@ -20,6 +20,7 @@ import dlsms.wire.v1.ListBookingRulesResponse;
 import dlsms.wire.v1.RuleSource;
 import dlsms.wire.v1.TryBookingRulesRequest;
 import io.grpc.stub.StreamObserver;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -94,6 +95,13 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 .setReservedMinutes(trial.minutes())
                 .setFreedMinutes(trial.freedMinutes());
         trial.unevaluatedRules().forEach(rule -> message.addUntriedRules(rule.field()));
+        trial.conflicts()
+                .forEach(conflict -> message.addConflicts(BookingRulesTrial.Conflict.newBuilder()
+                        .addAllRules(conflict.rules().stream().map(BookingRule::field).toList())
+                        .setBranch(conflict.scope().branch())
+                        .setArea(conflict.scope().area())
+                        .setGroup(conflict.scope().group())
+                        .setDay(conflict.day().map(LocalDate::toString).orElse(""))));
         trial.reasons()
                 .forEach((refusal, count) -> message.addReasons(BookingRulesTrial.Reason.newBuilder()
                         .setReason(refusal.name())

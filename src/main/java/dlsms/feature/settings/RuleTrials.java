@@ -21,6 +21,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.Level;
 import dlsms.core.rules.LibraryRules;
+import dlsms.core.rules.administration.RuleConflicts;
 import dlsms.core.rules.administration.RuleTrial;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -70,6 +71,7 @@ public final class RuleTrials {
      * @param freedMinutes the total minutes of the reservations that would have been refused
      * @param reasons the number of refusals for each reason
      * @param unevaluatedRules the changed rules that the trial could not evaluate
+     * @param conflicts the rules that would allow no reservation
      */
     public record Trial(
             Instant since,
@@ -77,7 +79,8 @@ public final class RuleTrials {
             long minutes,
             long freedMinutes,
             SortedMap<Refusal, Integer> reasons,
-            List<BookingRule> unevaluatedRules) {
+            List<BookingRule> unevaluatedRules,
+            List<RuleConflicts.Conflict> conflicts) {
 
         public int refusedCount() {
             return reasons.values().stream().mapToInt(Integer::intValue).sum();
@@ -176,21 +179,41 @@ public final class RuleTrials {
                         each -> Inputs.check(
                                 Inputs.checkBranchAccess(call, each.scope().branch())))
                 .map(allowed -> replay(
-                        new RuleComparison(baseline, state, tried, List.copyOf(untried)),
+                        new RuleComparison(baseline, state, tried, List.copyOf(untried), findConflicts(input, proposals)),
                         reservationsSince(input, since),
                         since));
     }
 
+    /** Unlike the replay, this applies each proposal on its own dates. */
+    private List<RuleConflicts.Conflict> findConflicts(TrialInput input, List<LibraryCommand.SetBookingRules> proposals) {
+        LibraryState state = buildStateWithoutUsers(input);
+        var rules = new LibraryRules(gateway.machine().policy());
+        List<BookingRules> changes = new ArrayList<>();
+        for (LibraryCommand.SetBookingRules proposal : proposals) {
+            var decision = rules.decide(state, Actor.SYSTEM, gateway.now(), proposal);
+            decision.events().forEach(state::apply);
+            if (decision.outcome() instanceof Outcome.Changed(BookingRules changed)) {
+                changes.add(changed);
+            }
+        }
+        return RuleConflicts.find(state, changes, gateway.now());
+    }
+
     /** The states with the current and the proposed rules. */
     private record RuleComparison(
-            LibraryState before, LibraryState after, List<BookingRules> tried, List<BookingRule> untried) {}
+            LibraryState before, LibraryState after, List<BookingRules> tried, List<BookingRule> untried, List<RuleConflicts.Conflict> conflicts) {}
 
     private LibraryState buildStateForReplay(TrialInput input) {
+        LibraryState state = buildStateWithoutUsers(input);
+        input.users().forEach(user -> state.restore(withoutHistory(user)));
+        return state;
+    }
+
+    private LibraryState buildStateWithoutUsers(TrialInput input) {
         var state = new LibraryState(gateway.machine().policy());
         state.restore(input.level());
         input.seats().seats().forEach(seat -> state.restore(seat.seat()));
         input.places().forEach(state::restore);
-        input.users().forEach(user -> state.restore(withoutHistory(user)));
         return state;
     }
 
@@ -282,7 +305,7 @@ public final class RuleTrials {
                 }
             }
         }
-        return new Trial(since, count, minutes, freed, reasons, comparison.untried());
+        return new Trial(since, count, minutes, freed, reasons, comparison.untried(), comparison.conflicts());
     }
 
     /** Returns whether the proposed rules apply to the reservation. */
