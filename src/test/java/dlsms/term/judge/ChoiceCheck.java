@@ -59,7 +59,7 @@ final class ChoiceCheck {
     /** Returns the features that the user asked for, or empty if somebody chose the seat by hand. */
     private Optional<List<String>> requiredFeatures(Step step, Reservation given) {
         if (step.command() instanceof LibraryCommand.ReserveAny any) {
-            return requiredFeatures(any.criteria());
+            return Optional.of(requiredFeatures(any.criteria(), given));
         }
         if (step.command() instanceof DrawCommand.ServeDraw) {
             return step.changes(DrawEntry.class).stream()
@@ -69,7 +69,7 @@ final class ChoiceCheck {
                     .filter(wish -> wish.slot().overlaps(given.slot())
                             && wish.party().people() == given.party().people())
                     .max(Comparator.comparing(wish -> wish.slot().equals(given.slot())))
-                    .flatMap(ChoiceCheck::requiredFeatures);
+                    .map(wish -> requiredFeatures(wish, given));
         }
         boolean isReplacement = step.command() instanceof LibraryCommand.ReportProblem
                 || step.command() instanceof LibraryCommand.ChangeSeat
@@ -81,11 +81,15 @@ final class ChoiceCheck {
                 .map(old -> observations.seat(old.seat()).features());
     }
 
-    private static Optional<List<String>> requiredFeatures(SeatCriteria wish) {
-        SeatPreference last = wish.preferences().getLast();
-        return wish.preferences().size() == 1 && last.seat().isEmpty()
-                ? Optional.of(last.features())
-                : Optional.empty();
+    /** Returns the features of the first preference that the seat meets. Naming a seat asks for all of its features. */
+    private List<String> requiredFeatures(SeatCriteria wish, Reservation given) {
+        Seat seat = observations.seat(given.seat());
+        SeatPreference met = wish.preferences().stream()
+                .filter(each -> each.seat().map(seat.id()::equals)
+                        .orElse(each.place().contains(seat) && seat.features().containsAll(each.features())))
+                .findFirst()
+                .orElse(wish.preferences().getLast());
+        return met.seat().or(met::near).equals(Optional.of(seat.id())) ? seat.features() : met.features();
     }
 
     private void checkAssigned(Step step, Reservation given, List<String> features) {
@@ -98,6 +102,7 @@ final class ChoiceCheck {
                 ? any.criteria().slot()
                 : given.slot();
         boolean couldSpare = wanted.start().isAfter(step.time().minusSeconds(60))
+                && !(step.command() instanceof LibraryCommand.ReserveAny several && several.together() > 1)
                 && step.changes(Seat.class).stream()
                         .noneMatch(reported -> reported.cause() == Cause.SEAT_REPORTED
                                 && !reported.record().hasOpenReport(wanted));

@@ -47,7 +47,7 @@ public enum Exemption {
     NARROW_ENTRY(6, "the entry didn't accept every seat of the branch, so it has no equal"),
     LIMITED_ENTRANT(6, "the entrant's own limits excluded a free seat"),
     NOTHING_TO_WIN(6, "no seat that the entrant could use was drawn"),
-    OTHER_DESK_UNSUITABLE(6, "the other desk may have been in use at the start, just reported, or too short for a move"),
+    OTHER_DESK_UNSUITABLE(6, "the other desk may not suit a past start, a move, a report or seats together"),
 
     ACCOUNT_ERASED(7, "an erased account gets no messages"),
     PERIOD_OVER(7, "the period of the waitlist entry has passed"),

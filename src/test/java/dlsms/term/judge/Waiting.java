@@ -38,7 +38,7 @@ final class Waiting {
     /** Returns the rest of the entry's period, or else the shortest reservation that it could make of free time. */
     static Slot wantedTime(Observations observations, WaitlistEntry entry, SeatId seat, Slot free) {
         return entry.requestedPeriod().map(period -> period.from(observations.now())).orElseGet(() -> {
-            Instant start = entry.desired().filter(free.start()::isBefore).orElse(free.start());
+            Instant start = Collections.max(List.of(entry.desired().orElse(free.start()), observations.now()));
             int minutes = observations.settings(entry.user(), seat, start).value(BookingRule.MINUTES_MIN).orElse(0);
             return new Slot(start, start.plus(Duration.ofMinutes(Math.max(minutes, USEFUL_TIME_MIN.toMinutes()))));
         });

@@ -157,7 +157,8 @@ final class WasteCheck {
             return;
         }
         Slot wanted = Waiting.wantedTime(observations, entry, seat.id(), freed);
-        if (wanted.overlaps(freed) && observations.isVacant(seat, wanted) && !isExcused(entry, vacancy, wanted)) {
+        boolean isFreed = entry.end().isPresent() ? freed.overlaps(wanted) : freed.contains(wanted.start());
+        if (isFreed && observations.isVacant(seat, wanted) && !isExcused(entry, vacancy, wanted)) {
             observations.report(
                     Promise.NO_SEAT_IS_WASTED,
                     vacancy.occasion().subject + " is not offered" + (entry.end().isEmpty() ? " to an entry without a period" : ""),
