@@ -2,16 +2,14 @@ package dlsms.term;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.model.Cause;
 import dlsms.core.model.value.Level;
 import dlsms.term.judge.Promise;
 import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
+import java.util.List;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,6 +22,9 @@ class TermTest {
     private static final int DAYS = 7;
     private static final int SEEDS_MAX = 40;
 
+    /** Seeds of each style of rules that together use everything. If a change makes them miss, more are tried. */
+    private static final List<Integer> COVERING_SEEDS = List.of(1, 2, 3, 4, 5);
+
     /** A seed that the longer test doesn't reach. */
     private static final int SHORT_TERM_SEED = SEEDS_MAX + 1;
 
@@ -34,18 +35,26 @@ class TermTest {
 
     @Test
     @Tier.All
-    void promisesHoldInShortTermsThatMeetEveryNewCause() {
-        Set<Cause> missing = EnumSet.range(Cause.SEAT_REPORTED, Cause.SECOND_FACTOR_REMOVED);
-        for (long seed = 1; seed <= 4 || !missing.isEmpty() && seed <= SEEDS_MAX; seed++) {
-            SimulatedTerm term = new SimulatedTerm(
-                            TermSpec.of(seed, Level.NEWEST, DAYS),
-                            step -> step.events()
-                                    .forEach(event ->
-                                            event.recordChange().ifPresent(changed -> missing.remove(changed.cause()))))
-                    .run();
-            assertNoFindings(term);
+    void promisesHoldInShortTermsThatUseEveryRuleAndCommand() {
+        var coverage = new TermCoverage();
+        COVERING_SEEDS.forEach(seed -> assertNoFindings(coverage.run(TermSpec.of(seed, Level.NEWEST, DAYS))));
+        for (long seed = 1; seed <= SEEDS_MAX && !coverage.unused().isEmpty(); seed++) {
+            assertNoFindings(coverage.run(TermSpec.of(seed, Level.NEWEST, DAYS)));
         }
-        assertThat(missing).isEmpty();
+        assertThat(coverage.unused())
+                .as("never used; add it to RuleMix or to the people, or give a reason in TermCoverage")
+                .isEmpty();
+    }
+
+    @Test
+    void rulesAndCommandsMustBeUsedUnlessTheyAreListed() {
+        var coverage = new TermCoverage();
+
+        coverage.run(TermSpec.of(1, Level.NEWEST, 0));
+
+        assertThat(coverage.unused())
+                .contains("pause_days", "LeaveDraw", "seats together")
+                .doesNotContain("SetBookingRules", "SetWebhook");
     }
 
     private static void assertNoFindings(SimulatedTerm term) {
