@@ -24,7 +24,7 @@ final class WaitlistCodec {
                 .setUserId(entry.user().value())
                 .setSeatId(entry.seat().map(SeatId::value).orElse(0))
                 .setBranch(entry.branch())
-                .setArea(entry.area())
+                .setArea(entry.area()).setKeepsPosition(entry.kind() == WaitlistEntry.Kind.KEEPS_POSITION).setDisplaced(entry.isDisplaced())
                 .setCreated(Micros.of(entry.created()));
         entry.desired().ifPresent(moment -> record.setDesired(Micros.of(moment)));
         entry.end().ifPresent(moment -> record.setEnd(Micros.of(moment)));
@@ -34,7 +34,7 @@ final class WaitlistCodec {
                         .setSeatId(offer.seat().value())
                         .setSlot(ValueCodec.encode(offer.slot()))
                         .setUntil(Micros.of(offer.until()))
-                        .setHeld(offer.held())));
+                        .setHeld(offer.held()).setStanding(offer.isStanding()).setPassedOn(offer.isPassedOn())));
         entry.requirements()
                 .ifPresent(needs -> record.getNeedsBuilder()
                         .addAllFeatures(needs.features())
@@ -55,7 +55,13 @@ final class WaitlistCodec {
                 ValueCodec.optionalInstant(entry.hasNotified(), entry.getNotified()),
                 entry.hasOffer() ? Optional.of(decode(entry.getOffer())) : Optional.empty(),
                 entry.getArea(),
-                entry.hasNeeds() ? Optional.of(decode(entry.getNeeds())) : Optional.empty());
+                entry.hasNeeds() ? Optional.of(decode(entry.getNeeds())) : Optional.empty(), kindOf(entry)); }
+
+    private static WaitlistEntry.Kind kindOf(WaitlistRecord entry) {
+        if (entry.getDisplaced()) {
+            return WaitlistEntry.Kind.DISPLACED;
+        }
+        return entry.getKeepsPosition() ? WaitlistEntry.Kind.KEEPS_POSITION : WaitlistEntry.Kind.PLAIN;
     }
 
     private static Offer decode(dlsms.wire.command.Offer offer) {
@@ -63,7 +69,13 @@ final class WaitlistCodec {
                 new SeatId(offer.getSeatId()),
                 ValueCodec.decode(offer.getSlot()),
                 Micros.toInstant(offer.getUntil()),
-                offer.getHeld());
+                kindOf(offer)); }
+
+    private static Offer.Kind kindOf(dlsms.wire.command.Offer offer) {
+        if (offer.getStanding()) {
+            return offer.getPassedOn() ? Offer.Kind.PASSED_ON : Offer.Kind.STANDING;
+        }
+        return offer.getHeld() ? Offer.Kind.HELD : Offer.Kind.EXPIRING;
     }
 
     private static SeatRequirements decode(StoredNeeds needs) {
@@ -75,7 +87,7 @@ final class WaitlistCodec {
                 .setUserId(command.user().value())
                 .setSeatId(command.seat().map(SeatId::value).orElse(0))
                 .setBranch(command.branch())
-                .setArea(command.area());
+                .setArea(command.area()).setKeepsPosition(command.keepsPosition());
         command.desired().ifPresent(moment -> join.setDesired(Micros.of(moment)));
         command.end().ifPresent(moment -> join.setEnd(Micros.of(moment)));
         return join.build();
@@ -88,6 +100,6 @@ final class WaitlistCodec {
                 join.getBranch(),
                 ValueCodec.optionalInstant(join.hasDesired(), join.getDesired()),
                 ValueCodec.optionalInstant(join.hasEnd(), join.getEnd()),
-                join.getArea());
+                join.getArea(), join.getKeepsPosition());
     }
 }

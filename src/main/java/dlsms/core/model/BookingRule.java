@@ -34,8 +34,8 @@ public enum BookingRule {
     CHECK_IN_LATE_MINUTES(0, 1_440),
     /** The maximum length of a break, during which a checked-in user keeps the seat. */
     AWAY_MINUTES(1, 240),
-    /** How long after an offer the next user on the waitlist is notified, if the seat is still free. */
-    OFFER_MINUTES(1, 1_440),
+    /** How long after an offer the next user on the waitlist is notified, if the seat is still free; 0 for never. */
+    OFFER_MINUTES(0, 1_440),
     /** How many local days in advance a seat can be reserved; 0 means only on the same day. */
     AHEAD_DAYS_MAX(0, 366),
     /** The time of day at which a new day opens for reservations under {@link #AHEAD_DAYS_MAX}. */

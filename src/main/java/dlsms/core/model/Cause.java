@@ -286,7 +286,11 @@ public enum Cause {
     SECOND_FACTOR_FAILED,
     SECOND_FACTOR_REMOVED,
     /** Staff changed the picture or the descriptions of an area or a seat. */
-    PICTURE_SET;
+    PICTURE_SET,
+    /** The seat of a standing offer may now also be offered to the next user. */
+    OFFER_PASSED_ON,
+    /** A closure of the seat has reached its end, and was removed. */
+    CLOSURE_ENDED;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String auditName() {

@@ -12,7 +12,7 @@ public sealed interface OfferResult {
      * The user's limits allow no further reservation, so an existing one moves to the offered seat.
      *
      * @param period its period at that seat, which can differ from the requested one
-     * @param isUpcoming true if it hasn't started, in which case the period also covers the requested time
+     * @param isUpcoming true if it hasn't started, so that its start can change too
      */
     record Move(Reservation reservation, Slot period, boolean isUpcoming) implements OfferResult {}
 

@@ -1,5 +1,6 @@
 package dlsms.core.model;
 
+import java.time.Instant;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import java.util.ArrayList;
@@ -120,6 +121,10 @@ public record Seat(
 
     public Seat withClosures(List<SeatDetails.Closure> closures) {
         return with(closures, details.lent(), details.report(), details.picture());
+    }
+
+    public Seat withoutPastClosures(Instant now) {
+        return withClosures(details.closings().stream().filter(each -> each.slot().end().isAfter(now)).toList());
     }
 
     public Seat with(Optional<SeatReport> report) {

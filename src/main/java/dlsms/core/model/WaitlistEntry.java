@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param desired the requested time, or empty for any time
  * @param end the end of the requested period, or empty if only the moment {@code desired} matters
  * @param notified when the user was notified of a free seat, or empty if still waiting
- * @param offer the user's offer, present until the seat may be offered to the next user
+ * @param offer the user's offer, present while it is open
  * @param area the requested area if no seat is given; empty for any area
  * @param requirements present if the entry results from a {@link SeatCriteria} that no seat matched. Such an entry is
  *     removed when its period ends
@@ -31,8 +31,16 @@ public record WaitlistEntry(
         Optional<Instant> notified,
         Optional<Offer> offer,
         String area,
-        Optional<SeatRequirements> requirements)
-        implements StateRecord {
+        Optional<SeatRequirements> requirements, Kind kind) implements StateRecord {
+
+    /** How the entry came about. Below level 5, all entries are plain. */
+    public enum Kind {
+        PLAIN,
+        /** Known not to come from the original system's API; see {@link #getsStandingOffers}. */
+        KEEPS_POSITION,
+        /** Replaces a seat that was closed after the daily draw, and comes before all other entries. */
+        DISPLACED
+    }
 
     /** Creates an entry that accepts every kind of seat. */
     public WaitlistEntry(
@@ -46,7 +54,11 @@ public record WaitlistEntry(
             Optional<Instant> notified,
             Optional<Offer> offer,
             String area) {
-        this(id, user, seat, branch, desired, end, created, notified, offer, area, Optional.empty());
+        this(id, user, seat, branch, desired, end, created, notified, offer, area, Optional.empty()); }
+
+    /** Creates a plain entry. */
+    public WaitlistEntry(WaitlistId id, UserId user, Optional<SeatId> seat, String branch, Optional<Instant> desired, Optional<Instant> end, Instant created, Optional<Instant> notified, Optional<Offer> offer, String area, Optional<SeatRequirements> requirements) {
+        this(id, user, seat, branch, desired, end, created, notified, offer, area, requirements, Kind.PLAIN);
     }
 
     @Override
@@ -66,12 +78,11 @@ public record WaitlistEntry(
                 created,
                 Optional.of(moment),
                 Optional.empty(),
-                area,
-                requirements);
+                area, requirements, kind);
     }
 
     public WaitlistEntry with(Optional<Offer> next) {
-        return new WaitlistEntry(id, user, seat, branch, desired, end, created, notified, next, area, requirements);
+        return new WaitlistEntry(id, user, seat, branch, desired, end, created, notified, next, area, requirements, kind);
     }
 
     /** Returns a copy that waits for another period. */
@@ -86,8 +97,7 @@ public record WaitlistEntry(
                 created,
                 notified,
                 offer,
-                area,
-                requirements);
+                area, requirements, kind);
     }
 
     /** Returns whether both entries are for the same user, seats and time. */
@@ -116,9 +126,36 @@ public record WaitlistEntry(
         return desired.flatMap(start -> end.map(until -> new Slot(start, until)));
     }
 
+    /**
+     * Returns whether the entry gets standing offers where the rules set no time for offers. Otherwise it is used up by
+     * one notification, as the clients of the original system expect. Their API has neither periods nor areas.
+     */
+    public boolean getsStandingOffers() {
+        return kind != Kind.PLAIN || end.isPresent() || !area.isEmpty();
+    }
+
+    /** Returns whether the entry has its position in the queue, and keeps it if its user does nothing. */
+    public boolean isQueued() {
+        return notified.isEmpty() || offer.filter(Offer::isStanding).isPresent();
+    }
+
+    public boolean isDisplaced() {
+        return kind == Kind.DISPLACED;
+    }
+
+    /** Returns the size of the party, or 1 if it is unknown. */
+    public int people() {
+        return requirements.map(SeatRequirements::people).orElse(1);
+    }
+
+    /** Returns when the user's reservation would start if this time were offered. */
+    public Instant startIn(Slot freeSlot) {
+        return desired.filter(freeSlot.start()::isBefore).orElse(freeSlot.start());
+    }
+
     /** Returns a copy that is waiting again, without a notification or an offer. */
     public WaitlistEntry asWaiting() {
         return new WaitlistEntry(
-                id, user, seat, branch, desired, end, created, Optional.empty(), Optional.empty(), area, requirements);
+                id, user, seat, branch, desired, end, created, Optional.empty(), Optional.empty(), area, requirements, kind);
     }
 }

@@ -1,5 +1,8 @@
 package dlsms.core.rules;
 
+import dlsms.core.model.Seat;
+import dlsms.core.model.value.Behaviour;
+import java.util.BitSet;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
@@ -54,7 +57,26 @@ final class TickRules {
         events.addAll(SeatProblemRules.expireReports(context, policy.duePerTickMax()));
         events.addAll(
                 LoanTicks.runDueTasks(context, policy.duePerTickMax())); // only clusters from level 2 on have loans
+        events.addAll(endClosures(context, events));
         return new Decision(new Outcome.Done(), List.copyOf(events));
+    }
+
+    /** Removes past closures, so that their seats are offered. A seat that this tick has changed is left to the next. */
+    private List<LibraryEvent> endClosures(RuleContext context, List<LibraryEvent> earlierEvents) {
+        if (!context.has(Behaviour.ALL_FREED_TIME_OFFERED)) {
+            return List.of();
+        }
+        var changedSeats = new BitSet();
+        for (LibraryEvent event : earlierEvents) {
+            if (event instanceof LibraryEvent.Changed changed && changed.record() instanceof Seat seat) {
+                changedSeats.set(seat.number());
+            }
+        }
+        return context.state().seatIndex().seatsWithEndedClosure(context.now())
+                .filter(seat -> !changedSeats.get(seat.number()))
+                .limit(policy.duePerTickMax())
+                .<LibraryEvent>map(seat -> LibraryEvent.Changed.updated(Cause.CLOSURE_ENDED, seat, seat.withoutPastClosures(context.now())))
+                .toList();
     }
 
     private List<LibraryEvent> expireOffer(RuleContext context, WaitlistEntry entry, PartialDecision partial) {
@@ -62,6 +84,6 @@ final class TickRules {
                 .extendDeadlines(context, entry)
                 .map(extended ->
                         List.<LibraryEvent>of(LibraryEvent.Changed.updated(Cause.OFFER_EXTENDED, entry, extended)))
-                .orElseGet(() -> OfferRules.expireOffer(context, entry, partial));
+                .orElseGet(() -> OfferRules.passOn(context, entry, partial));
     }
 }

@@ -346,7 +346,7 @@ public final class PersonalNotices {
         }
         return changed.before()
                 .flatMap(before -> ((WaitlistEntry) before).offer())
-                .filter(offer -> !offer.until().isAfter(entry.stamp()))
+                .filter(offer -> !offer.isStanding() && !offer.until().isAfter(entry.stamp()))
                 .map(offer -> new PersonalNotice(
                         id,
                         ((WaitlistEntry) changed.record()).user(),
@@ -410,6 +410,7 @@ public final class PersonalNotices {
             return Optional.empty();
         }
         return before.offer()
+                .filter(offer -> offer.slot().end().isAfter(entry.stamp()))
                 .map(offer -> new PersonalNotice(
                         id,
                         after.user(),
@@ -452,7 +453,7 @@ public final class PersonalNotices {
     }
 
     private static boolean isRemovedByOthers(OutboxEntry entry, WaitlistEntry waitlistEntry) {
-        return waitlistEntry.notified().isEmpty() && !entry.actor().user().equals(waitlistEntry.user());
+        return waitlistEntry.isQueued() && !entry.actor().user().equals(waitlistEntry.user());
     }
 
     private static PersonalNotice waitlistNotice(

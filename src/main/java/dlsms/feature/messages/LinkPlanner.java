@@ -113,7 +113,7 @@ final class LinkPlanner {
         }
         List<Slot> slots = candidateSlots(entry.get());
         var party = new PartyRequest(
-                entry.get().requirements().map(SeatRequirements::people).orElse(1), List.of());
+                entry.get().people(), List.of());
         return state.reservationsOf(link.user()).stream()
                 .filter(each -> each.seat().equals(id) && each.status().isOpen())
                 .map(Reservation::slot)
@@ -139,7 +139,7 @@ final class LinkPlanner {
      * Otherwise the slots have various lengths, up to the default length of a stay.
      */
     private List<Slot> candidateSlots(WaitlistEntry entry) {
-        Instant start = entry.desired().filter(now::isBefore).orElse(now);
+        Instant start = entry.offer().map(offer -> entry.startIn(offer.slot())).or(entry::desired).filter(now::isBefore).orElse(now);
         return entry.end()
                 .map(Stream::of)
                 .orElseGet(() -> SeatActions.candidateEnds(

@@ -50,11 +50,12 @@ public final class Waitlist {
      * @param desiredTime empty for any time
      * @param endTime until when the seat is wanted; empty if it only needs to be free at the desired time
      * @param area an area of the branch; empty for any
+     * @param isOriginalApi whether the request comes from a client of the original system
      */
-    public record JoinRequest(Optional<SeatId> seat, String branch, String desiredTime, String endTime, String area) {
+    public record JoinRequest(Optional<SeatId> seat, String branch, String desiredTime, String endTime, String area, boolean isOriginalApi) {
 
-        public JoinRequest(Optional<SeatId> seat, String branch, String desiredTime) {
-            this(seat, branch, desiredTime, "", "");
+        /** Creates a request of the original system's API. */
+public JoinRequest(Optional<SeatId> seat, String branch, String desiredTime) { this(seat, branch, desiredTime, "", "", true);
         }
     }
 
@@ -212,10 +213,11 @@ public final class Waitlist {
         // The area limits the entry to a part of the branch. Levels below 2 don't support this, so there the user waits
         // for any seat in the branch.
         String area = gateway.has(Behaviour.WAITLIST_FOR_AREAS) ? request.area() : "";
+boolean keepsPosition = !request.isOriginalApi() && gateway.has(Behaviour.STANDING_OFFERS);
         return parseOptionalTime("desired_time", request.desiredTime())
                 .flatMap(from -> parseOptionalTime("desired_end_time", request.endTime())
                         .map(to -> new LibraryCommand.JoinWaitlist(
-                                user, request.seat(), request.branch(), from, to, area)));
+                                user, request.seat(), request.branch(), from, to, area, keepsPosition)));
     }
 
     private static Result<Optional<Instant>> parseOptionalTime(String field, String text) {

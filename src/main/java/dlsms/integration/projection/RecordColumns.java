@@ -195,7 +195,7 @@ final class RecordColumns {
             new RecordColumn<>(
                     "offered_seat_id",
                     entry -> entry.offer().map(offer -> offer.seat().value())),
-            optionalTime("offer_over_at", entry -> entry.offer().map(Offer::until)),
+            optionalTime("offer_over_at", entry -> entry.offer().flatMap(Offer::deadline)),
             new RecordColumn<>("offer_held", entry -> entry.offer().map(Offer::held)));
 
     static final List<RecordColumn<BookingRules>> BOOKING_RULES = Stream.concat(

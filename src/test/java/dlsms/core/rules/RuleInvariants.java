@@ -167,7 +167,7 @@ public final class RuleInvariants {
             long done = changes.stream()
                     .filter(changed -> changed.record() instanceof Reservation
                             || changed.cause() == Cause.OFFER_OVER
-                            || changed.cause() == Cause.OFFER_EXTENDED)
+                            || changed.cause() == Cause.OFFER_PASSED_ON || changed.cause() == Cause.OFFER_EXTENDED)
                     .map(changed -> List.of(
                             changed.record().getClass(), changed.record().number()))
                     .distinct()
@@ -181,7 +181,9 @@ public final class RuleInvariants {
                     .anyMatch(changed -> changed.cause() == Cause.CHECKED_IN
                             && changed.record() instanceof Reservation next
                             && !next.slot().end().isAfter(library.now()));
-            assertThat(done).isBetween(moreIsDue && !hasContinued ? max : 0L, (long) max);
+            // Seats have limits of their own, and a tick changes each of them only once.
+            boolean hasChangedSeat = changes.stream().anyMatch(changed -> changed.record() instanceof Seat);
+            assertThat(done).isBetween(moreIsDue && !hasContinued && !hasChangedSeat ? max : 0L, (long) max);
         }
     }
 

@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.model.Offer;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.Guest;
 import dlsms.core.model.Outcome;
@@ -118,6 +119,14 @@ public record Student(Library library, UserId id) {
 
     public WaitlistEntry waitsFor(SeatId seat) {
         return library.waits(id.value(), seat.value());
+    }
+
+    public Outcome waitsFor(SeatId seat, Slot slot) {
+        return does(new LibraryCommand.JoinWaitlist(id, Optional.of(seat), "", Optional.of(slot.start()), Optional.of(slot.end())));
+    }
+
+    public List<SeatId> offeredSeats() {
+        return library.state.waitlistOf(id).stream().flatMap(entry -> entry.offer().stream()).map(Offer::seat).toList();
     }
 
     public AccountDetails details() {

@@ -41,6 +41,7 @@ final class CommandLevels {
                         .orElse(reserve.late() ? Behaviour.LATE_RESERVATIONS_REFUSED.level() : Level.OLDEST);
             case LibraryCommand.CheckIn checkIn ->
                 checkIn.proof().isPresent() ? Behaviour.PRESENCE_PROOFS.level() : Level.OLDEST;
+            case LibraryCommand.JoinWaitlist join when join.keepsPosition() -> Behaviour.STANDING_OFFERS.level();
             case LibraryCommand.JoinWaitlist join when !join.area().isEmpty() -> Behaviour.WAITLIST_FOR_AREAS.level();
             case LibraryCommand.JoinWaitlist join ->
                 join.end().isPresent() ? Behaviour.WAITLIST_TIME_SPANS.level() : Level.OLDEST;
@@ -125,6 +126,9 @@ final class CommandLevels {
     }
 
     private static Behaviour requiredBehaviour(LibraryCommand.SetBookingRules rules) {
+        if (rules.values().getOrDefault(BookingRule.OFFER_MINUTES, 1) == 0) {
+            return Behaviour.STANDING_OFFERS;
+        }
         if (!rules.terms().weekdays().isEmpty()) {
             return Behaviour.WEEKDAY_RULES;
         }

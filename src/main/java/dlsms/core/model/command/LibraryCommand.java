@@ -206,15 +206,14 @@ public sealed interface LibraryCommand {
      * @param desired the moment at which the seat is wanted, or empty for any time
      * @param end the end of the requested period, which begins at {@code desired}
      * @param area an area of the branch, or empty for any area
+     * @param keepsPosition true if the request doesn't come from the original system's API; needs level 5
      */
     record JoinWaitlist(
             UserId user,
             Optional<SeatId> seat,
             String branch,
             Optional<Instant> desired,
-            Optional<Instant> end,
-            String area)
-            implements LibraryCommand {
+            Optional<Instant> end, String area, boolean keepsPosition) implements LibraryCommand {
 
         public JoinWaitlist(UserId user, Optional<SeatId> seat, String branch, Optional<Instant> desired) {
             this(user, seat, branch, desired, Optional.empty());
@@ -222,7 +221,14 @@ public sealed interface LibraryCommand {
 
         public JoinWaitlist(
                 UserId user, Optional<SeatId> seat, String branch, Optional<Instant> desired, Optional<Instant> end) {
-            this(user, seat, branch, desired, end, "");
+            this(user, seat, branch, desired, end, ""); }
+
+        public JoinWaitlist(UserId user, Optional<SeatId> seat, String branch, Optional<Instant> desired, Optional<Instant> end, String area) {
+            this(user, seat, branch, desired, end, area, false);
+        }
+
+        public JoinWaitlist keepingPosition() {
+            return new JoinWaitlist(user, seat, branch, desired, end, area, true);
         }
     }
 

@@ -506,7 +506,7 @@ public final class LibraryState {
     /** Returns the next deadline. Eviction from memory has no deadline: it happens with the next command. */
     public Optional<Instant> nextDeadline() {
         Optional<Instant> due = earlier(
-                earlier(reservations.nextDeadline(), seatIndex.nextReportEnd()),
+                earlier(reservations.nextDeadline(), earlier(seatIndex.nextReportEnd(), seatIndex.nextClosureEnd())),
                 earlier(waitlist.nextOfferExpiry(), waitlist.nextExpiry()));
         return loanTasks().isEmpty()
                 ? due
@@ -522,7 +522,7 @@ public final class LibraryState {
         if (!has(Behaviour.FAIR_DEADLINES)) {
             return Optional.empty();
         }
-        return waitlist.nextOfferExpiry().isPresent()
+        return waitlist.hasOfferDeadlines()
                 ? Optional.of(Instant.EPOCH)
                 : earlier(reservations.earliestActionNeededTime(), reservations.nextDeadline());
     }

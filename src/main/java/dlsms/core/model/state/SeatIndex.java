@@ -1,5 +1,8 @@
 package dlsms.core.model.state;
 
+import dlsms.core.model.value.Behaviour;
+import java.util.Comparator;
+import java.util.TreeSet;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatFeature;
@@ -32,12 +35,15 @@ public final class SeatIndex {
     private final BitSet retiredSeats = new BitSet();
     private final BitSet possiblyClosedSeats = new BitSet(); // seats in maintenance, or with a closure or a loan
     private final BitSet reportedSeats = new BitSet();
+private final TreeSet<ClosureEnd> closureEnds = new TreeSet<>(Comparator.comparing(ClosureEnd::time).thenComparing(ClosureEnd::seat));
     private final Map<Slot, BitSet> closedSeatsBySlot = new TreeMap<>(Slot.ORDER); // a cache
     private final Map<Scope, Neighbours> neighbours = new TreeMap<>(); // a cache
 
     private Optional<Instant> nextReportEnd = Optional.empty(); // a cache
 
-    SeatIndex(LibraryState state, QuarterHourIndex quarterHourIndex) {
+    private record ClosureEnd(Instant time, int seat) {}
+
+SeatIndex(LibraryState state, QuarterHourIndex quarterHourIndex) {
         this.state = state;
         this.quarterHourIndex = quarterHourIndex;
     }
@@ -63,8 +69,8 @@ public final class SeatIndex {
                 seat.number(),
                 seat.maintenance()
                         || seat.details().unavailablePeriods().findAny().isPresent());
-        closedSeatsBySlot.clear();
-        nextReportEnd = Optional.empty();
+        seat.details().closings().stream().map(closure -> closure.slot().end()).min(Instant::compareTo).map(end -> new ClosureEnd(end, seat.number())).ifPresent(isPresent ? closureEnds::add : closureEnds::remove);
+closedSeatsBySlot.clear(); nextReportEnd = Optional.empty();
         invalidateNeighbours(Scope.of(seat));
     }
 
@@ -123,6 +129,16 @@ public final class SeatIndex {
                     .min(Instant::compareTo);
         }
         return nextReportEnd;
+    }
+
+    /** Returns when the next closure of a seat ends. Always empty below level 5, where its end is no event. */
+    Optional<Instant> nextClosureEnd() {
+        return closureEnds.isEmpty() || !state.has(Behaviour.ALL_FREED_TIME_OFFERED) ? Optional.empty() : Optional.of(closureEnds.first().time());
+    }
+
+    /** Returns the seats with a closure that has ended by {@code now}, earliest first. */
+    public Stream<Seat> seatsWithEndedClosure(Instant now) {
+        return closureEnds.stream().takeWhile(end -> !end.time().isAfter(now)).map(end -> seat(end.seat()));
     }
 
     public BitSet seatsWithFeature(String feature) {

@@ -214,7 +214,13 @@ final class StateHash {
         entry.offer().ifPresent(offer -> {
             hash.add(offer.seat().value()).add(Micros.of(offer.until())).add(offer.held());
             hash.add(Micros.of(offer.slot().start())).add(Micros.of(offer.slot().end()));
+            if (offer.isStanding()) {
+                hash.add("standing").add(offer.isPassedOn());
+            }
         });
+        if (entry.kind() != WaitlistEntry.Kind.PLAIN) {
+            hash.add("kind").add(entry.isDisplaced());
+        }
     }
 
     private void add(BookingRules rules) {

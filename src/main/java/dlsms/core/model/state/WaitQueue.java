@@ -25,16 +25,26 @@ final class WaitQueue {
     private static final Duration PERIOD_LENGTH_MAX = Duration.ofDays(2);
 
     private final TreeSet<WaitlistId> entryIds = new TreeSet<>();
-    private final TreeSet<WaitlistId> forAnyTime = new TreeSet<>();
+    private final TreeSet<WaitlistId> displacedIds = new TreeSet<>();
+private final TreeSet<WaitlistId> forAnyTime = new TreeSet<>();
     private final TreeMap<Instant, TreeSet<WaitlistId>> byTime = new TreeMap<>();
-    private final TreeMap<Slot, Map<Optional<SeatRequirements>, TreeSet<WaitlistId>>> byPeriod =
+    private final TreeMap<Slot, Map<Group, TreeSet<WaitlistId>>> byPeriod =
             new TreeMap<>(Slot.ORDER);
 
-    void add(WaitlistEntry entry) {
-        entryIds.add(entry.id());
+    /** Entries for one period that accept the same seats, and are served in the order of their ids. */
+    private record Group(Optional<SeatRequirements> requirements, boolean isDisplaced) {
+        Group(WaitlistEntry entry) {
+            this(entry.requirements(), entry.isDisplaced());
+        }
+    }
+
+    void add(WaitlistEntry entry) { entryIds.add(entry.id());
+        if (entry.isDisplaced()) {
+            displacedIds.add(entry.id());
+        }
         entry.requestedPeriod()
                 .map(span -> byPeriod.computeIfAbsent(span, key -> new LinkedHashMap<>())
-                        .computeIfAbsent(entry.requirements(), key -> new TreeSet<>()))
+                        .computeIfAbsent(new Group(entry), key -> new TreeSet<>()))
                 .or(() -> entry.desired().map(desired -> byTime.computeIfAbsent(desired, time -> new TreeSet<>())))
                 .orElse(forAnyTime)
                 .add(entry.id());
@@ -42,12 +52,11 @@ final class WaitQueue {
 
     void remove(WaitlistEntry entry) {
         entryIds.remove(entry.id());
-        forAnyTime.remove(entry.id());
+        displacedIds.remove(entry.id());
+forAnyTime.remove(entry.id());
         entry.desired().ifPresent(desired -> remove(byTime, desired, entry.id()));
         entry.requestedPeriod()
-                .ifPresent(span -> byPeriod.computeIfPresent(span, (same, byRequirements) -> {
-                    remove(byRequirements, entry.requirements(), entry.id());
-                    return byRequirements.isEmpty() ? null : byRequirements;
+                .ifPresent(span -> byPeriod.computeIfPresent(span, (same, groups) -> { remove(groups, new Group(entry), entry.id()); return groups.isEmpty() ? null : groups;
                 }));
     }
 
@@ -80,14 +89,16 @@ final class WaitQueue {
                 ? findOverlapping(entry.requestedPeriod().orElseThrow(), any -> true)
                 : List.of(entryIds);
         return (int) competing.stream()
-                        .flatMap(ids -> ids.headSet(entry.id()).stream())
-                        .limit(max - 1L)
-                        .count()
-                + 1;
+                        .flatMap(ids -> aheadOf(entry, ids)).limit(max - 1L).count() + 1; }
+
+    private Stream<WaitlistId> aheadOf(WaitlistEntry entry, TreeSet<WaitlistId> ids) {
+        return entry.isDisplaced()
+                ? displacedIds.headSet(entry.id()).stream().filter(ids::contains)
+                : Stream.concat(ids.headSet(entry.id()).stream(), displacedIds.tailSet(entry.id()).stream().filter(ids::contains));
     }
 
     /**
-     * Returns the entries whose requested period overlaps {@code freedSlot}, grouped by period and requirements.
+     * Returns the entries whose requested period overlaps {@code freedSlot}, by period and {@link Group}.
      *
      * @param isFree tests whether the seat is available for a whole period; called once per period
      */

@@ -29,6 +29,8 @@ public final class WaitlistIndex {
                     (WaitlistEntry entry) -> entry.offer().orElseThrow().until())
             .thenComparing(WaitlistEntry::id);
 
+    private static final Comparator<WaitlistEntry> QUEUE_ORDER = Comparator.comparing((WaitlistEntry entry) -> !entry.isDisplaced()).thenComparing(WaitlistEntry::id);
+
     private final TreeMap<WaitlistId, WaitlistEntry> entries = new TreeMap<>();
     private final TreeMap<UserId, TreeMap<WaitlistId, WaitlistEntry>> byUser = new TreeMap<>();
     private final TreeMap<SeatId, WaitQueue> queuesBySeat = new TreeMap<>();
@@ -39,11 +41,14 @@ public final class WaitlistIndex {
             Comparator.comparing((WaitlistEntry entry) -> entry.end().orElseThrow())
                     .thenComparing(WaitlistEntry::id));
     private int periodEntryCount;
+private int otherEntryCount; // waiting without a period
+private int deadlineCount; // offers that can expire
 
     /** Adds the entry, or replaces the entry with the same id. */
     void put(WaitlistEntry entry) {
         remove(entry.id());
         entries.put(entry.id(), entry);
+count(entry, 1);
         if (entry.requirements().isPresent() && entry.offer().isEmpty()) {
             expiringEntries.add(entry);
         }
@@ -58,7 +63,6 @@ public final class WaitlistIndex {
                             .toList());
         });
         if (entry.notified().isEmpty()) {
-            periodEntryCount += entry.requestedPeriod().isPresent() ? 1 : 0;
             entry.seat()
                     .map(seat -> queuesBySeat.computeIfAbsent(seat, key -> new WaitQueue()))
                     .orElseGet(() -> queuesByPlace.computeIfAbsent(placeOf(entry), key -> new WaitQueue()))
@@ -70,8 +74,7 @@ public final class WaitlistIndex {
         get(id).ifPresent(entry -> {
             entries.remove(id);
             entry.requirements().ifPresent(any -> expiringEntries.remove(entry));
-            periodEntryCount -=
-                    entry.notified().isEmpty() && entry.requestedPeriod().isPresent() ? 1 : 0;
+            count(entry, -1);
             entry.offer().ifPresent(offer -> {
                 offers.remove(entry);
                 offersBySeat.computeIfPresent(offer.seat(), (seat, before) -> without(before, entry));
@@ -83,6 +86,16 @@ public final class WaitlistIndex {
                             seat -> removeFromQueue(queuesBySeat, seat, entry),
                             () -> removeFromQueue(queuesByPlace, placeOf(entry), entry));
         });
+    }
+
+    private void count(WaitlistEntry entry, int change) {
+        if (entry.notified().isPresent()) {
+            deadlineCount += entry.offer().flatMap(Offer::deadline).isPresent() ? change : 0;
+        } else if (entry.requestedPeriod().isPresent()) {
+            periodEntryCount += change;
+        } else {
+            otherEntryCount += change;
+        }
     }
 
     Optional<WaitlistEntry> get(WaitlistId id) {
@@ -121,6 +134,16 @@ public final class WaitlistIndex {
     /** Returns the entries that have an open offer of the seat, ordered by id. */
     List<WaitlistEntry> offersOf(SeatId seat) {
         return offersBySeat.getOrDefault(seat, List.of());
+    }
+
+    /** Returns the times for which the seat has an offer that has not been passed on. */
+    public Stream<Slot> exclusivelyOfferedSlots(SeatId seat) {
+        return offersOf(seat).stream().flatMap(entry -> entry.offer().stream()).filter(offer -> !offer.isPassedOn()).map(Offer::slot);
+    }
+
+    /** Returns whether anybody has to answer an offer by a deadline. */
+    boolean hasOfferDeadlines() {
+        return deadlineCount > 0;
     }
 
     private static List<WaitlistEntry> without(List<WaitlistEntry> entries, WaitlistEntry removed) {
@@ -176,6 +199,11 @@ public final class WaitlistIndex {
         return periodEntryCount > 0;
     }
 
+    /** Returns whether any waiting entry is for a moment or for any time. */
+    public boolean hasEntriesWithoutPeriod() {
+        return otherEntryCount > 0;
+    }
+
     /** Returns whether anybody is waiting for exactly this seat. */
     public boolean hasEntriesForSeat(SeatId seat) {
         return queuesBySeat.containsKey(seat);
@@ -194,7 +222,7 @@ public final class WaitlistIndex {
     }
 
     /**
-     * Returns the oldest entry whose requested period overlaps {@code freedSlot}.
+     * Returns the oldest entry whose requested period overlaps {@code freedSlot}. Displaced users come first.
      *
      * <p>Normally the seat's queue is searched first, then the area's, then the branch's. However, if any matching
      * entry comes from a draw or a request for any seat, the three queues are searched as one. Otherwise a later user
@@ -223,16 +251,15 @@ public final class WaitlistIndex {
 
     /** Returns the oldest matching entry. Merges the sets lazily and stops at the first match. */
     private Optional<WaitlistEntry> findOldest(List<TreeSet<WaitlistId>> all, Predicate<WaitlistEntry> eligibility) {
-        var queueHeads = new TreeMap<WaitlistId, TreeSet<WaitlistId>>();
-        all.forEach(ids -> queueHeads.put(ids.first(), ids));
+        var queueHeads = new TreeMap<WaitlistEntry, TreeSet<WaitlistId>>(QUEUE_ORDER);
+all.forEach(ids -> queueHeads.put(entries.get(ids.first()), ids));
         while (!queueHeads.isEmpty()) {
             var first = queueHeads.pollFirstEntry();
-            WaitlistEntry entry = entries.get(first.getKey());
+            WaitlistEntry entry = first.getKey();
             if (eligibility.test(entry)) {
                 return Optional.of(entry);
             }
-            Optional.ofNullable(first.getValue().higher(first.getKey()))
-                    .ifPresent(id -> queueHeads.put(id, first.getValue()));
+            Optional.ofNullable(first.getValue().higher(entry.id())).ifPresent(id -> queueHeads.put(entries.get(id), first.getValue()));
         }
         return Optional.empty();
     }

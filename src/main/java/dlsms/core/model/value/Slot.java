@@ -1,5 +1,6 @@
 package dlsms.core.model.value;
 
+import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -26,6 +27,15 @@ public record Slot(Instant start, Instant end) {
                 ? Stream.of(new Slot(start, other.start), new Slot(other.end, end))
                         .filter(part -> part.start.isBefore(part.end))
                 : Stream.of(this);
+    }
+
+    /** Returns the parts of this slot that lie outside all the others, in order. */
+    public List<Slot> withoutAll(List<Slot> others) {
+        List<Slot> parts = List.of(this);
+        for (Slot other : others) {
+            parts = parts.stream().flatMap(part -> part.without(other)).toList();
+        }
+        return parts;
     }
 
     /** Returns the intersection of the two slots, which must overlap. */

@@ -65,26 +65,17 @@ public final class PartialDecision {
 
     /** Returns the parts of the slot in which the seat has no new reservation. */
     public List<Slot> unreservedParts(SeatId seat, Slot slot) {
-        List<Slot> parts = List.of(slot);
-        for (Reservation each : newReservations) {
-            if (each.seat().equals(seat)) {
-                parts = parts.stream()
-                        .flatMap(part -> part.without(each.slot()))
-                        .toList();
-            }
-        }
-        return parts;
+        return slot.withoutAll(newReservations.stream().filter(each -> each.seat().equals(seat)).map(Reservation::slot).toList());
     }
 
-    /** Returns whether the seat has neither a new reservation nor an offer during the slot. */
+    /** Returns whether the seat has neither a new reservation nor an exclusive offer during the slot. */
     public boolean isUnclaimed(LibraryState state, SeatId seat, Slot slot) {
         return newReservations.stream()
                         .noneMatch(
                                 each -> each.seat().equals(seat) && each.slot().overlaps(slot))
                 && Stream.concat(entriesWithOffers.stream(), state.offersOf(seat).stream())
                         .flatMap(entry -> entry.offer().stream())
-                        .noneMatch(offer ->
-                                offer.seat().equals(seat) && offer.slot().overlaps(slot));
+                        .noneMatch(offer -> !offer.isPassedOn() && offer.seat().equals(seat) && offer.slot().overlaps(slot));
     }
 
     public void markReported(SeatId seat) {

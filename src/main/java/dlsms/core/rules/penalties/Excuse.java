@@ -63,7 +63,9 @@ enum Excuse {
     /** The seat was released although the user had come, and this became known before the reservation's end. */
     RELEASED_BY_MISTAKE(always(DRAW_PRIORITY)),
     /** The offer was withdrawn before it expired, because the user could no longer take it. */
-    OFFER_WITHDRAWN(always(WAITLIST_POSITION));
+    OFFER_WITHDRAWN(always(WAITLIST_POSITION)),
+    /** The user was given no time by which to answer the offer. */
+    OFFER_WITHOUT_DEADLINE(since(Behaviour.STANDING_OFFERS, WAITLIST_POSITION));
 
     private final Versioned<Consequence> waived;
 

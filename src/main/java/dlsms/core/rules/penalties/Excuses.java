@@ -1,5 +1,6 @@
 package dlsms.core.rules.penalties;
 
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
 import dlsms.core.model.PlaceDetails;
@@ -59,9 +60,10 @@ public final class Excuses {
         return new Excuses(context, excuse -> excuse == Excuse.OFFER_WITHDRAWN);
     }
 
-    /** Returns the excuses for an offer that has expired. There are none, even if somebody else took the seat. */
-    public static Excuses ofExpiredOffer(RuleContext context) {
-        return new Excuses(context, excuse -> false);
+    /** Returns the excuses for an offer that ends unanswered. An entry whose own time is over needs none. */
+    public static Excuses ofExpiredOffer(RuleContext context, WaitlistEntry entry) {
+        boolean isStillWanted = entry.end().or(entry::desired).stream().allMatch(context.now()::isBefore);
+        return new Excuses(context, excuse -> excuse == Excuse.OFFER_WITHOUT_DEADLINE && entry.isQueued() && isStillWanted);
     }
 
     /** Returns the reasons that waive the consequence, in the order of the table. */
@@ -101,7 +103,7 @@ public final class Excuses {
             case RELEASED_BY_MISTAKE ->
                 isOneOf(end, Cause.NO_SHOW_WITHDRAWN)
                         && context.now().isBefore(reservation.slot().end());
-            case OFFER_WITHDRAWN -> false;
+            case OFFER_WITHDRAWN, OFFER_WITHOUT_DEADLINE -> false;
         };
     }
 

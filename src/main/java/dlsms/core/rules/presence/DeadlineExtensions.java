@@ -56,8 +56,8 @@ public final class DeadlineExtensions {
         Instant until = earlier(
                 outageGraceEnd(context, entry.notified().orElseThrow()),
                 offer.slot().end());
-        return until.isAfter(context.now())
-                ? Optional.of(entry.with(Optional.of(new Offer(offer.seat(), offer.slot(), until, offer.held()))))
+        return !offer.isStanding() && until.isAfter(context.now())
+                ? Optional.of(entry.with(Optional.of(offer.withUntil(until))))
                 : Optional.empty();
     }
 

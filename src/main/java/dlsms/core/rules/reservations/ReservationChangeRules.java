@@ -113,14 +113,19 @@ public final class ReservationChangeRules {
 
     /** Frees the old seat and reserves the new one for the remaining time. Limits ignore the old reservation. */
     public Decision move(RuleContext context, LibraryCommand.Move command) {
+        return move(context, command, Optional.empty());
+    }
+
+    /** @param newEnd the end to which the reservation is also extended. The caller has checked that extension */
+    private Decision move(RuleContext context, LibraryCommand.Move command, Optional<Instant> newEnd) {
         var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_MOVE, status -> !status.isOpen());
         return reservationRules.checkAndChange(context, command.reservation(), statusCheck, found -> {
             if (command.time().filter(time -> !time.equals(found.slot())).isPresent()) {
                 return reschedule(context, found, command.seat(), command.time().get());
             }
             return found.seat().equals(command.seat())
-                    ? Decision.of(new Outcome.Changed(found))
-                    : move(context, found, command);
+                    ? newEnd.map(end -> extend(context, found, end)).orElseGet(() -> Decision.of(new Outcome.Changed(found)))
+                    : changeSeat(context, found, command, newEnd);
         });
     }
 
@@ -130,7 +135,7 @@ public final class ReservationChangeRules {
         Optional<Slot> newTime = result.isUpcoming() ? Optional.of(result.period()) : Optional.empty();
         Decision moveDecision = move(
                 context.forSlot(ownReservation.slot()),
-                new LibraryCommand.Move(ownReservation.id(), command.seat(), Optional.empty(), newTime));
+                new LibraryCommand.Move(ownReservation.id(), command.seat(), Optional.empty(), newTime), Optional.of(result.period().end()).filter(ownReservation.slot().end()::isBefore));
         if (!(moveDecision.outcome() instanceof Outcome.Changed(Reservation target))) {
             return moveDecision;
         }
@@ -162,17 +167,18 @@ public final class ReservationChangeRules {
                         Parties.applyRulesOfNewSeat(context, continueAtNewSeat(context, from, newReservation), true)));
     }
 
-    private Decision move(RuleContext context, Reservation from, LibraryCommand.Move command) {
+    private Decision changeSeat(RuleContext context, Reservation from, LibraryCommand.Move command, Optional<Instant> newEnd) {
         SeatId targetSeat = command.seat();
-        var request = SeatRequest.replacing(BookingPath.MOVE, from, context.remainingSlot(from.slot()));
+        Slot slot = context.remainingSlot(newEnd.map(from::withEnd).orElse(from).slot());
+var request = SeatRequest.replacing(BookingPath.MOVE, from, slot);
         Optional<Outcome.Rejected> refusal = ReservationRules.check(context, targetSeat, request)
                 .or(() -> checkMoveDeadline(context, from, targetSeat))
                 .or(() -> NoShowRules.checkMove(context, from, targetSeat));
         if (refusal.isPresent()) {
             return Decision.of(refusal.get());
         }
-        Reservation target = Parties.applyRulesOfNewSeat(
-                context, continueAtNewSeat(context, from, NewReservations.build(context, targetSeat, request)), false);
+        Reservation moved = Parties.applyRulesOfNewSeat(context, continueAtNewSeat(context, from, NewReservations.build(context, targetSeat, request)), false);
+        Reservation target = newEnd.map(end -> ExtensionRules.extend(context, moved, end)).orElse(moved);
         if (from.status() != Status.CHECKED_IN) {
             return completeMove(context, from, target);
         }

@@ -128,7 +128,7 @@ public final class SeatChooser {
                 new Scope(entry.branch(), entry.area()),
                 entry.requirements().map(SeatRequirements::features).orElse(List.of()),
                 Optional.empty());
-        int partySize = entry.requirements().map(SeatRequirements::people).orElse(1);
+        int partySize = entry.people();
         return findBest(context, entry.user(), slot, partySize, place, isUsable)
                 .or(() ->
                         findBest(context, entry.user(), slot, partySize, place.with(SeatFeature.GROUP_ROOM), isUsable));

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * Time in which a seat has become free. {@link #of} derives it from an event, for both kinds of waitlist entry:
- * {@link SpanOffers} offers it to entries with a period, and {@link OfferRules} to those without one. The table
+ * {@link SpanOffers} offers it to entries with a period, and {@link GapOffers} to those without one. The table
  * {@link Source} lists where the two differ.
  *
  * @param slot the time that is offered to an entry without a period
@@ -47,12 +47,14 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
     /** When freed time is offered to the entries without a period. */
     enum Timing {
         /**
-         * While the command is decided, by its call of {@link OfferRules#offerAtOnce}. The released levels depend on
+         * While the command is decided, by its call of {@link OfferRules#offerAtOnce}. Levels 0 to 4 depend on
          * this order of events. Nobody makes that call for what a closure or a loan displaces or withdraws, for a seat
          * that an import or a loan reopens, for a withdrawn import, or for an entry whose own period is over.
          */
         AT_ONCE,
-        /** After the decision's events have been applied, by {@link OfferRules#offerAfterwards}. */
+        /** Among the follow-ups of the event, by {@link OfferRules#offerAfterwards}. Only at level 4. */
+        AS_FOLLOW_UP,
+        /** After all other changes of the decision, by {@link GapOffers}. */
         AFTERWARDS,
         NEVER
     }
@@ -60,22 +62,24 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
     /**
      * Why time has become free, and when the entries without a period are offered it. Entries with a period are always
      * offered it afterwards.
-     *
-     * <p>The end of a closure has no event and no row, so it is offered to nobody.
      */
     enum Source {
         /** A reservation was cancelled, missed, moved, shortened or checked out. */
-        RESERVATION_GIVEN_UP(always(Timing.AT_ONCE)),
+        RESERVATION_GIVEN_UP(afterwardsInsteadOf(Timing.AT_ONCE)),
         /** A reservation has reached its end. */
         RESERVATION_OVER(always(Timing.NEVER)),
         /** A reservation that was checked in early has ended or become shorter before its start. */
         EARLY_CHECK_IN_ENDED(always(Timing.NEVER)),
-        /** An offer has expired, or was accepted, declined or withdrawn. */
-        OFFER_ENDED(always(Timing.AT_ONCE)),
-        /** Staff have opened a closed seat. */
-        SEAT_REOPENED(always(Timing.AT_ONCE)),
+        /** An offer has expired, or was accepted, declined, withdrawn or passed on. */
+        OFFER_ENDED(afterwardsInsteadOf(Timing.AT_ONCE)),
+        /** An offer has ended whose time was already offered to others. */
+        PASSED_ON_OFFER_ENDED(always(Timing.NEVER)),
+        /** A future closure or loan was removed or shortened. */
+        CLOSURE_REMOVED(afterwardsInsteadOf(Timing.NEVER)),
+        /** Staff have opened a closed seat, or its closure has ended. */
+        SEAT_REOPENED(afterwardsInsteadOf(Timing.AT_ONCE)),
         /** The report of a problem with the seat has been closed. */
-        REPORT_ENDED(always(Timing.AFTERWARDS)),
+        REPORT_ENDED(afterwardsInsteadOf(Timing.AS_FOLLOW_UP)),
         /** A seat was added, or changed in any other way. */
         SEAT_CHANGED(always(Timing.NEVER)),
         HOURS_CHANGED(always(Timing.NEVER)),
@@ -84,7 +88,10 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
         private final Versioned<Timing> timingWithoutPeriod;
 
         Source(Versioned<Timing> timingWithoutPeriod) {
-            this.timingWithoutPeriod = timingWithoutPeriod;
+            this.timingWithoutPeriod = timingWithoutPeriod; }
+
+        private static Versioned<Timing> afterwardsInsteadOf(Timing belowLevelFive) {
+            return always(belowLevelFive).changedBy(Behaviour.ALL_FREED_TIME_OFFERED, Timing.AFTERWARDS);
         }
     }
 
@@ -159,7 +166,7 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
                 changed.after().map(WaitlistEntry.class::cast).flatMap(WaitlistEntry::offer);
         return before.offer().filter(offer -> !remainingOffer.equals(Optional.of(offer))).stream()
                 .map(offer -> new FreedTime(
-                        Source.OFFER_ENDED,
+                        offer.isPassedOn() ? Source.PASSED_ON_OFFER_ENDED : Source.OFFER_ENDED,
                         context.state().seat(offer.seat()).orElseThrow(),
                         offer.slot(),
                         offer.slot(),
@@ -177,17 +184,25 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
             var reported = new Slot(
                     context.now(),
                     before.details().report().orElseThrow().period().end());
-            return List.of(new FreedTime(Source.REPORT_ENDED, seat, reported, future, Optional.empty()));
+            return List.of(new FreedTime(Source.REPORT_ENDED, seat, reported.union(gapFrom(context, seat, context.now())), future, Optional.empty()));
         }
-        return List.of(
-                before.isClosed(moment(context)) && !seat.isClosed(moment(context))
-                        ? new FreedTime(
-                                Source.SEAT_REOPENED,
-                                seat,
-                                gapFrom(context, seat, context.now()),
-                                future,
-                                Optional.empty())
-                        : new FreedTime(Source.SEAT_CHANGED, seat, future, future, Optional.empty()));
+        boolean wasClosed = changed.cause() == Cause.CLOSURE_ENDED || before.isClosed(moment(context));
+        if (wasClosed && !seat.isClosed(moment(context))) {
+            Slot gap = gapFrom(context, seat, context.now());
+            return List.of(new FreedTime(Source.SEAT_REOPENED, seat, gap, future, Optional.empty()));
+        }
+        return Stream.concat(
+                Stream.of(new FreedTime(Source.SEAT_CHANGED, seat, future, future, Optional.empty())),
+                reopenedPeriods(context, before, seat).map(slot -> new FreedTime(Source.CLOSURE_REMOVED, seat, slot, future, Optional.empty()))).toList();
+    }
+
+    /** Returns the future periods in which the seat is no longer closed or lent, each cut to its first day. */
+    private static Stream<Slot> reopenedPeriods(RuleContext context, Seat before, Seat after) {
+        List<Slot> stillUnavailable = after.details().unavailablePeriods().toList();
+        return before.details().unavailablePeriods()
+                .filter(period -> period.end().isAfter(context.now()) && !stillUnavailable.contains(period))
+                .flatMap(period -> context.remainingSlot(period).withoutAll(stillUnavailable).stream())
+                .map(period -> new Slot(period.start(), period.start().plus(context.state().policy().reservationMax())).intersection(period));
     }
 
     private static List<FreedTime> ofPlace(RuleContext context, Source source, PlaceRecord settings, Slot period) {

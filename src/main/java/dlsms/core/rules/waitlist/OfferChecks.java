@@ -42,7 +42,7 @@ import java.util.stream.Stream;
  *   <li>{@link #whenAccepting} ignores other offers, and leaves all refusals to the reservation or the move.
  * </ul>
  *
- * <p>Neither requires that a move covers the period that was offered. Below level 3 limits are ignored.
+ * <p>Below level 5 a move need not cover the period that was offered, and below level 3 limits are ignored.
  */
 public final class OfferChecks {
 
@@ -72,7 +72,7 @@ public final class OfferChecks {
         }
         RuleContext context = baseContext.asUser(entry.user());
         Slot requiredSlot = requiredSlot(context, seat, entry, freeSlot);
-        if (!SeatChooser.mayOffer(context, seat, entry, requiredSlot)
+        if (!SeatChooser.mayOffer(context, seat, entry, requiredSlot) || isTooShort(context, seat, entry, requiredSlot)
                 || AvailabilityChecks.findEarlyOccupancy(context.state(), seat, requiredSlot, entry.user())
                         .isPresent()) {
             return new OfferResult.Unusable();
@@ -91,6 +91,12 @@ public final class OfferChecks {
                 && isWithinLimits(context, seat, request.withUncommitted(otherOffers))
                 && wouldBeAccepted(context, seat, entry, freeSlot, move);
         return isPossible ? move : new OfferResult.Unusable();
+    }
+
+    /** Returns whether a user who waits without a period couldn't have the seat even for the shortest reservation. */
+    private static boolean isTooShort(RuleContext context, Seat seat, WaitlistEntry entry, Slot requiredSlot) {
+        return context.has(Behaviour.STANDING_OFFERS) && entry.getsStandingOffers() && entry.requestedPeriod().isEmpty()
+                && !(isFree(context, seat, requiredSlot) && context.calendar(seat).isOpen(requiredSlot.start(), requiredSlot.end()));
     }
 
     /** Returns what a command to reserve gives. Only a user who comes alone to an offered seat can be moved. */
@@ -123,14 +129,14 @@ public final class OfferChecks {
         Slot slot = requiredSlot(
                 context, seat, entry, context.remainingSlot(offer.get().slot()));
         var party = new PartyRequest(
-                entry.requirements().map(SeatRequirements::people).orElse(1), List.of());
+                entry.people(), List.of());
         return switch (accept.apply(new LibraryCommand.Reserve(entry.user(), seat.id(), slot, false, party))) {
             case OfferResult.NewReservation _ -> entry.requestedPeriod();
             case OfferResult.Move move
             when move.isUpcoming() -> entry.requestedPeriod().map(move.period()::union);
             // Starts with the offer instead of now, so that the result doesn't change with each read.
             case OfferResult.Move move ->
-                Optional.of(move.reservation().slot().from(entry.notified().orElseThrow()));
+                Optional.of(move.reservation().slot().union(move.period()).from(entry.notified().orElseThrow()));
             case OfferResult.Unusable _ -> Optional.empty();
         };
     }
@@ -147,7 +153,7 @@ public final class OfferChecks {
 
     /**
      * Returns a new reservation if the user's limits allow it, and otherwise a move of their reservation at that time.
-     * A move never shortens the reservation, and extends it to the requested time only if it hasn't started.
+     * A move never shortens the reservation, and extends it to the requested time.
      */
     private static OfferResult resultOf(RuleContext context, Seat seat, SeatRequest request) {
         if (isWithinLimits(context, seat, request)) {
@@ -156,8 +162,18 @@ public final class OfferChecks {
         return ownReservationDuring(context, request.user(), request.slot())
                 .<OfferResult>map(own -> isUpcoming(context, own)
                         ? new OfferResult.Move(own, request.slot().union(own.slot()), true)
-                        : new OfferResult.Move(own, context.remainingSlot(own.slot()), false))
-                .orElseGet(OfferResult.Unusable::new);
+                        : moveOfRunning(context, seat, own, context.remainingSlot(request.slot()))).orElseGet(OfferResult.Unusable::new); }
+
+    /** A running reservation can't start earlier, and can end later only if the rules allow that extension. */
+    private static OfferResult moveOfRunning(RuleContext context, Seat seat, Reservation own, Slot requested) {
+        Slot remainder = context.remainingSlot(own.slot());
+        if (!context.has(Behaviour.MOVE_COVERS_OFFER)) {
+            return new OfferResult.Move(own, remainder, false);
+        }
+        var extension = SeatRequest.replacing(BookingPath.EXTEND, own, own.slot().union(requested));
+        boolean isPossible = !requested.start().isBefore(remainder.start())
+                && (!requested.end().isAfter(remainder.end()) || isWithinLimits(context, seat, extension));
+        return isPossible ? new OfferResult.Move(own, remainder.union(requested), false) : new OfferResult.Unusable();
     }
 
     /**
@@ -169,7 +185,7 @@ public final class OfferChecks {
         if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
             return true;
         }
-        return canBeTakenByMove(context.forSlot(freeSlot), seat, entry)
+        return OfferRules.newOffer(context, seat, freeSlot, entry).isPresent() && entry.people() == 1
                 && timeBeyondOffer(context, move, freeSlot)
                         .allMatch(part -> AvailabilityChecks.checkNotHeld(context, entry.user(), seat, part)
                                 .isEmpty())
@@ -210,7 +226,7 @@ public final class OfferChecks {
         if (entry.requestedPeriod().isPresent()) {
             return freeSlot;
         }
-        Instant start = entry.desired().filter(freeSlot.start()::isBefore).orElse(freeSlot.start());
+        Instant start = entry.startIn(freeSlot);
         int minutes = context.forSlot(new Slot(start, start))
                 .rules(seat, entry.user())
                 .value(BookingRule.MINUTES_MIN)
@@ -218,14 +234,20 @@ public final class OfferChecks {
         return new Slot(start, start.plus(Duration.ofMinutes(Math.max(minutes, USABLE_MINUTES_MIN))));
     }
 
-    /** Returns the reservations that the user would have after taking their other offers. */
+    /**
+     * Returns the reservations that the user would have after taking their other offers. An offer that was passed on
+     * keeps nobody waiting, so it competes with no other.
+     */
     private static List<Reservation> otherOffersAsReservations(
             RuleContext context, WaitlistEntry entry, PartialDecision partial) {
-        List<Reservation> reservations = new ArrayList<>();
+        if (entry.offer().filter(Offer::isPassedOn).isPresent()) {
+return List.of();
+}
+List<Reservation> reservations = new ArrayList<>();
         partial.offersTo(context.state(), entry.user())
                 .filter(other -> !other.id().equals(entry.id()))
                 .flatMap(other -> other.offer().stream())
-                .filter(offer -> offer.slot().end().isAfter(context.now()))
+                .filter(offer -> !offer.isPassedOn() && offer.slot().end().isAfter(context.now()))
                 .forEach(offer -> reservations.add(NewReservations.build(
                         context,
                         offer.seat(),
@@ -256,15 +278,5 @@ public final class OfferChecks {
     private static boolean isFree(RuleContext context, Seat seat, Slot slot) {
         return !seat.isClosed(slot)
                 && context.state().findOverlapping(seat.id(), slot).isEmpty();
-    }
-
-    /**
-     * Returns whether {@link #whenAccepting} could find a move. This requires that the seat's rules enable offers and
-     * that the entry is for one person.
-     */
-    private static boolean canBeTakenByMove(RuleContext context, Seat seat, WaitlistEntry entry) {
-        BookingRules rules = context.rules(seat, entry.user());
-        boolean makesOffers = rules.isEnabled(BookingRule.HOLD_MINUTES) || rules.has(BookingRule.OFFER_MINUTES);
-        return makesOffers && entry.requirements().map(SeatRequirements::people).orElse(1) == 1;
     }
 }

@@ -32,13 +32,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Offers {@link FreedTime} to one waiting user after another, if their entries have no period. With
- * {@code hold_minutes}, the seat is held for the notified user until the offer expires.
+ * Makes and ends offers, and chooses the next user among those whose entries have no period. Below level 5, commands
+ * ask for these offers themselves; see {@link FreedTime.Timing}.
  */
 public final class OfferRules {
 
     /** The default message for a waiting user. */
     static final String DEFAULT_MESSAGE = "A seat has become available";
+
+    /** After how many minutes a standing offer is passed on. */
+    private static final int DEFAULT_OFFER_MINUTES = 15;
 
     /** An upper bound on the number of reservations per seat and day. */
     private static final int RESERVATIONS_SCANNED_MAX = 100;
@@ -56,8 +59,7 @@ public final class OfferRules {
      * Offers the time that an event of the current decision frees, except what the decision's new reservations take.
      */
     public static List<LibraryEvent> offerAtOnce(
-            RuleContext context, LibraryEvent.Changed event, PartialDecision partial) {
-        if (context.state().waitlistSize() == 0) {
+            RuleContext context, LibraryEvent.Changed event, PartialDecision partial) { if (context.has(Behaviour.ALL_FREED_TIME_OFFERED) || context.state().waitlistSize() == 0) {
             return List.of();
         }
         if (event.record() instanceof WaitlistEntry entry) {
@@ -81,7 +83,7 @@ public final class OfferRules {
                 && context.state().findOverlapping(freed.seat().id(), slot).isPresent();
         return isTaken
                 ? List.of()
-                : notifyNext(context, freed.seat(), slot, entry -> !hasGivenUp(context, freed, entry), partial);
+                : notifyNext(context, freed, freed.seat(), slot, partial);
     }
 
     private static boolean hasGivenUp(RuleContext context, FreedTime freed, WaitlistEntry entry) {
@@ -96,16 +98,15 @@ public final class OfferRules {
      * @param eventSink applies an event to the state
      */
     public static void offerAfterwards(
-            RuleContext context, LibraryEvent.Changed event, Consumer<LibraryEvent> eventSink) {
-        if (context.state().waitlistSize() == 0) {
+            RuleContext context, LibraryEvent.Changed event, Consumer<LibraryEvent> eventSink) { if (context.has(Behaviour.ALL_FREED_TIME_OFFERED) || context.state().waitlistSize() == 0) {
             return;
         }
         for (FreedTime freed : FreedTime.of(context, event)) {
-            if (freed.isOffered(context, FreedTime.Timing.AFTERWARDS)) {
+            if (freed.isOffered(context, FreedTime.Timing.AS_FOLLOW_UP)) {
                 Seat seat = context.state().seat(freed.seat().id()).orElseThrow();
                 for (Instant start : gapStarts(context, seat, context.remainingSlot(freed.slot()))) {
                     Slot gap = FreedTime.gapFrom(context, seat, start);
-                    notifyNext(context, seat, gap, entry -> !hasGivenUp(context, freed, entry), new PartialDecision())
+                    notifyNext(context, freed, seat, gap, new PartialDecision())
                             .forEach(eventSink);
                 }
             }
@@ -124,9 +125,17 @@ public final class OfferRules {
         return Stream.concat(Stream.of(slot.start()), reservationEnds).toList();
     }
 
+    /** Lets the next user have a seat whose offer has not been accepted in time. A standing offer stays open. */
+    public static List<LibraryEvent> passOn(RuleContext context, WaitlistEntry notified, PartialDecision partial) {
+        Offer offer = notified.offer().orElseThrow();
+        return offer.isStanding() && offer.slot().end().isAfter(context.now())
+                ? List.of(LibraryEvent.Changed.updated(Cause.OFFER_PASSED_ON, notified, notified.with(Optional.of(offer.asPassedOn()))))
+                : expireOffer(context, notified, partial);
+    }
+
     /** Ends an offer, and passes it to the next waiting user if the seat is still free. */
     public static List<LibraryEvent> expireOffer(RuleContext context, WaitlistEntry notified, PartialDecision partial) {
-        WaitlistEntry after = withoutOffer(context, notified, Excuses.ofExpiredOffer(context));
+        WaitlistEntry after = withoutOffer(context, notified, Excuses.ofExpiredOffer(context, notified));
         return withOffers(context, LibraryEvent.Changed.updated(Cause.OFFER_OVER, notified, after), partial);
     }
 
@@ -170,16 +179,15 @@ public final class OfferRules {
         return events;
     }
 
-    private static List<LibraryEvent> notifyNext(
-            RuleContext context, Seat seat, Slot slot, Predicate<WaitlistEntry> isEligible, PartialDecision partial) {
+    /** Offers a part of the freed time to the next user who waits without a period. */
+static List<LibraryEvent> notifyNext(RuleContext context, FreedTime freed, Seat seat, Slot slot, PartialDecision partial) {
         if (!slot.end().isAfter(slot.start())
                 || seat.isClosed(slot)
                 || partial.isReported(seat.id())
                 || partial.isHeld(context.state(), seat.id(), slot)) {
             return List.of();
         }
-        Predicate<WaitlistEntry> next = isEligible
-                .and(entry -> !partial.isHandled(entry))
+        Predicate<WaitlistEntry> next = Predicate.not(partial::isHandled).and(entry -> !hasGivenUp(context, freed, entry))
                 .and(entry -> partial.user(context.state(), entry.user())
                         .filter(user -> UserRules.mayReserve(user, context.now()))
                         .isPresent())
@@ -262,15 +270,26 @@ public final class OfferRules {
                 .isEmpty();
     }
 
-    /** Notifies a waiting user. The notice includes an offer if the rules set a duration for offers. */
     static LibraryEvent.WaiterNotified notifyWaiter(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
+        WaitlistEntry notified = waiter.withNotifiedAt(context.now()).with(newOffer(context, seat, slot, waiter));
+        return LibraryEvent.WaiterNotified.of(waiter, notified, seat.id(), DEFAULT_MESSAGE);
+    }
+
+    /** Returns the offer that the rules provide for, or empty if the user only gets a notification. */
+    static Optional<Offer> newOffer(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
         BookingRules rules = context.forSlot(slot).rules(seat, waiter.user());
-        Optional<Integer> holdMinutes = rules.value(BookingRule.HOLD_MINUTES).filter(minutes -> minutes > 0);
-        Optional<Offer> offer = Stream.concat(holdMinutes.stream(), rules.value(BookingRule.OFFER_MINUTES).stream())
-                .findFirst()
-                .map(minutes -> new Offer(
-                        seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holdMinutes.isPresent()));
-        return LibraryEvent.WaiterNotified.of(
-                waiter, waiter.withNotifiedAt(context.now()).with(offer), seat.id(), DEFAULT_MESSAGE);
+        Optional<Integer> holdMinutes = rules.positiveValue(BookingRule.HOLD_MINUTES);
+        return holdMinutes.or(() -> rules.positiveValue(BookingRule.OFFER_MINUTES))
+                .map(minutes -> new Offer(seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holdMinutes.isPresent()))
+                .or(() -> standingOffer(context, rules, seat, slot, waiter));
+    }
+
+    private static Optional<Offer> standingOffer(RuleContext context, BookingRules rules, Seat seat, Slot slot, WaitlistEntry waiter) {
+        if (!context.has(Behaviour.STANDING_OFFERS) || !waiter.getsStandingOffers()) {
+            return Optional.empty();
+        }
+        Instant passOnTime = context.now().plus(Duration.ofMinutes(DEFAULT_OFFER_MINUTES));
+        boolean isPassedOn = !rules.has(BookingRule.OFFER_MINUTES) && passOnTime.isBefore(slot.end());
+        return Optional.of(new Offer(seat.id(), slot, isPassedOn ? passOnTime : slot.end(), Offer.Kind.STANDING));
     }
 }

@@ -77,7 +77,7 @@ public final class SpanOffers {
     private boolean isWaitingAnew(LibraryEvent.Changed changed, WaitlistEntry entry) {
         // An entry with requirements is added because a search for a seat has just failed.
         boolean hasJustSearched =
-                changed.before().isEmpty() && entry.requirements().isPresent() && !hasBegun(entry);
+                changed.before().isEmpty() && entry.requirements().isPresent() && !entry.isDisplaced() && !hasBegun(entry);
         return changed.after().isPresent() && entry.notified().isEmpty() && !hasJustSearched;
     }
 
@@ -275,9 +275,7 @@ public final class SpanOffers {
                 && isOpen(seat, remainder) // cheapest check first: staff may close thousands of seats
                 && !seat.isClosed(remainder)
                 && context.state().findOverlapping(seat.id(), remainder).isEmpty()
-                && context.state().offersOf(seat.id()).stream()
-                        .flatMap(entry -> entry.offer().stream())
-                        .noneMatch(offer -> offer.slot().overlaps(remainder));
+                && context.state().waitlist().exclusivelyOfferedSlots(seat.id()).noneMatch(remainder::overlaps);
     }
 
     private boolean isOpen(Seat seat, Slot slot) {

@@ -141,7 +141,7 @@ public final class WaitlistReview {
         Seat seat = context.state().seat(offer.seat()).orElseThrow();
         Slot remainder = context.remainingSlot(offer.slot());
         return offer.slot().end().isAfter(context.now())
-                && (isNoLongerAvailable(entry, seat, remainder)
+                && (isNoLongerAvailable(entry, seat, remainder) || offer.isStanding() && isNoLongerAllowed(entry, seat, remainder)
                         || !OfferChecks.canAcceptOffer(context, seat, entry, remainder, new PartialDecision()));
     }
 
@@ -163,6 +163,12 @@ public final class WaitlistReview {
                                         OfferChecks.requiredSlot(context, seat, entry, remainder)
                                                 .intersection(remainder))
                                 .isPresent());
+    }
+
+    /** A standing offer can last for days, in which the rules may change or hold the seat for somebody else. */
+    private boolean isNoLongerAllowed(WaitlistEntry entry, Seat seat, Slot remainder) {
+        return context.state().heldOffers(seat.id(), remainder).findAny().isPresent()
+                || entry.requestedPeriod().isPresent() && !SpanOffers.isEligible(context, seat, entry);
     }
 
     private void applyAndPassOnOffer(LibraryEvent.Changed event) {

@@ -48,7 +48,7 @@ public final class WaitlistRules {
                 context.now(),
                 Optional.empty(),
                 Optional.empty(),
-                command.seat().isPresent() || command.area().isEmpty() ? "" : context.resolveAreaName(command.area()));
+                command.seat().isPresent() || command.area().isEmpty() ? "" : context.resolveAreaName(command.area()), Optional.empty(), command.keepsPosition() ? WaitlistEntry.Kind.KEEPS_POSITION : WaitlistEntry.Kind.PLAIN);
         return checkJoin(context, command, seat)
                 .or(() -> checkAreaExists(context.state(), entry))
                 .or(() -> entry.requestedPeriod().flatMap(span -> checkRequestedPeriod(context, entry, span)))
@@ -74,7 +74,7 @@ public final class WaitlistRules {
                         Optional.of(SeatPreferences.requirements(context.state(), criteria, preference))));
     }
 
-    private Decision add(RuleContext context, WaitlistEntry entry) {
+    Decision add(RuleContext context, WaitlistEntry entry) {
         return findExisting(context.state(), entry)
                 .or(() -> checkCapacity(context.state(), entry.user()))
                 .map(Decision::of)
@@ -93,7 +93,7 @@ public final class WaitlistRules {
         return !state.has(Behaviour.IDEMPOTENT_WAITLIST_JOIN)
                 ? Optional.empty()
                 : state.waitlistOf(entry.user()).stream()
-                        .filter(other -> other.notified().isEmpty() && other.isSameRequest(entry))
+                        .filter(other -> other.isQueued() && other.isSameRequest(entry))
                         .findFirst()
                         .map(Outcome.WaitlistJoined::new);
     }
@@ -158,8 +158,8 @@ public final class WaitlistRules {
     }
 
     /**
-     * Returns the entry to remove to make room for a new one: the user's oldest entry that has already produced a
-     * notice. Returns empty if there is no such entry, or if neither the waitlist's limit nor the user's limit is
+     * Returns the entry to remove to make room for a new one: the user's oldest entry that a notice has used
+     * up. Returns empty if there is no such entry, or if neither the waitlist's limit nor the user's limit is
      * reached.
      */
     private Optional<WaitlistEntry> entryToEvict(LibraryState state, UserId user) {
@@ -167,7 +167,7 @@ public final class WaitlistRules {
         boolean isFull = entries.size() >= policy.waitlistEntriesPerUserMax()
                 || state.waitlistSize() >= policy.waitlistEntriesMax();
         return isFull
-                ? entries.stream().filter(entry -> entry.notified().isPresent()).findFirst()
+                ? entries.stream().filter(entry -> !entry.isQueued()).findFirst()
                 : Optional.empty();
     }
 

@@ -271,15 +271,15 @@ public final class MessageFactory {
             PersonalNotice notice, Function<WaitlistEntry, Optional<Slot>> periodOf) {
         SeatId seat = notice.seat().orElseThrow();
         return state.waitlistOf(notice.user()).stream()
-                .filter(entry -> entry.notified().isPresent())
+                .filter(entry -> entry.notified().isPresent() && notice.since().stream().allMatch(entry.created()::equals))
                 .filter(entry -> entry.offer().map(Offer::seat).orElse(seat).equals(seat))
                 .filter(entry -> entry.requestedPeriod()
-                        .flatMap(span -> state.findOverlapping(seat, span))
+                        .flatMap(span -> state.findOverlapping(seat, span.from(notice.time())))
                         .isEmpty())
                 .findFirst()
                 .map(entry -> {
                     PersonalNotice offered = entry.offer()
-                            .map(offer -> notice.withUntil(offer.until()))
+                            .flatMap(Offer::deadline).map(notice::withUntil)
                             .orElse(notice);
                     return periodOf.apply(entry).map(offered::withPeriod).orElse(offered);
                 });

@@ -5,6 +5,7 @@ import static dlsms.core.rules.Campus.TABLE;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.value.Level;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
@@ -37,7 +38,31 @@ class OfferChecksTest {
     }
 
     @Test
-    void runningReservationKeepsItsEnd() {
+    void runningReservationIsExtendedToTheOfferedEnd() {
+        accepted(ann.sitsDown(DESK, campus.at("09:00")));
+        waitsForTable(campus.from("08:00", "12:00"));
+        campus.waitsUntil("08:05");
+
+        assertThat(offeredPeriod()).contains(campus.from("08:00", "12:00"));
+        Reservation moved = accepted(ann.reserves(TABLE, campus.from("08:05", "12:00")));
+        assertThat(moved.slot()).isEqualTo(campus.from("08:05", "12:00"));
+        assertThat(moved.details().extensions()).isOne();
+        assertThat(campus.open(ann)).containsExactly(moved);
+    }
+
+    @Test
+    void noOfferIsMadeIfTheRunningReservationMayNotBeExtended() {
+        campus.sets("{seats_at_a_time_max: 1, hold_minutes: 15, extend_within_minutes: 10}");
+        accepted(ann.sitsDown(DESK, campus.at("09:00")));
+
+        waitsForTable(campus.from("08:00", "12:00"));
+
+        assertThat(entry().notified()).isEmpty();
+    }
+
+    @Test
+    void runningReservationKeepsItsEndAtLevelFour() {
+        campus.library.state.restore(Level.FOUR);
         accepted(ann.sitsDown(DESK, campus.at("09:00")));
         waitsForTable(campus.from("08:00", "12:00"));
         campus.waitsUntil("08:05");
@@ -55,8 +80,8 @@ class OfferChecksTest {
         Slot wanted = campus.from("08:10", "13:00");
         waitsForTable(wanted);
 
-        assertThat(offeredPeriod()).contains(own.slot());
-        assertThat(accepted(ann.reserves(TABLE, wanted)).slot()).isEqualTo(own.slot());
+        assertThat(offeredPeriod()).contains(wanted);
+        assertThat(accepted(ann.reserves(TABLE, wanted)).slot()).isEqualTo(wanted);
     }
 
     @Test
@@ -84,8 +109,7 @@ class OfferChecksTest {
     }
 
     private void waitsForTable(Slot slot) {
-        ann.does(new LibraryCommand.JoinWaitlist(
-                ann.id(), Optional.of(TABLE), "", Optional.of(slot.start()), Optional.of(slot.end())));
+        ann.waitsFor(TABLE, slot);
     }
 
     private WaitlistEntry entry() {

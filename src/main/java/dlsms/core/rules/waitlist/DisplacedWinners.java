@@ -1,0 +1,96 @@
+package dlsms.core.rules.waitlist;
+
+import dlsms.core.model.value.WaitlistId;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.Cause;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.rules.context.OpeningPeriods;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.LibraryEvent;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Puts users at the front of the waitlist if their seat is closed on a day that was drawn, from level 5 on. The draw
+ * has put all its losers on the waitlist, so a winner who joined now would come last. A user who got the seat after the
+ * draw was also ahead of those who still wait, and is treated like a winner.
+ */
+public final class DisplacedWinners {
+
+    /** The features without which another seat may be useless. Requiring others would let losers overtake. */
+    private static final List<String> ESSENTIAL_FEATURES =
+            List.of(SeatFeature.ACCESSIBLE.fieldName(), SeatFeature.GROUP_ROOM.fieldName());
+
+    private DisplacedWinners() {}
+
+    /**
+     * Adds an entry for each period that a user has lost, if the rules allow waiting for it.
+     *
+     * @param events the decision's events, which have already been applied
+     * @param eventSink applies an event to the state
+     * @return the further events that were applied
+     */
+    public static List<LibraryEvent> addToWaitlist(
+            RuleContext context, List<LibraryEvent> events, Consumer<LibraryEvent> eventSink) {
+        if (!context.has(Behaviour.DISPLACED_WINNERS_FIRST)) {
+            return List.of();
+        }
+        List<LibraryEvent> appliedEvents = new ArrayList<>();
+        for (LibraryEvent event : events) {
+            if (event instanceof LibraryEvent.Changed changed
+                    && (changed.cause() == Cause.CANCELLED || changed.cause() == Cause.SHORTENED)
+                    && changed.before().orElse(null) instanceof Reservation before) {
+                for (Slot lost : periodsLostToClosure(context, before, (Reservation) changed.record())) {
+                    join(context, before, lost).forEach(eventSink.andThen(appliedEvents::add));
+                }
+            }
+        }
+        return appliedEvents;
+    }
+
+    private static List<Slot> periodsLostToClosure(RuleContext context, Reservation before, Reservation after) {
+        Slot remainder = context.remainingSlot(before.slot());
+        return (after.status().isOpen() ? remainder.without(after.slot()) : Stream.of(remainder))
+                .filter(context.seatOf(before)::isClosed)
+                .toList();
+    }
+
+    private static List<LibraryEvent> join(RuleContext context, Reservation reservation, Slot lost) {
+        LibraryState state = context.state();
+        Seat seat = context.seatOf(reservation);
+        LocalDate day = OpeningPeriods.lastOpeningDay(context.calendar(seat), reservation.slot());
+        if (state.draws().result(seat.branch(), day).entryCount() == 0) {
+            return List.of();
+        }
+        var requirements = new SeatRequirements(
+                seat.features().stream().filter(ESSENTIAL_FEATURES::contains).toList(),
+                reservation.party().people(),
+                seat.isRoom());
+        var entry = new WaitlistEntry(
+                new WaitlistId(state.lastIds().waitlist() + 1),
+                reservation.user(),
+                Optional.empty(),
+                seat.branch(),
+                Optional.of(lost.start()),
+                Optional.of(lost.end()),
+                context.now(),
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                Optional.of(requirements),
+                WaitlistEntry.Kind.DISPLACED);
+        return WaitlistRules.checkRequestedPeriod(context, entry, lost).isPresent()
+                ? List.of()
+                : new WaitlistRules(state.policy()).add(context, entry).events();
+    }
+}

@@ -1,0 +1,104 @@
+package dlsms.core.rules.waitlist;
+
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.OTHER_DESK;
+import static dlsms.core.rules.Campus.accepted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.Cause;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.Campus;
+import dlsms.core.rules.Library;
+import dlsms.core.rules.SeatChanges;
+import dlsms.core.rules.Student;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Three students have entered the draw for the branch's only two open desks. */
+class DisplacedWinnersTest {
+
+    private final Campus campus = new Campus();
+    private final Library library = campus.library;
+    private final Slot tuesday = campus.from("2026-03-03 09:00", "17:00");
+    private Student unlucky;
+    private Student loser;
+
+    @BeforeEach
+    void twoOfThreeWin() {
+        List.copyOf(library.state.seats()).stream().skip(2).forEach(seat -> campus.changes(seat.id(), Library.maintenance(true)));
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', hold_minutes: 30}");
+        List.of(campus.ann, campus.ben, campus.cem).forEach(each -> each.entersDraw(tuesday, Campus.anyIn("")));
+        campus.draws();
+        unlucky = new Student(library, reservationAt(DESK).user());
+        loser = new Student(library, library.waitlist().getFirst().user());
+    }
+
+    @Test
+    void winnerWhoseDeskIsClosedIsOfferedTheNextOne() {
+        closeDesk(Library.maintenance(true));
+        assertThat(List.of(unlucky, loser)).map(each -> library.state.positionInQueue(entryOf(each), 10)).containsExactly(1, 2);
+
+        library.cancel(reservationAt(OTHER_DESK));
+
+        assertThat(unlucky.offeredSeats()).containsExactly(OTHER_DESK);
+        assertThat(loser.offeredSeats()).isEmpty();
+    }
+
+    @Test
+    void shortenedWinWaitsForTheLostPart() {
+        Slot afternoon = campus.from("2026-03-03 14:00", "17:00");
+
+        closeDesk(SeatChanges.closed(afternoon, "Repairs"));
+
+        assertThat(entryOf(unlucky).requestedPeriod()).contains(afternoon);
+    }
+
+    @Test
+    void winnerWhoCancelsDoesNotWait() {
+        unlucky.cancels(reservationAt(DESK));
+
+        assertThat(library.state.waitlistOf(unlucky.id())).isEmpty();
+    }
+
+    @Test
+    void closureOnADayWithoutADrawAddsNoEntry() {
+        accepted(campus.dana.reserves(DESK, campus.from("19:00", "20:00")));
+
+        closeDesk(Library.maintenance(true));
+
+        assertThat(library.state.waitlistOf(campus.dana.id())).isEmpty();
+    }
+
+    @Test
+    void levelFourAddsNoEntry() {
+        library.state.restore(Level.FOUR);
+
+        closeDesk(Library.maintenance(true));
+
+        assertThat(library.state.waitlistOf(unlucky.id())).isEmpty();
+    }
+
+    private void closeDesk(SeatChange change) {
+        library.does(new LibraryCommand.ChangeSeat(DESK, change, LibraryCommand.WhenReserved.MOVE));
+    }
+
+    private Reservation reservationAt(SeatId seat) {
+        return library.state.findOverlapping(seat, tuesday).orElseThrow();
+    }
+
+    private WaitlistEntry entryOf(Student student) {
+        return library.state.waitlistOf(student.id()).getFirst();
+    }
+}

@@ -1,0 +1,162 @@
+package dlsms.core.rules.waitlist;
+
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.OTHER_DESK;
+import static dlsms.core.rules.Campus.accepted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.Cause;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.Campus;
+import dlsms.core.rules.Library;
+import dlsms.core.rules.SeatChanges;
+import dlsms.core.rules.Student;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks the waitlist of a library that has no rule for offers. Both desks are taken, and the clock shows 08:00. */
+class StandingOfferTest {
+
+    private final Campus campus = new Campus();
+    private final Student ann = campus.ann;
+    private final Student ben = campus.ben;
+    private final Slot period = campus.from("10:00", "14:00");
+    private final Reservation atDesk = accepted(campus.dana.reserves(DESK, period));
+    private final Reservation atOtherDesk = accepted(campus.eli.reserves(OTHER_DESK, period));
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void userKeepsThePositionIfSomebodyElseTakesTheSeat(boolean withPeriod) {
+        bothWaitAndDeskBecomesFree(withPeriod);
+
+        accepted(campus.cem.reserves(DESK, period));
+        campus.eli.cancels(atOtherDesk);
+
+        assertThat(ann.offeredSeats()).containsExactly(OTHER_DESK);
+        assertThat(ben.offeredSeats()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void nextUserIsToldAfterFifteenMinutesAndBothOffersStand(boolean withPeriod) {
+        bothWaitAndDeskBecomesFree(withPeriod);
+        campus.waitsUntil("08:14");
+        assertThat(ben.offeredSeats()).isEmpty();
+
+        campus.waitsUntil("08:15");
+        assertThat(ben.offeredSeats()).containsExactly(DESK);
+        campus.waitsUntil("09:30");
+
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+        assertThat(campus.library.notifiedEntries()).hasSize(2);
+        accepted(ben.reserves(DESK, period));
+        assertThat(campus.library.state.positionInQueue(entryOf(ann), 10)).isOne();
+    }
+
+    @Test
+    void zeroMinutesTellNobodyElseButKeepThePosition() {
+        campus.sets("{offer_minutes: 0}");
+        bothWaitAndDeskBecomesFree(true);
+
+        campus.waitsUntil("09:59");
+        assertThat(campus.library.notifiedEntries()).containsExactly(entryOf(ann).id());
+
+        accepted(campus.cem.reserves(DESK, period));
+        assertThat(entryOf(ann).notified()).isEmpty();
+    }
+
+    @Test
+    void entryOfTheOriginalApiIsUsedUpByItsNotification() {
+        ann.waitsFor(DESK);
+        ben.waitsFor(DESK);
+        campus.dana.cancels(atDesk);
+
+        assertThatOnlyAnnIsToldAndLosesHerPosition();
+    }
+
+    @Test
+    void levelFourUsesUpEveryEntry() {
+        campus.library.state.restore(Level.FOUR);
+        bothWaitAndDeskBecomesFree(true);
+
+        assertThatOnlyAnnIsToldAndLosesHerPosition();
+    }
+
+    @Test
+    void entryForAnyTimeWaitsAgainWhenTheOfferedTimeIsOver() {
+        accepted(campus.cem.reserves(DESK, campus.from("08:00", "09:00")));
+        waits(ann, false);
+        campus.cem.cancels(campus.open(campus.cem).getFirst());
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+
+        campus.waitsUntil("09:00");
+
+        assertThat(entryOf(ann).notified()).isEmpty();
+    }
+
+    @Test
+    void joiningAgainDuringTheOfferAddsNoEntry() {
+        bothWaitAndDeskBecomesFree(true);
+
+        waits(ann, true);
+
+        assertThat(campus.library.state.waitlistOf(ann.id())).hasSize(1);
+    }
+
+    @Test
+    void offerIsWithdrawnIfTheRulesNoLongerAllowItsPeriod() {
+        bothWaitAndDeskBecomesFree(true);
+
+        campus.sets("{minutes_max: 60}");
+
+        assertThat(entryOf(ann).notified()).isEmpty();
+    }
+
+    @Test
+    void ignoredOfferDoesNotKeepItsUserFromOthers() {
+        campus.sets("{open_reservations_max: 1}");
+        bothWaitAndDeskBecomesFree(true);
+        ann.waitsFor(Campus.TABLE, campus.from("15:00", "16:00"));
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+
+        campus.waitsUntil("09:00");
+
+        assertThat(ann.offeredSeats()).containsExactly(DESK, Campus.TABLE);
+    }
+
+    private void assertThatOnlyAnnIsToldAndLosesHerPosition() {
+        campus.waitsUntil("09:00");
+        accepted(campus.cem.reserves(DESK, period));
+
+        assertThat(campus.library.notifiedEntries()).containsExactly(entryOf(ann).id());
+        assertThat(entryOf(ann).isQueued()).isFalse();
+    }
+
+    private void bothWaitAndDeskBecomesFree(boolean withPeriod) {
+        waits(ann, withPeriod);
+        waits(ben, withPeriod);
+        campus.dana.cancels(atDesk);
+    }
+
+    private void waits(Student student, boolean withPeriod) {
+        var desk = campus.library.state.seat(DESK).orElseThrow();
+        Optional<Slot> wanted = withPeriod ? Optional.of(period) : Optional.empty();
+        student.does(new LibraryCommand.JoinWaitlist(student.id(), Optional.empty(), desk.branch(), wanted.map(Slot::start), wanted.map(Slot::end), withPeriod ? desk.area() : "", !withPeriod));
+    }
+
+    private WaitlistEntry entryOf(Student student) {
+        return campus.library.state.waitlistOf(student.id()).getFirst();
+    }
+}
