@@ -200,7 +200,7 @@ public final class DailyDraw {
      * Returns the entry with erased guests removed, and with its period reduced to the part that can still be reserved.
      */
     private DrawEntry effectiveEntry(DrawEntry entry) {
-        DrawEntry effectiveEntry = entry.forDraw(withoutErasedGuests(entry.criteria()), entry.area(), entry.day());
+        DrawEntry effectiveEntry = entry.forDraw(DrawEntryRules.withoutErasedGuests(context, entry.criteria()), entry.area(), entry.day());
         if (!context.has(Behaviour.DISPLACED_REQUESTS)) {
             return effectiveEntry;
         }
@@ -342,18 +342,6 @@ public final class DailyDraw {
     private boolean hasLostAccessibleDesk(DrawEntry effectiveEntry, Instant drawTime) {
         return context.has(Behaviour.ACCESSIBLE_DESKS_FIRST)
                 && SeatPreferences.wasUnavoidableAccessibleLoss(state, effectiveEntry.criteria(), drawTime);
-    }
-
-    private SeatCriteria withoutErasedGuests(SeatCriteria criteria) {
-        PartyRequest party = criteria.party();
-        return party.guests().isEmpty()
-                ? criteria
-                : criteria.with(new PartyRequest(
-                        party.people(),
-                        party.guests().stream()
-                                .filter(guest -> context.hasAccount(guest.user()))
-                                .toList(),
-                        party.roomAnswer()));
     }
 
     private DrawPriority priority(DrawEntry entry) {

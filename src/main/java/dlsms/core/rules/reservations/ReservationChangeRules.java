@@ -87,7 +87,7 @@ public final class ReservationChangeRules {
         if (!end.isAfter(context.now())) {
             return Decision.of(Refusal.ALREADY_OVER.rejected());
         }
-        Reservation shortenedReservation = reservation.withEnd(end);
+        Reservation shortenedReservation = Interruptions.afterCutByStaff(context, reservation.withEnd(end));
         Optional<Outcome.Rejected> tooShort = reservation.status() == Status.CONFIRMED
                 ? DeadlineRules.checkCancelDeadline(context, reservation)
                         .or(() -> SlotRules.check(

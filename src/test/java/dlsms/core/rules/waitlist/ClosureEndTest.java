@@ -36,10 +36,11 @@ class ClosureEndTest {
     void restOfThePeriodIsOffered() {
         closeDesk("08:00", "10:00");
         ann.waitsFor(DESK, campus.from("09:00", "12:00"));
+assertThat(campus.library.state.nextDeadline()).contains(campus.at("10:00"));
 
-        campus.waitsUntil("10:00");
+campus.waitsUntil("10:00");
 
-        assertThat(offeredSlot()).contains(campus.from("10:00", "12:00"));
+assertThat(offeredSlot()).contains(campus.from("10:00", "12:00"));
     }
 
     @Test
@@ -49,9 +50,10 @@ class ClosureEndTest {
         accepted(campus.ben.reserves(DESK, campus.from("13:00", "14:00")));
         waitsForAnyTime();
 
-        campus.waitsUntil("10:00");
+        campus.waitsUntil("09:00");
+campus.waitsUntil("10:00");
 
-        assertThat(offeredSlot()).contains(campus.from("10:00", "13:00"));
+assertThat(offeredSlot()).contains(campus.from("10:00", "13:00"));
     }
 
     @Test
@@ -82,7 +84,8 @@ class ClosureEndTest {
         var reported = campus.library.state.seat(DESK).orElseThrow().details().report().orElseThrow().period();
         campus.library.does(new LibraryCommand.ChangeSeat(DESK, SeatChanges.closed(reported, ""), LibraryCommand.WhenReserved.CANCEL));
 
-        campus.waitsUntil(reported.end().plusSeconds(1));
+        campus.waitsUntil(reported.end());
+campus.library.tick();
 
         assertThat(campus.library.state.seat(DESK).orElseThrow().details()).isEqualTo(SeatDetails.DEFAULT);
         assertThat(campus.causes()).containsOnlyOnce(Cause.SEAT_REPORT_ENDED, Cause.CLOSURE_ENDED);
