@@ -17,6 +17,7 @@ public enum Exemption {
     WINNER_MAY_NOT_WAIT(2, "the lost time is closed, too short, or against the rules or the winner's limits"),
     OFFER_IGNORED(2, "the user let the deadline of an offer pass"),
     NOTIFIED_BY_STAFF(2, "staff notified the user by hand, which answers the entry"),
+    ORIGINAL_API(2, "an entry of the original system's API gets one notification, and nobody is told after it"),
     ENTRIES_MERGED(2, "the user has another entry with the same request"),
 
     GIVEN_BY_STAFF(3, "staff or an import gave the time, or the user is exempt as desk staff"),

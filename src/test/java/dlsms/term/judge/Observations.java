@@ -157,7 +157,7 @@ final class Observations {
     /** Returns whether the user has an offer, and the library has a limit towards which it may count. */
     boolean hasOfferUnderLimits(UserId user) {
         return PERSONAL_LIMITS.stream().anyMatch(state.rules()::isSet)
-                && state.waitlistOf(user).stream().anyMatch(entry -> entry.offer().isPresent());
+                && state.waitlistOf(user).stream().anyMatch(entry -> entry.offer().filter(offer -> !offer.isPassedOn()).isPresent());
     }
 
     /** A draw can make an offer and then withdraw it, because a later entry of the same user has won. */

@@ -57,7 +57,7 @@ final class PositionCheck {
         if (ends && !isAnswered && !isRemoved && !Waiting.isOver(entry, step.time())
                 && !observations.excuses(
                         Exemption.OFFER_IGNORED,
-                        change.cause() == Cause.OFFER_OVER && observations.notifications.of(entry).isRuled())
+                        change.cause() == Cause.OFFER_OVER && entry.offer().flatMap(Offer::deadline).isPresent() && observations.notifications.of(entry).isRuled())
                 && !observations.excuses(Exemption.ENTRIES_MERGED, hasTwin(entry))) {
             report("a waitlist position is lost through " + change.cause(), entry);
         }
@@ -71,7 +71,7 @@ final class PositionCheck {
     private void checkTakenByAnother(Step step, Notifications.Notification told) {
         boolean isTaken = step.added(Reservation.class).stream()
                 .anyMatch(each -> each.seat().equals(told.seat()) && each.slot().overlaps(told.slot()));
-        if (isTaken && !observations.hasSeatDuring(told.entry().user(), told.slot())) {
+        if (isTaken && !observations.excuses(Exemption.ORIGINAL_API, !told.entry().getsStandingOffers()) && !observations.hasSeatDuring(told.entry().user(), told.slot())) {
             observations.state.waitlistEntry(told.entry().id())
                     .filter(Waiting::isSpent)
                     .ifPresent(entry -> report("an entry is spent although somebody else took the seat", entry));

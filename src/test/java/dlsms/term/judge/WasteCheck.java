@@ -60,7 +60,7 @@ final class WasteCheck {
         step.changes(Seat.class).forEach(this::checkSeat);
         entries.forEach(this::checkEntry);
         for (Notifications.Notification told : observations.notifications.latest()) {
-            if (!told.isRuled()) {
+            if (!told.isRuled() && !observations.excuses(Exemption.ORIGINAL_API, !told.entry().getsStandingOffers())) {
                 checkAt(observations.notifications.endOfTurn(told), () -> checkEndOfTurn(told));
             }
         }
