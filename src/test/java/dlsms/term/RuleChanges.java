@@ -22,7 +22,7 @@ final class RuleChanges {
             Map.entry(BookingRule.DAY_MINUTES_MAX, List.of(240, 480)),
             Map.entry(BookingRule.SEATS_AT_A_TIME_MAX, List.of(1, 2)),
             Map.entry(BookingRule.HOLD_MINUTES, List.of(0, 30)),
-            Map.entry(BookingRule.OFFER_MINUTES, List.of(10, 30)));
+            Map.entry(BookingRule.OFFER_MINUTES, List.of(0, 10, 30)));
 
     private final SimulatedTerm term;
     private final SimulatedService service;

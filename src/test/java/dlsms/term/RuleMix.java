@@ -94,7 +94,7 @@ final class RuleMix {
         mix.addLongQuotas();
         mix.addPresence();
         mix.addMealtimes();
-        mix.addReleaseRules();
+        mix.addReleaseRules(level);
         mix.addAreas();
         mix.addAnnexRestrictions();
         mix.addSpecialDays(today);
@@ -178,9 +178,9 @@ final class RuleMix {
         }
     }
 
-    private void addReleaseRules() {
+    private void addReleaseRules(Level level) {
         set(Scope.ALL, 45, BookingRule.HOLD_MINUTES, 10, 30, 120);
-        set(Scope.ALL, 50, BookingRule.OFFER_MINUTES, 10, 30);
+        set(Scope.ALL, 50, BookingRule.OFFER_MINUTES, level.has(Behaviour.STANDING_OFFERS) ? 0 : 10, 10, 30);
         if (random.chance(70)) {
             set(Scope.ALL, 100, BookingRule.AHEAD_DAYS_MAX, 1, 1, 2, 3);
             set(Scope.ALL, 100, BookingRule.AHEAD_FROM, 420, 1_080);

@@ -6,6 +6,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.UserId;
+import dlsms.term.judge.Exemption;
 import dlsms.term.judge.FairnessCheck;
 import dlsms.term.judge.Step;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ final class Summary {
 
     private final Map<Person.Kind, long[]> byKind = new EnumMap<>(Person.Kind.class);
     private final SortedMap<String, SortedSet<Long>> seedsByFinding = new TreeMap<>();
+    private final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class);
     private final List<Double> ratios = new ArrayList<>();
     private double accessibleWins;
     private double expectedAccessibleWins;
@@ -77,6 +79,7 @@ final class Summary {
     private synchronized void add(SimulatedTerm term, List<Step> steps) {
         terms += 1;
         commands += steps.size();
+        term.judge.exemptions().forEach((exemption, count) -> exemptions.merge(exemption, count, Long::sum));
         steps.stream()
                 .flatMap(step -> step.events().stream())
                 .flatMap(event -> event.recordChange().stream())
@@ -133,6 +136,9 @@ final class Summary {
                     "  those who ask for an accessible desk: %.2f%n",
                     accessibleWins / expectedAccessibleWins));
         }
+        text.append("\nHow often the judge made an exception\n");
+        exemptions.forEach((exemption, count) -> text.append(String.format(
+                Locale.ROOT, "%,11d  promise %d: %s%n", count, exemption.promise().number(), exemption.reason())));
         text.append("\nWhat went wrong\n")
                 .append(seedsByFinding.isEmpty() ? "  nothing: all eight promises held\n" : "");
         seedsByFinding.forEach((kind, seeds) ->

@@ -37,7 +37,7 @@ final class TermCoverage {
 
     /** The commands, or families of commands, that the terms need not use, with the reason. */
     private static final Map<Class<?>, String> OPTIONAL_COMMANDS = Map.ofEntries(
-            Map.entry(AccountCommand.class, ACCOUNTS),
+            Map.entry(AccountCommand.class, "the expiry of accounts is not simulated"),
             Map.entry(CredentialCommand.class, ACCOUNTS),
             Map.entry(PrivacyCommand.class, ACCOUNTS),
             Map.entry(LibraryCommand.LinkPerson.class, ACCOUNTS),

@@ -7,6 +7,7 @@ import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
@@ -45,13 +46,15 @@ final class WaitlistUse {
         dice.anyOf(pages.usableSeats()).filter(seat -> !seat.isRoom()).ifPresent(desk -> {
             boolean namesDesk = !person.needs().isEmpty() || dice.chance(40);
             boolean namesPeriod = dice.chance(70);
-            send(new LibraryCommand.JoinWaitlist(
+            var join = new LibraryCommand.JoinWaitlist(
                     person.id(),
                     namesDesk ? Optional.of(desk.id()) : Optional.empty(),
                     person.branch(),
                     namesPeriod || dice.chance(50) ? Optional.of(period.start()) : Optional.empty(),
                     namesPeriod ? Optional.of(period.end()) : Optional.empty(),
-                    namesDesk || dice.chance(60) ? "" : desk.area()));
+                    namesDesk || dice.chance(60) ? "" : desk.area());
+            boolean usesOriginalApi = !namesPeriod && join.area().isEmpty() && dice.chance(25);
+            send(usesOriginalApi || !service.state().has(Behaviour.STANDING_OFFERS) ? join : join.keepingPosition());
         });
     }
 

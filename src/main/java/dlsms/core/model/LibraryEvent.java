@@ -59,7 +59,7 @@ public sealed interface LibraryEvent
 
         /** Returns the record after the change, or its last version if it was removed. */
         public StateRecord record() {
-            return after.or(() -> before).orElseThrow();
+            return after.isPresent() ? after.get() : before.orElseThrow();
         }
     }
 

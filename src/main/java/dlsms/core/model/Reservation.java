@@ -145,8 +145,10 @@ public record Reservation(
 
     /** Returns the host and the guests who have confirmed. */
     public List<UserId> members() {
-        return Stream.concat(Stream.of(user), party().confirmedGuests().stream())
-                .toList();
+        List<UserId> guests = party().confirmedGuests();
+        return guests.isEmpty()
+                ? List.of(user)
+                : Stream.concat(Stream.of(user), guests.stream()).toList();
     }
 
     public boolean isCheckedInByGate() {
