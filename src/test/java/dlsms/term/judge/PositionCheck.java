@@ -1,6 +1,7 @@
 package dlsms.term.judge;
 
 import dlsms.core.model.Cause;
+import dlsms.core.model.Offer;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;

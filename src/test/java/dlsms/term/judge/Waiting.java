@@ -10,6 +10,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 
 /** What a waitlist entry asks for. */
