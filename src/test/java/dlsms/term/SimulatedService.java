@@ -82,9 +82,9 @@ final class SimulatedService {
 
     /** Lets time pass. Like a leader, the service acts on each deadline and draw when it is due. */
     void advanceTo(Instant moment) {
-        while (!due.isAfter(moment)) {
+        while (!due.isAfter(moment) || !nextCheckTime().isAfter(moment)) {
             Instant next = Collections.max(List.of(due, downUntil, now()));
-            Instant look = Collections.max(List.of(judge.map(Judge::nextCheckTime).orElse(Instant.MAX), downUntil, now()));
+            Instant look = Collections.max(List.of(nextCheckTime(), downUntil, now()));
             if (look.isBefore(next) && !look.isAfter(moment)) {
                 library.waitUntil(look);
                 judge.orElseThrow().observeTime(look);
@@ -104,6 +104,10 @@ final class SimulatedService {
         if (moment.isAfter(now())) {
             library.waitUntil(moment);
         }
+    }
+
+    private Instant nextCheckTime() {
+        return judge.map(Judge::nextCheckTime).orElse(Instant.MAX);
     }
 
     /** Sends a command, which takes a second. Commands of a higher level are refused, as by a node. */

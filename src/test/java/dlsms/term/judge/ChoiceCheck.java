@@ -59,7 +59,7 @@ final class ChoiceCheck {
     /** Returns the features that the user asked for, or empty if somebody chose the seat by hand. */
     private Optional<List<String>> requiredFeatures(Step step, Reservation given) {
         if (step.command() instanceof LibraryCommand.ReserveAny any) {
-            return Optional.of(requiredFeatures(any.criteria(), given));
+            return requiredFeatures(any.criteria(), given);
         }
         if (step.command() instanceof DrawCommand.ServeDraw) {
             return step.changes(DrawEntry.class).stream()
@@ -69,7 +69,7 @@ final class ChoiceCheck {
                     .filter(wish -> wish.slot().overlaps(given.slot())
                             && wish.party().people() == given.party().people())
                     .max(Comparator.comparing(wish -> wish.slot().equals(given.slot())))
-                    .map(wish -> requiredFeatures(wish, given));
+                    .flatMap(wish -> requiredFeatures(wish, given));
         }
         boolean isReplacement = step.command() instanceof LibraryCommand.ReportProblem
                 || step.command() instanceof LibraryCommand.ChangeSeat
@@ -81,15 +81,18 @@ final class ChoiceCheck {
                 .map(old -> observations.seat(old.seat()).features());
     }
 
-    /** Returns the features of the first preference that the seat meets. Naming a seat asks for all of its features. */
-    private List<String> requiredFeatures(SeatCriteria wish, Reservation given) {
+    /** Returns the features of the first preference that the seat meets, or empty if that names the seat. */
+    private Optional<List<String>> requiredFeatures(SeatCriteria wish, Reservation given) {
         Seat seat = observations.seat(given.seat());
         SeatPreference met = wish.preferences().stream()
                 .filter(each -> each.seat().map(seat.id()::equals)
                         .orElse(each.place().contains(seat) && seat.features().containsAll(each.features())))
                 .findFirst()
                 .orElse(wish.preferences().getLast());
-        return met.seat().or(met::near).equals(Optional.of(seat.id())) ? seat.features() : met.features();
+        if (observations.excuses(Exemption.SEAT_NAMED, met.seat().equals(Optional.of(seat.id())))) {
+            return Optional.empty();
+        }
+        return Optional.of(met.near().equals(Optional.of(seat.id())) ? seat.features() : met.features());
     }
 
     private void checkAssigned(Step step, Reservation given, List<String> features) {

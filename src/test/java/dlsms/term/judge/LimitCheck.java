@@ -176,7 +176,7 @@ final class LimitCheck {
     }
 
     private void checkOpenReservations(Step step, Reservation got, BookingRules settings) {
-        long others = othersUnder(BookingRule.OPEN_RESERVATIONS_MAX, got)
+        long others = observations.state.reservationsOf(got.user()).stream()
                 .filter(each -> sourceOf(BookingRule.OPEN_RESERVATIONS_MAX, each).equals(sourceOf(BookingRule.OPEN_RESERVATIONS_MAX, got)))
                 .filter(each -> each.status().isOpen() && each.slot().end().isAfter(step.time()) && each.id().compareTo(got.id()) < 0)
                 .count();

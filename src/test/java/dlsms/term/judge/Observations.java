@@ -165,6 +165,11 @@ final class Observations {
         return excuses(Exemption.OFFER_OVERTAKEN, !state.waitlistEntry(told.entry().id()).equals(Optional.of(told.entry())));
     }
 
+    /** Returns whether a dry run says nothing about what the waitlist may give the user. */
+    boolean isExemptFromRules(UserId user) {
+        return excuses(Exemption.EXEMPT_DESK_STAFF, groundTruth.isExempt(user) && !state.rules().all().isEmpty());
+    }
+
     boolean isSuspended(UserId user, SeatId seat) {
         return accountDetails(user).penalties().stream()
                 .anyMatch(each -> each.activeSuspensionEnd(now).isPresent() && each.place().contains(seat(seat)));

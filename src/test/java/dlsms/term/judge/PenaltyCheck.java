@@ -62,9 +62,17 @@ final class PenaltyCheck {
                 && deadlines.remove(after.id()) instanceof Instant deadline
                 && (change.cause() == Cause.NO_SHOW || change.cause() == Cause.STAYED_AWAY)
                 && step.time().isBefore(deadline)
-                && step.time().isBefore(change.before().orElseThrow().slot().end())) {
+                && step.time().isBefore(change.before().orElseThrow().slot().end())
+                && !observations.excuses(
+                        Exemption.POSTPONEMENT_USED, after.checkedIn().isPresent() && !step.time().isBefore(regularDeadline(after)))) {
             report("a seat is lost before its check-in deadline", after);
         }
+    }
+
+    private Instant regularDeadline(Reservation reservation) {
+        return observations.settings(reservation).positiveValue(BookingRule.CHECK_IN_LATE_MINUTES)
+                .map(minutes -> reservation.usableFrom().plus(Duration.ofMinutes(minutes)))
+                .orElse(reservation.slot().start().plus(observations.state.policy().noShowGrace()));
     }
 
     private void checkCancellation(Step step, Reservation open) {

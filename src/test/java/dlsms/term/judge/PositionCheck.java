@@ -89,7 +89,8 @@ final class PositionCheck {
                 .toList();
         step.added(WaitlistEntry.class).stream().map(WaitlistEntry::id).filter(entries::contains).forEach(displacedWinners::add);
         if (entries.isEmpty()
-                && !observations.excuses(Exemption.WINNER_MAY_NOT_WAIT, lost.stream().noneMatch(part -> mayWait(won, part)))) {
+                && !observations.excuses(Exemption.WINNER_MAY_NOT_WAIT, lost.stream().noneMatch(part -> mayWait(won, part)))
+                && !observations.isExemptFromRules(won.user())) {
             observations.report(
                     Promise.LOSSES_COST_NOTHING,
                     "a winner whose seat is taken away must queue behind the losers",
@@ -120,7 +121,8 @@ final class PositionCheck {
                     && !observations.excuses(
                             Exemption.WINNER_MAY_NOT_WAIT,
                             !observations.mayHaveSeatLike(winner.user(), seat.id(), wanted, Waiting.party(winner)))
-                    && !observations.excuses(Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(winner.user()))) {
+                    && !observations.excuses(Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(winner.user()))
+                    && !observations.isExemptFromRules(winner.user())) {
                 report("a loser of the draw is served before a displaced winner", winner);
             }
         }

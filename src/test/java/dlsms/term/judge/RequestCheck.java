@@ -36,12 +36,14 @@ final class RequestCheck {
         step.changes(DrawEntry.class).forEach(change -> checkDrawEntry(step, change));
         for (Step.Change<WaitlistEntry> change : step.changes(WaitlistEntry.class)) {
             WaitlistEntry entry = change.record();
+            boolean isOver = Waiting.isOver(entry, step.time())
+                    || change.before().flatMap(WaitlistEntry::offer).filter(offer -> !offer.slot().end().isAfter(step.time())).isPresent();
             boolean hasSeat = change.cause() == Cause.WAIT_FULFILLED || change.cause() == Cause.OFFER_TAKEN;
             boolean ends = change.after().isEmpty() && entry.notified().isEmpty()
                     || change.before().filter(before -> hadOffer(step, before)).isPresent()
                             && entry.offer().isEmpty();
             if (ends && !step.isBy(entry.user()) && !step.notifies(entry.user())
-                    && !observations.excuses(Exemption.PERIOD_OVER, Waiting.isOver(entry, step.time()))
+                    && !observations.excuses(Exemption.PERIOD_OVER, isOver)
                     && !observations.excuses(Exemption.GOT_A_SEAT, hasSeat)) {
                 report("a waitlist entry or an offer ends without a word", entry.user(), entry.id());
             }

@@ -7,6 +7,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -21,7 +22,7 @@ final class TimelinessCheck {
     private static final Set<Refusal> LASTING_REFUSALS = EnumSet.of(
             Refusal.TOO_SHORT, Refusal.LONGER_THAN_ALLOWED, Refusal.START_BETWEEN_STEPS, Refusal.LENGTH_BETWEEN_STEPS,
             Refusal.NOT_A_SLOT, Refusal.ONLY_FOR_GROUPS, Refusal.NOT_FOR_GROUP, Refusal.TOO_FEW_PEOPLE,
-            Refusal.TOO_FEW_GUESTS, Refusal.DAY_TOO_LONG, Refusal.WEEK_TOO_LONG);
+            Refusal.TOO_FEW_GUESTS);
 
     private final Observations observations;
 
@@ -70,12 +71,12 @@ final class TimelinessCheck {
     private void checkEntries(Step step) {
         for (DrawEntry entry : observations.state.draws().entries()) {
             if (entry.isActive() && !observations.excuses(Exemption.CUT_BY_CLOSURE, entry.requested().isPresent())) {
-                checkPossible(step, "a draw entry", entry.user(), new DrawCommand.EnterDraw(entry.criteria(), List.of()));
+                checkPossible(step, "a draw entry", entry.user(), entry.criteria().slot(), new DrawCommand.EnterDraw(entry.criteria(), List.of()));
             }
         }
         for (WaitlistEntry entry : observations.state.waitlist().all()) {
             if (entry.notified().isEmpty() && entry.requestedPeriod().filter(period -> period.start().isAfter(step.time())).isPresent()) {
-                checkPossible(step, "a waitlist entry", entry.user(), requestOf(entry));
+                checkPossible(step, "a waitlist entry", entry.user(), entry.requestedPeriod().orElseThrow(), requestOf(entry));
             }
         }
     }
@@ -84,13 +85,19 @@ final class TimelinessCheck {
         return new LibraryCommand.JoinWaitlist(entry.user(), entry.seat(), entry.branch(), entry.desired(), entry.end(), entry.area());
     }
 
-    private void checkPossible(Step step, String subject, UserId user, LibraryCommand request) {
-        if (observations.dryRun(user, request) instanceof Outcome.Rejected why && LASTING_REFUSALS.contains(why.refusal())) {
+    private void checkPossible(Step step, String subject, UserId user, Slot slot, LibraryCommand request) {
+        if (observations.dryRun(user, request) instanceof Outcome.Rejected why && isLasting(why, slot)) {
             boolean isNews = warned.add(request);
             if (!step.notifies(user) && !observations.excuses(Exemption.TOLD_EARLIER, !isNews)) {
                 report(step.command().getClass().getSimpleName() + " makes " + subject + " impossible without a word", user, why.refusal() + " for " + request);
             }
         }
+    }
+
+    private static boolean isLasting(Outcome.Rejected why, Slot slot) {
+        return LASTING_REFUSALS.contains(why.refusal())
+                || Quota.ALL.stream().anyMatch(quota -> quota.limitsTime && quota.refusal == why.refusal())
+                        && slot.length().toMinutes() > why.limit().orElseThrow().max();
     }
 
     private void report(String what, UserId user, Object details) {

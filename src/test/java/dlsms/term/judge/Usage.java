@@ -151,18 +151,19 @@ final class Usage {
 
     private Optional<Use> use(Window window, ReservationId stay, SeatId seat, Slot slot, boolean isChanged) {
         Quota quota = window.quota();
-        if (!observations.isUnder(window.source(), quota.rule, window.user(), seat, window.moment())) {
-            return Optional.empty();
-        }
-        if (quota.period.isPresent()
-                && !observations.source(quota.rule, window.user(), seat, slot.start()).equals(Optional.of(window.source()))) {
-            LocalDate day = observations.calendar(seat).openingDay(slot.start());
-            var weekdays = window.source().terms().weekdays();
-            boolean isOtherWeekday = !weekdays.isEmpty() && !weekdays.contains(day.getDayOfWeek());
-            return isOtherWeekday ? Optional.empty() : Optional.of(underOtherRules(stay, slot));
+        if (quota.period.isEmpty()) {
+            if (!observations.isUnder(window.source(), quota.rule, window.user(), seat, window.moment())) {
+                return Optional.empty();
+            }
+        } else if (!observations.source(quota.rule, window.user(), seat, slot.start()).equals(Optional.of(window.source()))) {
+            return dependsOnDates(quota) ? Optional.of(underOtherRules(stay, slot)) : Optional.empty();
         }
         boolean isDoubtful = !quota.limitsTime && (isChanged || observations.wasInterruptedByLibrary(stay));
         return Optional.of(new Use(stay, slot, isDoubtful ? Optional.of(Exemption.STAY_CHANGED) : Optional.empty()));
+    }
+
+    private boolean dependsOnDates(Quota quota) {
+        return observations.state.rules().all().stream().anyMatch(each -> each.has(quota.rule) && each.terms().days().isPresent());
     }
 
     private static Use underOtherRules(ReservationId stay, Slot slot) {

@@ -178,7 +178,8 @@ final class WasteCheck {
                 || observations.excuses(
                         Exemption.MAY_NOT_RESERVE,
                         observations.dryRun(entry.user(), Waiting.reserve(entry, seat, wanted)) instanceof Outcome.Rejected)
-                || observations.excuses(Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(entry.user()));
+                || observations.excuses(Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(entry.user()))
+                || observations.isExemptFromRules(entry.user());
     }
 
     private boolean isExcusedWithoutPeriod(WaitlistEntry entry, Vacancy vacancy) {
