@@ -83,22 +83,15 @@ final class SimulatedService {
     /** Lets time pass. Like a leader, the service acts on each deadline and draw when it is due. */
     void advanceTo(Instant moment) {
         while (!due.isAfter(moment) || !nextCheckTime().isAfter(moment)) {
-            Instant next = Collections.max(List.of(due, downUntil, now()));
-            Instant look = Collections.max(List.of(nextCheckTime(), downUntil, now()));
-            if (look.isBefore(next) && !look.isAfter(moment)) {
-                library.waitUntil(look);
-                judge.orElseThrow().observeTime(look);
-                continue;
-            }
+            Instant next = Collections.max(List.of(Collections.min(List.of(due, nextCheckTime())), downUntil, now()));
             if (next.isAfter(moment)) {
                 break;
             }
             library.waitUntil(next);
-            Step step = apply(
-                    Actor.SYSTEM,
-                    state().draws().isDue(next) ? new DrawCommand.ServeDraw(random.seed()) : new LibraryCommand.Tick());
-            if (step.events().isEmpty()) {
-                throw new IllegalStateException("what is due at " + due + " stays due");
+            if (due.isAfter(next)) {
+                judge.orElseThrow().observeTime(next);
+            } else {
+                actOnWhatIsDue();
             }
         }
         if (moment.isAfter(now())) {
@@ -107,7 +100,16 @@ final class SimulatedService {
     }
 
     private Instant nextCheckTime() {
-        return judge.map(Judge::nextCheckTime).orElse(Instant.MAX);
+        return judge.isPresent() ? judge.get().nextCheckTime() : Instant.MAX;
+    }
+
+    private void actOnWhatIsDue() {
+        Step step = apply(
+                Actor.SYSTEM,
+                state().draws().isDue(now()) ? new DrawCommand.ServeDraw(random.seed()) : new LibraryCommand.Tick());
+        if (step.events().isEmpty()) {
+            throw new IllegalStateException("what is due at " + due + " stays due");
+        }
     }
 
     /** Sends a command, which takes a second. Commands of a higher level are refused, as by a node. */
