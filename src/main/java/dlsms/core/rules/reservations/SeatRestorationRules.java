@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /**
  * Gives a released seat back to a user who turns out to have arrived in time. The seat must be neither reserved nor
- * offered to another user.
+ * offered to another user with a deadline.
  */
 final class SeatRestorationRules {
 
@@ -83,7 +83,8 @@ final class SeatRestorationRules {
                         .details()
                         .isBlocked()
                 && context.state().offersOf(original.seat()).stream()
-                        .noneMatch(entry -> entry.offer().orElseThrow().slot().overlaps(remainder))
+                        .map(entry -> entry.offer().orElseThrow())
+                        .noneMatch(offer -> !offer.isStanding() && offer.slot().overlaps(remainder))
                 && !hasReplacement(context, arrival, original, remainder)
                 && Eligibility.checkAll(contextForChecks(context, original.user()), context.seatOf(original), request)
                         .isEmpty();

@@ -47,6 +47,18 @@ class DrawPriorityTest {
     }
 
     @Test
+    void checkOutByStaffWithAReasonReturnsThePriority() {
+        Reservation won = annWins();
+        campus.waitsUntil(tuesday.start());
+        accepted(ann.checksIn(won));
+        campus.waitsUntil("10:10");
+
+        library.does(Library.STAFF.withReason("Exam"), new LibraryCommand.End(won.id()));
+
+        assertThat(losses(ann)).isEqualTo(LOSSES);
+    }
+
+    @Test
     void withdrawnNoShowReturnsThePriorityIfTheSeatIsGone() {
         Reservation won = annWins();
         campus.waitsUntil("2026-03-03 10:20");

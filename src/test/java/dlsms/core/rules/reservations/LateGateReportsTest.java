@@ -5,8 +5,10 @@ import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Student;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +27,21 @@ class LateGateReportsTest {
                 + " day_reservations_max: 1, week_reservations_max: 1}");
         desk = accepted(ann.reserves(DESK, campus.from("09:00", "17:00")));
         passes(true, "09:00");
+    }
+
+    @Test
+    void standingOfferDoesNotPreventARestoration() {
+        campus.ben.does(new LibraryCommand.JoinWaitlist(campus.ben.id(), Optional.of(DESK), "", Optional.empty())
+                .keepingPosition());
+        passes(false, "10:00");
+        campus.waitsUntil("10:35");
+        assertThat(campus.library.state.offersOf(DESK)).hasSize(1);
+
+        campus.passes(ann, true, "10:20");
+
+        assertThat(campus.open(ann)).hasSize(1);
+        assertThat(campus.library.state.offersOf(DESK)).isEmpty();
+        assertThat(campus.library.waitlist().getFirst().notified()).isEmpty();
     }
 
     @Test
