@@ -27,6 +27,7 @@ final class Projector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Projector.class);
 
     private static final Duration BACKOFF_MIN = Duration.ofMillis(100);
+    private static final Duration SUPERSEDED_BACKOFF_MAX = Duration.ofSeconds(30);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -134,14 +135,20 @@ final class Projector implements AutoCloseable {
         } catch (SupersededException e) {
             LOG.info("event=projection-superseded why=\"{}\"", e.getMessage());
             cachedPosition = Optional.empty();
-            sleep(BACKOFF_MIN);
+            // Starting again supersedes the other node's rebuild, so the pause must grow until one of them can finish.
+            backOff(SUPERSEDED_BACKOFF_MAX);
         } catch (RuntimeException | Error e) {
             if (!isClosing()) {
                 onFailure(e);
-                sleep(backoff);
-                backoff = min(backoff.multipliedBy(2), context.limits().backoffMax());
+                backOff(context.limits().backoffMax());
             }
         }
+    }
+
+    private void backOff(Duration max) throws InterruptedException {
+        Duration pause = min(backoff, max);
+        sleep(pause);
+        backoff = pause.multipliedBy(2);
     }
 
     /** @return whether more work may be available immediately */

@@ -2,6 +2,8 @@ package dlsms.integration.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.storage.ConsistentView;
+import java.util.function.Supplier;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
@@ -224,8 +226,8 @@ class RebuildTest {
     void concurrentRebuildsEndWithCorrectRows() {
         open(100_000);
         applyChanges(60);
-        Projection one = site.start("n1", SMALL);
-        Projection two = site.start("n2", SMALL);
+        Projection one = startWithSlowSnapshots("n1");
+        Projection two = startWithSlowSnapshots("n2");
         site.caughtUp();
         for (int i = 0; i < 5; i++) {
             one.rebuild(false);
@@ -234,6 +236,16 @@ class RebuildTest {
         }
         site.caughtUp();
         site.isRight();
+    }
+
+    /** Starts a projection whose rebuilds take longer than the first pauses of a rival that it has superseded. */
+    private Projection startWithSlowSnapshots(String node) {
+        ProjectionSource source = site.library.source(node);
+        Supplier<ConsistentView> slowSnapshots = () -> {
+            site.pause(Duration.ofMillis(600));
+            return source.snapshots().get();
+        };
+        return site.start(site.database.url(), new ProjectionSource(node, source.clusterId(), source.isLeader(), source.appliedIndex(), source.outbox(), slowSnapshots, source.auditSecret()), SMALL);
     }
 
     @Test
