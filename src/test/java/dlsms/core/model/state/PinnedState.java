@@ -116,14 +116,16 @@ public final class PinnedState {
         messages.restore(
                 new Announcement(1, 5, 6, time(3), "Paint", UserSet.of(new byte[] {6}), UserSet.of(new byte[] {2})));
         if (level.compareTo(Level.FOUR) >= 0) {
-            PinnedLevelFour.restoreInto(state);
-        }
+            PinnedLevelFour.restoreInto(state); }
+if (level.compareTo(Level.FIVE) >= 0) {
+PinnedLevelFive.records().forEach(state::restore);
+}
         return state;
     }
 
     /** Returns the records of all levels, in the order of the lines in the pinned files. */
     public static List<StateRecord> allRecords() {
-        return Stream.of(records(), levelThreeRecords(), PinnedLevelFour.records())
+        return Stream.of(records(), levelThreeRecords(), PinnedLevelFour.records(), PinnedLevelFive.records())
                 .flatMap(List::stream)
                 .toList();
     }
