@@ -38,6 +38,7 @@ public final class UnsatisfiableWaitlistEntries {
     private final RuleContext context;
     private final Set<WaitlistId> entriesWithSeats = new TreeSet<>();
     private final Set<WaitlistId> satisfiableEntries = new TreeSet<>();
+private final Set<WaitlistId> joinableEntries = new TreeSet<>(); // only if the rules change
 
     private UnsatisfiableWaitlistEntries(RuleContext context) {
         this.context = context;
@@ -48,18 +49,38 @@ public final class UnsatisfiableWaitlistEntries {
         var tracker = new UnsatisfiableWaitlistEntries(context);
         if (context.has(Behaviour.UNSATISFIABLE_WAIT_NOTICES)
                 && context.state().waitlistSize() > 0
-                && events.stream().anyMatch(UnsatisfiableWaitlistEntries::mayAffectAvailability)) {
+                && (changesRules(context, events) || events.stream().anyMatch(UnsatisfiableWaitlistEntries::mayAffectAvailability))) {
+boolean changesRules = changesRules(context, events);
             var cache = new AvailabilityCache(context);
             for (WaitlistEntry entry : context.state().waitlist().all()) {
                 if (cache.hasMatchingSeat(entry)) {
                     tracker.entriesWithSeats.add(entry.id());
                 }
-                if (entry.notified().isEmpty() && cache.isSatisfiable(entry)) {
-                    tracker.satisfiableEntries.add(entry.id());
+                if (entry.isQueued() && cache.isSatisfiable(entry)) { tracker.satisfiableEntries.add(entry.id());
+if (changesRules && tracker.couldJoin(entry)) {
+tracker.joinableEntries.add(entry.id());
+}
                 }
             }
         }
         return tracker;
+    }
+
+    /** Returns whether the events change the rules, or which of them apply to a waiting user. From level 5 on. */
+    private static boolean changesRules(RuleContext context, List<LibraryEvent> events) {
+        return context.has(Behaviour.WAITLIST_FOLLOWS_RULES) && events.stream()
+                .flatMap(event -> event.recordChange().stream())
+                .anyMatch(changed -> changed.record() instanceof BookingRules
+                        || changed.record() instanceof User user
+                                && !User.groupOf(changed.before().map(User.class::cast)).equals(User.groupOf(Optional.of(user)))
+                                && !context.state().waitlistOf(user.id()).isEmpty());
+    }
+
+    /** Returns whether the user could make this entry now. Unlike the cached check, this includes their quotas. */
+    private boolean couldJoin(WaitlistEntry entry) {
+        return entry.requestedPeriod()
+                .flatMap(span -> WaitlistRules.checkRequestedPeriod(context, entry, context.remainingSlot(span)))
+                .isEmpty();
     }
 
     private static boolean mayAffectAvailability(LibraryEvent event) {
@@ -102,11 +123,11 @@ public final class UnsatisfiableWaitlistEntries {
         for (WaitlistId id : entriesWithSeats) {
             context.state()
                     .waitlistEntry(id)
-                    .filter(entry -> entry.notified().isEmpty())
+                    .filter(WaitlistEntry::isQueued)
                     .ifPresent(entry -> {
                         if (!cache.hasMatchingSeat(entry)) {
                             events.add(LibraryEvent.Changed.removed(Cause.WAIT_HOPELESS, entry));
-                        } else if (satisfiableEntries.contains(id) && !cache.isSatisfiable(entry)) {
+                        } else if (satisfiableEntries.contains(id) && !cache.isSatisfiable(entry) || joinableEntries.contains(id) && !couldJoin(entry)) {
                             events.add(LibraryEvent.Changed.updated(Cause.WAIT_HOPELESS, entry, entry));
                         }
                     });

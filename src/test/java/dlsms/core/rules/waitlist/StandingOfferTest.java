@@ -125,6 +125,25 @@ class StandingOfferTest {
     }
 
     @Test
+    void usersWithAndWithoutAnOfferAreToldOfAQuotaThatExcludesTheirPeriod() {
+        bothWaitAndDeskBecomesFree(true);
+
+        campus.sets("{day_minutes_max: 60}");
+
+        assertThat(campus.causes()).filteredOn(Cause.WAIT_HOPELESS::equals).hasSize(2);
+    }
+
+    @Test
+    void userIsToldOfAGroupThatMayNotHaveTheSeat() {
+        campus.sets("{groups_excluded: 'Guests'}");
+        waits(ann, true);
+
+        ann.joins("Guests");
+
+        assertThat(campus.causes()).containsOnlyOnce(Cause.WAIT_HOPELESS);
+    }
+
+    @Test
     void ignoredOfferDoesNotKeepItsUserFromOthers() {
         campus.sets("{open_reservations_max: 1}");
         bothWaitAndDeskBecomesFree(true);
