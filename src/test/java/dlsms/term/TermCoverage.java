@@ -82,7 +82,7 @@ final class TermCoverage {
     private final Set<String> unusedVariants = new TreeSet<>(VARIANTS.keySet());
 
     /** The causes that the random commands of the rules' own tests leave to the terms. */
-    private final Set<Cause> unusedCauses = EnumSet.range(Cause.SEAT_REPORTED, Cause.SECOND_FACTOR_REMOVED);
+    private final Set<Cause> unusedCauses = EnumSet.range(Cause.SEAT_REPORTED, Cause.CLOSURE_ENDED);
 
     private LibraryState state;
 
