@@ -133,6 +133,7 @@ final class SimulatedService {
             state().recordOutageEnd(now());
         }
         lastCommandTime = now();
+        judge.ifPresent(each -> each.observeBefore(command, now()));
         Outcome outcome = library.does(actor, command);
         List<LibraryEvent> events = List.copyOf(library.events);
         library.events.clear();

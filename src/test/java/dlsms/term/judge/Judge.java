@@ -1,6 +1,7 @@
 package dlsms.term.judge;
 
 import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.ReservationId;
 import java.time.Instant;
@@ -20,6 +21,7 @@ public final class Judge {
     private final PenaltyCheck penalties;
     private final FairnessCheck fairness;
     private final WasteCheck waste;
+    private final TimelinessCheck timeliness;
     private final List<Consumer<Step>> checks;
 
     public Judge(LibraryState state, GroundTruth facts) {
@@ -27,6 +29,7 @@ public final class Judge {
         penalties = new PenaltyCheck(observations);
         fairness = new FairnessCheck(observations);
         waste = new WasteCheck(observations);
+        timeliness = new TimelinessCheck(observations);
         checks = List.of(
                 penalties::check,
                 new LimitCheck(observations)::check,
@@ -39,8 +42,14 @@ public final class Judge {
                 waste::check,
                 fairness::check,
                 new RequestCheck(observations)::check,
-                new TimelinessCheck(observations)::check,
+                timeliness::check,
                 new MessageCheck(observations)::check);
+    }
+
+    /** Notes what a command may change. Call it right before the command is applied. */
+    public void observeBefore(LibraryCommand command, Instant now) {
+        observations.advanceTo(now);
+        timeliness.prepareFor(command);
     }
 
     /** Judges a command. Call it right after the command was applied. */

@@ -101,7 +101,7 @@ final class LimitCheck {
                 checkOpenReservations(step, got, settings);
             }
             if (!observations.excuses(Exemption.FREE_WALK_IN, !exempt.isBefore(got.slot().end()))) {
-                checkQuotas(got, added);
+                checkQuotas(step, got, added);
                 checkGap(got, settings);
             }
         }
@@ -189,7 +189,7 @@ final class LimitCheck {
         return observations.source(limit, reservation.user(), reservation.seat(), reservation.slot().start());
     }
 
-    private void checkQuotas(Reservation got, Slot added) {
+    private void checkQuotas(Step step, Reservation got, Slot added) {
         Usage usage = observations.usage;
         for (Quota quota : Quota.ALL) {
             if (!quota.limitsTime && isInterrupted(got)) {
@@ -197,10 +197,20 @@ final class LimitCheck {
             }
             for (Instant moment : quota.momentsOf(quota.period.isPresent() ? got.slot() : added)) {
                 usage.window(quota, got.user(), got.seat(), moment)
-                        .filter(window -> usage.exceeds(window, usage.uses(window), false))
+                        .filter(window -> usage.exceeds(window, usage.uses(window), false)
+                                && !observations.excuses(Exemption.NO_TIME_GAINED, wasCounted(step, got, quota)))
                         .ifPresent(window -> report("more than " + quota.rule.field() + " allows", got));
             }
         }
+    }
+
+    /** Returns whether the quota counted all of this time before the stay was moved. */
+    private boolean wasCounted(Step step, Reservation got, Quota quota) {
+        return step.changes(Reservation.class).stream()
+                .flatMap(change -> change.before().stream())
+                .anyMatch(old -> old.stayId().equals(got.stayId())
+                        && got.slot().without(observations.usage.countedPart(old)).findAny().isEmpty()
+                        && sourceOf(quota.rule, old).equals(sourceOf(quota.rule, got)));
     }
 
     private void checkGap(Reservation got, BookingRules settings) {

@@ -7,40 +7,49 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Checks one part of {@link Promise#REQUESTS_ARE_ANSWERED}: people hear of a result while there is time to act. */
 final class TimelinessCheck {
 
-    /** The refusals of an entry that neither time nor the user's other reservations can change. */
-    private static final Set<Refusal> LASTING_REFUSALS = EnumSet.of(
-            Refusal.TOO_SHORT, Refusal.LONGER_THAN_ALLOWED, Refusal.START_BETWEEN_STEPS, Refusal.LENGTH_BETWEEN_STEPS,
-            Refusal.NOT_A_SLOT, Refusal.ONLY_FOR_GROUPS, Refusal.NOT_FOR_GROUP, Refusal.TOO_FEW_PEOPLE,
-            Refusal.TOO_FEW_GUESTS);
+    /** The refusals of a new entry that say nothing about an existing one. */
+    private static final Set<Refusal> NEW_ENTRIES_ONLY = EnumSet.of(
+            Refusal.NO_DRAW, Refusal.DRAW_NOT_OPEN_YET, Refusal.DRAW_UNDER_WAY, Refusal.DAY_NOT_OPEN_YET, Refusal.NOT_OPEN_YET, Refusal.LIMIT_REACHED);
 
     private final Observations observations;
 
-    /** The requests whose users know that they are impossible. */
-    private final Set<LibraryCommand> warned = new HashSet<>();
+    /** The entries that were possible before the current command. */
+    private List<Request> possible = List.of();
+
+    /** An entry, with the command that would make it again. */
+    private record Request(String subject, UserId user, LibraryCommand command) {}
 
     TimelinessCheck(Observations observations) {
         this.observations = observations;
     }
 
+    void prepareFor(LibraryCommand command) {
+        boolean mayChangeSettings = command instanceof LibraryCommand.SetBookingRules
+                || command instanceof LibraryCommand.SetOpeningHours
+                || command instanceof LibraryCommand.ChangeUser;
+        possible = mayChangeSettings
+                ? requests()
+                        .filter(each -> !(command instanceof LibraryCommand.ChangeUser change) || change.user().equals(each.user()))
+                        .filter(each -> !observations.excuses(Exemption.ALREADY_IMPOSSIBLE, refusal(each).isPresent()))
+                        .toList()
+                : List.of();
+    }
+
     void check(Step step) {
         if (step.command() instanceof DrawCommand.ServeDraw) {
             step.changes(DrawEntry.class).forEach(change -> checkResult(step, change));
-        }
-        for (Step.Change<WaitlistEntry> change : step.changes(WaitlistEntry.class)) {
-            if (change.cause() == Cause.WAIT_HOPELESS) {
-                warned.add(requestOf(change.record()));
-            }
+            step.added(WaitlistEntry.class).forEach(this::checkLosersEntry);
         }
         for (Notifications.Notification told : observations.notifications.latest()) {
             if (told.slot().lengthMicros() <= 0 || !step.notifies(told.entry().user()) && !observations.isOvertaken(told)) {
@@ -48,7 +57,7 @@ final class TimelinessCheck {
             }
         }
         if (step.changesSettings()) {
-            checkEntries(step);
+            possible.forEach(request -> checkStillPossible(step, request));
         }
     }
 
@@ -67,37 +76,41 @@ final class TimelinessCheck {
         }
     }
 
-    /** Asks for each entry again, to find those that a change has made impossible. */
-    private void checkEntries(Step step) {
-        for (DrawEntry entry : observations.state.draws().entries()) {
-            if (entry.isActive() && !observations.excuses(Exemption.CUT_BY_CLOSURE, entry.requested().isPresent())) {
-                checkPossible(step, "a draw entry", entry.user(), entry.criteria().slot(), new DrawCommand.EnterDraw(entry.criteria(), List.of()));
-            }
-        }
-        for (WaitlistEntry entry : observations.state.waitlist().all()) {
-            if (entry.notified().isEmpty() && entry.requestedPeriod().filter(period -> period.start().isAfter(step.time())).isPresent()) {
-                checkPossible(step, "a waitlist entry", entry.user(), entry.requestedPeriod().orElseThrow(), requestOf(entry));
-            }
-        }
+    private void checkLosersEntry(WaitlistEntry entry) {
+        refusal(requestOf(entry))
+                .filter(why -> !NEW_ENTRIES_ONLY.contains(why))
+                .ifPresent(why -> report("a loser of the draw waits for what is refused: " + why, entry.user(), "entry " + entry.id()));
     }
 
-    private static LibraryCommand requestOf(WaitlistEntry entry) {
-        return new LibraryCommand.JoinWaitlist(entry.user(), entry.seat(), entry.branch(), entry.desired(), entry.end(), entry.area());
+    private Stream<Request> requests() {
+        return Stream.concat(
+                observations.state.draws().entries().stream()
+                        .filter(DrawEntry::isActive)
+                        .map(entry -> new Request("a draw entry", entry.user(), new DrawCommand.EnterDraw(entry.criteria(), List.of()))),
+                observations.state.waitlist().all().stream()
+                        .filter(entry -> entry.notified().isEmpty() && entry.end().filter(observations.now()::isBefore).isPresent())
+                        .map(this::requestOf));
     }
 
-    private void checkPossible(Step step, String subject, UserId user, Slot slot, LibraryCommand request) {
-        if (observations.dryRun(user, request) instanceof Outcome.Rejected why && isLasting(why, slot)) {
-            boolean isNews = warned.add(request);
-            if (!step.notifies(user) && !observations.excuses(Exemption.TOLD_EARLIER, !isNews)) {
-                report(step.command().getClass().getSimpleName() + " makes " + subject + " impossible without a word", user, why.refusal() + " for " + request);
-            }
-        }
+    private Request requestOf(WaitlistEntry entry) {
+        Optional<Instant> start = entry.requestedPeriod().map(period -> period.from(observations.now()).start());
+        var join = new LibraryCommand.JoinWaitlist(entry.user(), entry.seat(), entry.branch(), start, entry.end(), entry.area());
+        return new Request("a waitlist entry", entry.user(), join);
     }
 
-    private static boolean isLasting(Outcome.Rejected why, Slot slot) {
-        return LASTING_REFUSALS.contains(why.refusal())
-                || Quota.ALL.stream().anyMatch(quota -> quota.limitsTime && quota.refusal == why.refusal())
-                        && slot.length().toMinutes() > why.limit().orElseThrow().max();
+    private void checkStillPossible(Step step, Request request) {
+        refusal(request)
+                .filter(why -> !NEW_ENTRIES_ONLY.contains(why) && !step.notifies(request.user()))
+                .ifPresent(why -> report(
+                        step.command().getClass().getSimpleName() + " makes " + request.subject() + " impossible without a word",
+                        request.user(),
+                        why + " for " + request.command()));
+    }
+
+    private Optional<Refusal> refusal(Request request) {
+        return observations.dryRun(request.user(), request.command()) instanceof Outcome.Rejected why
+                ? Optional.of(why.refusal())
+                : Optional.empty();
     }
 
     private void report(String what, UserId user, Object details) {

@@ -35,6 +35,7 @@ final class WasteCheck {
         END_OF_OFFER("a seat whose offer has ended"),
         END_OF_TURN("a seat that is free 15 minutes after a notification"),
         END_OF_CLOSURE("a seat whose closure or report has ended"),
+        END_OF_LOAN("a seat whose loan is over"),
         NEW_MATCH("a free seat");
 
         final String subject;
@@ -97,7 +98,7 @@ final class WasteCheck {
         Seat seat = change.record();
         Seat before = change.before().orElse(seat);
         if (before.isClosed(thisMoment()) && !seat.isClosed(thisMoment()) || change.cause() == Cause.SEAT_REPORT_ENDED) {
-            checkReopened(seat.id());
+            checkReopened(seat.id(), Occasion.END_OF_CLOSURE);
         }
         if (!change.before().equals(change.after())) {
             waiting.values().stream().filter(entry -> entry.end().isPresent()).forEach(entry -> checkMatch(entry, seat));
@@ -107,19 +108,19 @@ final class WasteCheck {
                         && before.details().unavailablePeriods().noneMatch(closed::equals))
                 .forEach(closed -> checkAt(closed.end(), () -> {
                     if (observations.seat(seat.id()).details().unavailablePeriods().anyMatch(closed::equals)) {
-                        checkReopened(seat.id());
+                        checkReopened(seat.id(), seat.details().lent().contains(closed) ? Occasion.END_OF_LOAN : Occasion.END_OF_CLOSURE);
                     }
                 }));
     }
 
-    private void checkReopened(SeatId seat) {
-        check(new Vacancy(Occasion.END_OF_CLOSURE, seat, thisMoment(), Optional.empty()));
+    private void checkReopened(SeatId seat, Occasion occasion) {
+        check(new Vacancy(occasion, seat, thisMoment(), Optional.empty()));
     }
 
     private void checkEntry(Step.Change<WaitlistEntry> change) {
         WaitlistEntry entry = change.record();
         if (change.after().flatMap(WaitlistEntry::offer).isEmpty()) {
-            change.before().flatMap(WaitlistEntry::offer).ifPresent(offer ->
+            change.before().flatMap(WaitlistEntry::offer).filter(offer -> !offer.isPassedOn()).ifPresent(offer ->
                     check(new Vacancy(Occasion.END_OF_OFFER, offer.seat(), offer.slot(), Optional.of(entry.user()))));
         }
         if (entry.equals(waiting.get(entry.id())) && !change.before().equals(change.after())) {
