@@ -1,6 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nextClosing, nextOpening, availability, isStillWaiting } from '/standing.js';
+import {
+  alreadyFreeSeat,
+  hasOffer,
+  hasPressingOffer,
+  nextClosing,
+  nextOpening,
+  availability,
+  isStillWaiting,
+} from '/standing.js';
 import { setNow } from './environment.js';
 
 const at = (time) => new Date(`2026-03-04T${time}Z`);
@@ -65,4 +73,31 @@ test('the end of the loaded opening hours is no closing time', () => {
 test('a waitlist entry waits until it is notified or its period is over', () => {
   const entries = [{}, { desired_end_time: at('10:01') }, { desired_end_time: at('10:00') }, { notify_time: 'x' }];
   assert.deepEqual(entries.map(isStillWaiting), [true, true, false, false]);
+});
+
+test('an offer is open until its deadline, if it has one, whether or not the seat is held', () => {
+  assert.ok(hasOffer({ available_seat_id: 1 }));
+  assert.ok(hasOffer({ offered_seat_id: 1, offer_end_time: at('10:10').toJSON() }));
+  assert.ok(!hasOffer({ offered_seat_id: 1, offer_end_time: at('10:00').toJSON() }));
+  assert.ok(!hasOffer({ notify_time: at('09:00').toJSON() }));
+});
+
+test('an entry without a period is shown a usable seat that it asks for', () => {
+  const seats = [
+    { taken: [period('09:00', '11:00')] },
+    { report: period('09:00', '11:00') },
+    { features: ['group_room'] },
+    { features: ['accessible'], area: 'Hall' },
+    {},
+  ].map((each, index) => ({ id: index + 1, branch: 'Main', ...each }));
+  const found = (entry) => alreadyFreeSeat({ branch: 'Main', ...entry }, seats, wish)?.id;
+  assert.deepEqual([{}, { area: 'Hall' }, { seat_id: 3 }].map(found), [5, 4, 3]);
+  assert.ok(![{ seat_id: 1 }, { branch: 'Annex' }, { desired_end_time: at('12:00').toJSON() }].some(found));
+});
+
+test('an offer for another time comes first only if it has a deadline', () => {
+  const later = { available_seat_id: 1, desired_time: at('14:00').toJSON(), desired_end_time: at('16:00').toJSON() };
+  assert.ok(!hasPressingOffer(later, wish));
+  assert.ok(hasPressingOffer(later, { ...wish, until: at('15:00') }));
+  assert.ok(hasPressingOffer({ ...later, offer_end_time: at('10:10').toJSON() }, wish));
 });

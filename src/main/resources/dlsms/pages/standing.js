@@ -183,6 +183,56 @@ export const isStillWaiting = (entry) =>
   !entry.notify_time && (!entry.desired_end_time || parseTime(entry.desired_end_time) > libraryNow());
 
 /**
+ * Returns the id of the seat that is offered for a waitlist entry, or 0. Older nodes set only `offered_seat_id`.
+ * @param {WaitlistEntry} entry
+ */
+export const offeredSeatId = (entry) => entry.available_seat_id || entry.offered_seat_id || 0;
+
+/**
+ * Whether a waitlist entry has an offer that can be accepted. The seat need not be held, and there may be no deadline.
+ * @param {WaitlistEntry} entry
+ */
+export function hasOffer(entry) {
+  const end = entry.offer_end_time ?? entry.desired_end_time;
+  return offeredSeatId(entry) > 0 && (!end || parseTime(end) > libraryNow());
+}
+
+/**
+ * Whether an offer comes before looking for a seat. One without a deadline can stand for days, so it does only at the
+ * time that it is for.
+ * @param {WaitlistEntry} entry @param {Wish} wish
+ */
+export function hasPressingOffer(entry, { from, until }) {
+  const { offer_end_time: deadline, desired_time: start, desired_end_time: end } = entry;
+  return hasOffer(entry) && (Boolean(deadline) || !end || overlaps({ start_time: start, end_time: end }, from, until));
+}
+
+/**
+ * Whether a waitlist entry stays in the queue if its user does nothing: it is waiting, or its offer has no deadline.
+ * @param {WaitlistEntry} entry
+ */
+export const keepsPosition = (entry) => !entry.notify_time || (hasOffer(entry) && !entry.offer_end_time);
+
+/**
+ * Returns a seat that is already free for a waitlist entry without a period. The server offers such an entry only seats
+ * that become free later. Accessible seats come last, to keep them for those who need one.
+ * @param {WaitlistEntry} entry @param {Seat[]} seats @param {Wish} wish the shortest useful stay
+ */
+export function alreadyFreeSeat(entry, seats, wish) {
+  if (entry.desired_end_time) {
+    return undefined;
+  }
+  const isWanted = (/** @type {Seat} */ seat) =>
+    entry.seat_id
+      ? seat.id === entry.seat_id
+      : seat.branch === entry.branch && (entry.area ? seat.area === entry.area : !isRoom(seat));
+  const freeSeats = seats.filter(
+    (seat) => isWanted(seat) && !isReported(seat, wish.from) && availability(seat, wish, []).kind === 'free',
+  );
+  return freeSeats.find((seat) => !seat.features?.includes('accessible')) ?? freeSeats[0];
+}
+
+/**
  * Returns a fingerprint of the current waitlist offers, used to detect changes.
  * @param {Seat[]} seats
  */

@@ -59,6 +59,21 @@ class DailyDrawPageTest {
     }
 
     @Test
+    void entryShowsWhetherChangedRulesAllowIt() {
+        openTomorrow();
+        enter();
+        browser.press("nav [href$=mine]");
+        alice.staff("/v1/bookingRules:set", "{\"branch\":\"Engineering Library\",\"groups_only\":\"law\"}");
+        browser.await(".entered", "The rules no longer allow this entry");
+        browser.await("main", "You are not in the draw");
+        alice.check("daily-draw-excluded");
+
+        alice.staff("/v1/bookingRules:set", "{\"branch\":\"Engineering Library\"}");
+        browser.await("main", "You are now in the draw");
+        assertThat(browser.text()).doesNotContainIgnoringCase("not in the draw");
+    }
+
+    @Test
     void winnerSeesTheSeatAndStaffSeeTheResult() {
         openTomorrow();
         browser.await(".about", "Tomorrow’s seats are drawn today at");

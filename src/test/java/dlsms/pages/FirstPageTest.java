@@ -178,14 +178,28 @@ class FirstPageTest {
     }
 
     @Test
+    void nextReservationOfTheSameDeskAsksForNoCheckIn() {
+        Instant end = node.testNode.clock.now().plusSeconds(3_600);
+        node.send(post(node.by(ALICE, "/v1/seats/1:sitDown"), "{\"end_time\":\"" + end + "\"}"));
+        String next = "{\"seat_id\":1,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
+        node.send(post(node.by(ALICE, "/v1/reservations"), next.formatted(end, end.plusSeconds(3_600))));
+
+        signIn();
+        browser.press("nav [href$=mine]");
+        browser.await("main", "you don’t need to check in again");
+        browser.picture(PICTURES.resolve("carried-check-in.png"));
+    }
+
+    @Test
     void offerToASeatedStudentNamesTheEndThatAcceptingGives() {
         node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"hold_minutes\":10,\"seats_at_a_time_max\":1}"));
         Instant now = node.testNode.clock.now();
         Instant end = now.plusSeconds(3_600);
         node.send(post(node.by(ALICE, "/v1/seats/1:sitDown"), "{\"end_time\":\"" + end + "\"}"));
+        Instant offeredEnd = now.plusSeconds(4 * 3_600);
         String wanted = "{\"seat_id\":2,\"desired_time\":\"%s\",\"desired_end_time\":\"%s\"}";
-        node.send(post(node.by(ALICE, "/v1/waitlist"), wanted.formatted(now, now.plusSeconds(4 * 3_600))));
-        String endOnPage = DateTimeFormatter.ofPattern("h:mm").format(end.atZone(ZoneOffset.UTC));
+        node.send(post(node.by(ALICE, "/v1/waitlist"), wanted.formatted(now, offeredEnd)));
+        String endOnPage = DateTimeFormatter.ofPattern("h:mm").format(offeredEnd.atZone(ZoneOffset.UTC));
 
         signIn();
         browser.await(".offer h2", endOnPage);

@@ -78,6 +78,7 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 .subscriptions()
                 .forEach(each -> message.addPushSubscriptionKeys(each.keys().publicKey()));
         snapshot.reservations().forEach(each -> message.addReservations(ReservationProtos.of(each)));
+        snapshot.carriedCheckIns().forEach(each -> message.addCarriedCheckInIds(each.number()));
         snapshot.invitations().forEach(each -> message.addInvitations(ReservationProtos.forGuest(each, user.id())));
         snapshot.draws().entries().forEach(each -> message.addDrawEntries(DailyDrawApi.entry(each)));
         for (Waitlist.EntryView each : snapshot.waitlistEntries()) {

@@ -451,7 +451,7 @@ export const joinWaitlist = (from, until, seat) =>
  */
 async function showWaiting(entry, text) {
   await addOwnRecords([], [entry]);
-  page.outcome = { text, isTrue: () => page.waiting.some(({ id, held }) => id === entry.id && !held) };
+  page.outcome = { text, isTrue: () => page.waiting.some((each) => each.id === entry.id && !each.notify_time) };
   return text;
 }
 

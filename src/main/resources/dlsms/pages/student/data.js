@@ -5,7 +5,7 @@ import { useLibraryExceptLogo } from '../library.js';
 import { LiveSeats } from '../live.js';
 import { noticeText } from '../notices.js';
 import { mayHaveSession } from '../session.js';
-import { isRoom, seatLabel, offersFingerprint, isStillWaiting } from '../standing.js';
+import { hasOffer, offeredSeatId, isRoom, seatLabel, offersFingerprint, isStillWaiting } from '../standing.js';
 import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../times.js';
 import { say } from '../words.js';
 import { saveForOffline } from './kept.js';
@@ -181,15 +181,13 @@ function useOverview(overview) {
       ...(areasByBranch.get(area.branch) ?? []).filter(({ id }) => id !== area.id),
     ]);
   }
-  const knownOfferIds = page.waiting.filter((each) => each.held).map((each) => each.id);
-  page.waiting = overview.waitlist_entries.filter((each) =>
-    each.held ? parseTime(each.offer_end_time) > libraryNow() : isStillWaiting(each),
-  );
-  for (const offer of page.waiting.filter((each) => each.held && !knownOfferIds.includes(each.id))) {
-    page.announcement = say('waiting.heard', {
-      ...seatAndArea(offer.offered_seat_id),
-      time: formatDeadline(offer.offer_end_time),
-    });
+  const knownOfferIds = page.waiting.filter(hasOffer).map((each) => each.id);
+  page.waiting = overview.waitlist_entries.filter((each) => hasOffer(each) || isStillWaiting(each));
+  for (const offer of page.waiting.filter((each) => hasOffer(each) && !knownOfferIds.includes(each.id))) {
+    const seat = seatAndArea(offeredSeatId(offer));
+    page.announcement = offer.offer_end_time
+      ? say('waiting.heard', { ...seat, time: formatDeadline(offer.offer_end_time) })
+      : say('news.free', seat);
   }
   if (overview.notices_pending) {
     loadNotices().catch(() => {}); // the next refresh retries

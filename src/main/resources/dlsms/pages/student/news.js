@@ -1,6 +1,6 @@
 /** Determines which notices still apply, and which of those are unread. */
 
-import { overlaps } from '../standing.js';
+import { hasOffer, offeredSeatId, overlaps } from '../standing.js';
 import { isoDate, dayMillis, libraryNow, parseTime } from '../times.js';
 import { knownLoans } from './loans/loan-data.js';
 import { page } from './page.js';
@@ -83,7 +83,10 @@ const relevanceChecks = [
   // Never listed: these get their own card with buttons while they apply, and approvals appear on the staff pages.
   [['SEAT_FREE', 'INVITED', 'PLACE_OFFERED', 'KEY_OVERDUE', 'APPROVAL_REQUESTED'], () => false],
   [['RESERVED', 'MOVED', 'CHANGED', 'SEAT_RESTORED', 'DRAW_WON', 'MEETING_MOVED', 'MEETING_CHANGED'], stayOf],
-  [['ACCESSIBILITY_LOST'], (notice) => [...page.mine, ...page.invitations].some(({ id }) => id === notice.reservation_id)],
+  [
+    ['ACCESSIBILITY_LOST'],
+    (notice) => [...page.mine, ...page.invitations].some(({ id }) => id === notice.reservation_id),
+  ],
   [['REPORTED_EMPTY'], (notice) => stayOf(notice)?.reported_empty],
   [['APPROVED'], (notice) => stayOf(notice)?.party?.approved],
   [['GUESTS_CONFIRMED', 'MEETING_CONFIRMED'], (notice) => stayOf(notice) && !stayOf(notice)?.party?.confirm_deadline],
@@ -103,7 +106,8 @@ const relevanceChecks = [
         (each) => ['SEAT_RESTORED', 'NO_SHOW_WITHDRAWN'].includes(each.kind) && each.end_time === notice.end_time,
       ),
   ],
-  [['WAITS_ON', 'CLOSED_THEN', 'DRAW_LOST'], isWaiting],
+  [['CLOSED_THEN', 'DRAW_LOST'], isWaiting],
+  [['WAITS_ON'], (notice) => isWaiting(notice) && !page.waiting.some((each) => offeredSeatId(each) === notice.seat_id)],
   [
     ['WAIT_ENDED', 'TAKEN_OFF_WAITLIST'],
     (notice) =>
@@ -178,5 +182,5 @@ export const isUnanswered = ({ party }) => party?.guests[0]?.answer === 'INVITED
 /** Counts the unread notices, the offers and the unanswered invitations. A series counts once. */
 export const newsCount = () =>
   noticesUnreadSince().length
-  + page.waiting.filter((each) => each.held).length
+  + page.waiting.filter(hasOffer).length
   + new Set(page.invitations.filter(isUnanswered).map((each) => each.series_id || each.id)).size;

@@ -15,6 +15,7 @@ import dlsms.tier.Tier;
 import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -298,6 +299,28 @@ class StaffDeskTest {
         browser.awaitNo(block(id));
         assertThat(reservation(id).get("status").getAsString()).isEqualTo("CANCELLED");
         assertThat(node.send(node.byStaff("/v1/users/6/notices")).body()).contains("Fire drill");
+    }
+
+    @Test
+    void staffMustSayOnWhoseInitiativeTheyCutAStayShort() {
+        int id = reserve(6, 24);
+        browser.press(block(id));
+        browser.find("dialog [name=until]");
+        var end = LocalTime.parse((String) browser.ask("return document.querySelector('dialog [name=until]').value"));
+        browser.set("dialog [name=until]", end.minusMinutes(30).toString());
+        browser.pressText("Change");
+        browser.await("dialog .alert", "Choose whether");
+        browser.press("dialog [value=library]");
+        browser.pressText("Cancel reservation");
+        browser.await("dialog .alert", "Enter the library’s reason");
+        browser.fill("dialog [name=reason]", "Phoned us");
+        browser.picture(Librarian.PICTURES.resolve("staff-initiator.png"));
+        assertThat(browser.barriers()).isEmpty();
+
+        browser.press("dialog [value=user]");
+        browser.pressText("Cancel reservation");
+        browser.awaitNo(block(id));
+        assertThat(reservation(id).get("interrupted").getAsBoolean()).isFalse();
     }
 
     @Test

@@ -64,6 +64,19 @@ class RulesPageTest {
     }
 
     @Test
+    void minimumAboveAnInheritedMaximumIsSavedAfterAWarning() {
+        set("{'minutes_max':60}");
+        enter("minutes_min", "90");
+        browser.await(".rule-conflict", "allow no reservation");
+        enter("offer_minutes", "0");
+        browser.await(".student-text", "don’t pass to the next person");
+        browser.await(".rule-conflict", "Main Library");
+        checkLayout("conflict");
+        save();
+        assertThat(rules("")).contains("\"minutes_min\":90", "\"offer_minutes\":0");
+    }
+
+    @Test
     void dailyDrawIsTurnedOnInOneStep() {
         browser.fill(".rule-tools [type=search]", "lots");
         browser.set("[name=daily_draw]", "true");

@@ -42,11 +42,23 @@ public record MessageText(Language language, String subject, String advice, List
                 .filter(Reservation::isPending)
                 .map(room -> standardText.forPendingRoom(content.notice().kind(), room.party(), formatter, values))
                 .orElse(standardText);
-        String advice = content.notice().isReminderWithoutCheckIn()
-                ? formatter.format("no-check-in", values).orElseThrow()
-                : text.advice();
+        String advice = specialAdviceKey(content.notice())
+                .map(key -> formatter.format(key, values).orElseThrow())
+                .orElse(text.advice());
         return new MessageText(
                 text.language(), text.subject(), advice, formatDetails(content, formatter, values, text.subject()));
+    }
+
+    /** Returns the text to use where the usual advice for the notice's kind would be wrong. */
+    private static Optional<String> specialAdviceKey(PersonalNotice notice) {
+        if (notice.isReminderWithoutCheckIn()) {
+            return Optional.of("no-check-in");
+        }
+        boolean stillCounts = notice.kind() == PersonalNotice.Kind.CANCELLED
+                && notice.reservation()
+                        .filter(stay -> stay.checkedIn().isPresent() && !stay.details().interrupted())
+                        .isPresent();
+        return stillCounts ? Optional.of("CANCELLED.advice-counted") : Optional.empty();
     }
 
     /** Returns the lines of the paragraph that the library adds to every email, if any. */

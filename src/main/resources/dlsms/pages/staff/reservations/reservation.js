@@ -17,6 +17,7 @@ import { sayCount, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, attempt, dismissDialog, desk, showDialog, sayOfSeat, seatKind } from '../desk.js';
 import { field, form, unavailableReason, reasonField, seatChoices, select, unknownPeriodWarning } from '../parts.js';
+import { initiatorFields, reasonForCut, typedReason } from './initiator.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
 
@@ -165,12 +166,15 @@ export const periodText = (reservation) => formatDatedPeriod(reservation.start_t
  * @param {Reservation} reservation
  * @param {{seat: number, until: Date}} target
  */
-async function change(reservation, target, reason = '') {
+async function change(reservation, target) {
+  // The dialog shows whole minutes, so an end with seconds must not count as shortened.
+  const addedMinutes = Math.floor(+target.until / 60_000) - Math.floor(+parseTime(reservation.end_time) / 60_000);
+  const reason = addedMinutes < 0 ? reasonForCut() : typedReason();
   const movedReservation =
     target.seat === reservation.seat_id
       ? reservation
       : await postAction(reservation, 'move', { seat_id: target.seat, reason });
-  if (target.until.getTime() !== parseTime(reservation.end_time).getTime()) {
+  if (addedMinutes) {
     const body = { end_time: target.until.toISOString() };
     await ask(`/v1/reservations/${movedReservation.id}?reason=${encodeURIComponent(reason)}`, { verb: 'PATCH', body });
   }
@@ -200,7 +204,6 @@ export function openReservation(
     dismissDialog();
     desk.page?.seatsChanged?.();
   };
-  const readReason = () => /** @type {HTMLInputElement} */ (document.querySelector('dialog [name=reason]')).value;
   const runAction = (
     /** @type {() => Promise<unknown>} */ work,
     /** @type {import('../../words.js').Text} */ confirmationKey,
@@ -214,15 +217,15 @@ export function openReservation(
     : awaitsApproval(reservation)
       ? html`
     <button type="button" @click=${() =>
-      runAction(() => decideApproval(reservation, true, readReason()), 'staff.said-approved')}>
+      runAction(() => decideApproval(reservation, true, typedReason()), 'staff.said-approved')}>
       ${say('staff.approve')}</button>
     <button type="button" class="danger"
-      @click=${() => runAction(() => decideApproval(reservation, false, readReason()), 'staff.said-refused')}>
+      @click=${() => runAction(() => decideApproval(reservation, false, typedReason()), 'staff.said-refused')}>
       ${say('staff.refuse')}</button>`
       : isHere
         ? html`
     <button type="button" autofocus
-      @click=${() => runAction(() => postAction(reservation, 'end', { reason: readReason() }), 'staff.said-ended')}>
+      @click=${() => runAction(() => postAction(reservation, 'end', { reason: reasonForCut() }), 'staff.said-ended')}>
       ${say('staff.end')}</button>`
         : isFarAhead(reservation)
           ? nothing
@@ -244,11 +247,11 @@ export function openReservation(
         ? html`<div class="pair">
       ${select(seatKind(prefill.seat), 'seat', seatChoices(isSelectable, note), prefill.seat)}
       ${field(say('staff.until'), 'until', isoTime(prefill.until), { type: 'time', isNeeded: true })}</div>
-      ${
+      ${initiatorFields(
         awaitsApproval(reservation)
           ? reasonField()
-          : field(say('staff.reason-for-change'), 'reason', '', { hint: say('staff.reason-hint') })
-      }`
+          : field(say('staff.library-reason'), 'reason', '', { hint: say('staff.reason-hint') }),
+      )}`
         : nothing
     }`,
       isActive(reservation)
@@ -256,13 +259,7 @@ export function openReservation(
             text: say('staff.change'),
             said: say('staff.said-changed', { name: reservation.user_name ?? '' }),
             send: (values) =>
-              closeAfter(
-                change(
-                  reservation,
-                  { seat: Number(values.seat), until: endOf(reservation, values.until) },
-                  values.reason,
-                ),
-              ),
+              closeAfter(change(reservation, { seat: Number(values.seat), until: endOf(reservation, values.until) })),
           }
         : undefined,
       awaitsApproval(reservation)
@@ -271,7 +268,7 @@ export function openReservation(
           ? html`${primaryButtons}
     <button type="button" class="danger" @click=${() =>
       runAction(
-        () => postAction(reservation, 'cancel', { reason: readReason() }),
+        () => postAction(reservation, 'cancel', { reason: reasonForCut() }),
         'staff.said-cancelled',
       )}>${say('staff.cancel')}</button>`
           : nothing,

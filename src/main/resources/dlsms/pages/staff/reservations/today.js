@@ -4,7 +4,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { isClosed, loanPeriodAt } from '../../standing.js';
+import { keepsPosition, offeredSeatId, isClosed, loanPeriodAt } from '../../standing.js';
 import { formatClock, isoDate, shownDeadline, libraryNow, toInstant, formatShortDay, parseTime } from '../../times.js';
 import { sayCount, say } from '../../words.js';
 import { currentAttention, loadAttention, loadLoanAttention } from '../attention.js';
@@ -71,12 +71,6 @@ const state = {
   next: undefined,
 };
 
-/**
- * Whether a waitlist entry is still waiting, that is, its user has not been offered a seat yet.
- * @param {any} entry
- */
-const isWaiting = (entry) => !entry.notify_time;
-
 async function read() {
   clearTimeout(state.next);
   state.next = undefined;
@@ -102,7 +96,7 @@ async function read() {
     currentAttention().needsApproval ? loadAttention() : undefined,
   ]);
   if (requestKey === [desk.branch, state.date].join()) {
-    const waitingEntries = waitlist.filter(isWaiting);
+    const waitingEntries = waitlist.filter(keepsPosition);
     Object.assign(state, {
       day,
       asked: requestKey,
@@ -339,9 +333,9 @@ function waitlistSection() {
       @click=${() =>
         openBookingForm({
           user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
-          seat: each.offered_seat_id,
+          seat: offeredSeatId(each),
           like: each.seat_id,
-          from: each.desired_time,
+          from: each.desired_time ?? each.offered_start_time,
           until: each.desired_end_time,
         })}>
       ${say('staff.give-seat')}</button></li>`,

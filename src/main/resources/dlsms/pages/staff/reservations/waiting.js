@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
+import { hasOffer, keepsPosition, offeredSeatId } from '../../standing.js';
 import { formatClock, shownDeadline, formatEnd, formatShortDay, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { openBookingForm } from './booking.js';
@@ -40,7 +41,7 @@ async function read() {
       loadAllPages(`${branchPath(desk.branch)}/waitlist?`, 'entries'),
       loadDraws(),
     ]);
-    desk.waiting = state.entries.filter((each) => !each.notify_time).length;
+    desk.waiting = state.entries.filter(keepsPosition).length;
   }
 }
 
@@ -81,7 +82,9 @@ const statusText = (each) =>
       ? sayOfSeat(each.held ? 'staff.holds-until' : 'staff.told-until', each.offered_seat_id, {
           time: formatClock(shownDeadline(parseTime(each.offer_end_time))),
         })
-      : say('staff.told', { time: formatTime(each.notify_time) });
+      : hasOffer(each)
+        ? sayOfSeat('staff.offer-stands', offeredSeatId(each), { time: formatTime(each.notify_time) })
+        : say('staff.told', { time: formatTime(each.notify_time) });
 
 const table = () => html`
   <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.waiting')}><table class="table">
@@ -97,9 +100,9 @@ const table = () => html`
         <button @click=${() =>
           openBookingForm({
             user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
-            seat: each.offered_seat_id,
+            seat: offeredSeatId(each),
             like: each.seat_id,
-            from: each.desired_time,
+            from: each.desired_time ?? each.offered_start_time,
             until: each.desired_end_time,
           })}>
           ${say('staff.give-seat')}</button>

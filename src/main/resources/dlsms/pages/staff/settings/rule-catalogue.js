@@ -107,7 +107,7 @@ export const topics = {
   },
   waitlist: {
     hold_minutes: shortDuration(0, 240),
-    offer_minutes: shortDuration(1, 1_440),
+    offer_minutes: shortDuration(0, 1_440),
   },
   groups: {
     groups_only: list('doctoral, staff'),

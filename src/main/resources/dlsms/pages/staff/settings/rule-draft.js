@@ -2,7 +2,7 @@
 
 import { formatDate, weekdayList, weekdayOf, weekdays } from '../../times.js';
 import { say } from '../../words.js';
-import { areaName, branchName } from '../desk.js';
+import { areaName, branchName, desk } from '../desk.js';
 import { ruleNames } from './rule-catalogue.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -167,10 +167,18 @@ export const ruleChangeTime = (name, scope) =>
 /** @param {Scope} scope */
 export const scopeName = (scope) =>
   [
-    scope.area ? areaName(scope.area) : scope.branch ? branchName() : say('staff.all-libraries'),
+    placeName(scope),
     scope.group && say('staff.group-named', { group: scope.group }),
     scope.first_day && scope.last_day && `${formatDate(scope.first_day)} – ${formatDate(scope.last_day)}`,
     scope.weekdays && weekdayList(scope.weekdays, 'short'),
   ]
     .filter(Boolean)
     .join(' · ');
+
+/** @param {Scope} scope */
+function placeName({ branch, area }) {
+  if (branch && branch !== desk.branch) {
+    return [desk.branches.find(({ id }) => id === branch)?.name || branch, area].filter(Boolean).join(' · ');
+  }
+  return area ? areaName(area) : branch ? branchName() : say('staff.all-libraries');
+}

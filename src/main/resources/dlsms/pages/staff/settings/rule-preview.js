@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { Problem } from '../../api.js';
 import { ruleLists } from '../../student/account/rules.js';
-import { isoDate, libraryNow } from '../../times.js';
+import { formatDate, isoDate, libraryNow } from '../../times.js';
 import { sayCount, say } from '../../words.js';
 import { show } from '../desk.js';
 import { catalogue, ruleLabel, ruleNames, valueError } from './rule-catalogue.js';
@@ -13,6 +13,7 @@ import {
   draft,
   editedRulesOf,
   selectedLayers,
+  scopeName,
   scopeOf,
   ruleChangeTime,
   definingLayer,
@@ -98,8 +99,20 @@ export function trialView() {
   if (!trial) {
     return html`<p class="small">${error ?? say('rules.trying')}</p>`;
   }
+  return html`${trial.conflicts?.map(conflictWarning)}${effectView(trial)}`;
+}
+
+/** @param {import('../desk.js').Schemas['BookingRulesTrial']['conflicts'][number]} conflict */
+const conflictWarning = ({ rules, day, ...scope }) => html`
+  <div class="warning rule-conflict"><b>${say('rules.conflict')}</b>
+    ${rules.map((each) => html`<p>${ruleLabel(each)}</p>`)}
+    <p class="small">${scopeName(scope)}
+      ${day ? `· ${say('rules.conflict-day', { day: formatDate(day) })}` : ''}</p></div>`;
+
+/** @param {import('../desk.js').Schemas['BookingRulesTrial']} trial */
+function effectView(trial) {
   const { reservation_count: totalCount, refused_count: refusedCount } = trial;
-  if (!totalCount) {
+  if (!totalCount || (trial.conflicts?.length && !refusedCount)) {
     return nothing;
   }
   const hours = Math.round(Number(trial.freed_minutes ?? 0) / 60);

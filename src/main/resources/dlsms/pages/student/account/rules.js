@@ -193,7 +193,9 @@ const noShowSentences = (rules) =>
 /** @param {BookingRules} rules @returns {Sentences} */
 const waitlistSentences = (rules) => ({
   hold_minutes: durationSentence('rule.held', rules.hold_minutes),
-  offer_minutes: !rules.hold_minutes && durationSentence('rule.offered', rules.offer_minutes),
+  offer_minutes:
+    !rules.hold_minutes
+    && (rules.offer_minutes === 0 ? say('rule.offered-once') : durationSentence('rule.offered', rules.offer_minutes)),
 });
 
 /**

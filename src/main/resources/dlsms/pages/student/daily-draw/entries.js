@@ -71,7 +71,11 @@ const card = (entry) => html`
     })}</h2>
       <p class="where detail">${locationText(entry)}</p>
       <small>${
-        isDue(entry) ? say('daily.under-way') : say(isExcluded(entry) ? 'daily.excluded-hint' : 'daily.result-at', { time: formatDeadline(entry.draw_time) })
+        isDue(entry)
+          ? say('daily.under-way')
+          : say(isExcluded(entry) ? 'daily.excluded-hint' : 'daily.result-at', {
+              time: formatDeadline(entry.draw_time),
+            })
       }
         ${entry.weekdays.length ? say('daily.repeats', { days: dayNames(entry.weekdays) }) : nothing}</small></div>
     ${

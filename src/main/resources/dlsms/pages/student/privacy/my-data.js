@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { noticeText } from '../../notices.js';
 import { fetchPersonalData, savePersonalData } from '../../personal-file.js';
-import { formatClock, formatEnd, formatMinutes, parseTime, currentZone } from '../../times.js';
+import { formatClock, formatEnd, formatMinutes, parseTime, currentZone, weekdayList } from '../../times.js';
 import { whenLoaded } from '../../view-state.js';
 import { languageName, loadTexts, locale, say } from '../../words.js';
 import { seatTextValues, rememberSeatName, page } from '../page.js';
@@ -205,7 +205,12 @@ const seatLists = (data) => [
   ]),
   listOf('uses', data.uses, (each) => [
     dataText(`period-${/** @type {'week'} */ (each.period)}`, { day: formatDate(each.first_day, 'UTC') }),
-    joinParts(formatMinutes(each.minutes ?? 0), dataText('counted', { count: each.reservations ?? 0 }), each.area),
+    joinParts(
+      formatMinutes(each.minutes ?? 0),
+      dataText('counted', { count: each.reservations ?? 0 }),
+      each.area,
+      each.weekday && weekdayList([each.weekday]),
+    ),
   ]),
 ];
 

@@ -2,7 +2,7 @@
 
 import { ask, Problem } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { overlaps } from '../../standing.js';
+import { isReported, overlaps } from '../../standing.js';
 import {
   formatClock,
   daysUntil,
@@ -169,8 +169,10 @@ function availableActions(group) {
         ? { text: say('mine.on-plan'), act: () => showOnPlan(reservation) }
         : { text: say('change.act'), isPlain: true, act: () => beginChange(reservation) };
     const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => cancelOrCheckOut(series) };
+    const seat = page.live?.seats.get(reservation.seat_id);
+    const isExcused = reservation.interrupted || (seat && isReported(seat, parseTime(reservation.start_time)));
     const countsAsNoShow =
-      hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation) && !reservation.interrupted;
+      hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation) && !isExcused;
     return [
       ...(canCheckIn && !isAutomatic && !isPending(reservation) ? [checkIn] : []),
       ...(hasBegun ? [] : [edit]),
@@ -218,18 +220,28 @@ function reportActions(group) {
       ];
 }
 
+/** @param {Reservation} reservation */
+const willCarryCheckInOver = (reservation) =>
+  !timesOf(reservation).hasBegun && page.overview?.carried_check_in_ids?.includes(reservation.id);
+
 /**
  * Whether the user can check in now, and loses the seat unless they do.
  * @param {Reservation} reservation
  */
 export const isCheckInDue = (reservation) =>
-  Boolean(reservation.check_in_deadline) && timesOf(reservation).canCheckIn && !isPending(reservation);
+  Boolean(reservation.check_in_deadline)
+  && timesOf(reservation).canCheckIn
+  && !isPending(reservation)
+  && !willCarryCheckInOver(reservation);
 
 /** @param {Reservation} reservation */
 function status(reservation) {
   const { start, end, canCheckIn } = timesOf(reservation);
   if (reservation.status === 'CONFIRMED' && !reservation.check_in_deadline) {
     return say('mine.no-check-in');
+  }
+  if (willCarryCheckInOver(reservation)) {
+    return say('mine.check-in-carries-over');
   }
   const checkInBy = parseTime(reservation.check_in_deadline);
   const textValues = {

@@ -2,6 +2,7 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { hasOffer } from '../../standing.js';
 import { noticeText } from '../../notices.js';
 import { formatClock, formatDatedPeriod, daysUntil, formatShortDay, parseTime } from '../../times.js';
 import { say } from '../../words.js';
@@ -105,11 +106,11 @@ function allStaysView() {
         )}</section>`
           : nothing
       }
-      ${waitlistCards(page.waiting.filter((each) => each.held))}
+      ${waitlistCards(page.waiting.filter(hasOffer))}
       ${reservationCards(page.mine.filter(isToday))}
       ${invitationCards}
       ${reservationCards(page.mine.filter((each) => !isToday(each)))}
-      ${waitlistCards(page.waiting.filter((each) => !each.held))}
+      ${waitlistCards(page.waiting.filter((each) => !hasOffer(each)))}
       ${drawEntryCards}
       ${
         page.mine.length || page.waiting.length || invitationCards.length || drawEntryCards.length

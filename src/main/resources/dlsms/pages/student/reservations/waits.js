@@ -1,13 +1,14 @@
 /** Cards for the user's waitlist entries. */
 
-import { html } from '../../lib/lit-html.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { alreadyFreeSeat, nextClosing, offeredSeatId } from '../../standing.js';
 import { formatDeadline, formatEnd, formatTimeLeft, libraryNow, formatPeriod, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { reserve, leaveWaitlist } from '../act.js';
 import { disabledOfflineNote } from './card.js';
-import { rulesAt } from '../data.js';
+import { rulesAt, showSeatOnPlan } from '../data.js';
 import { enablePushButton } from '../messages/phone.js';
-import { seatTextValues, page, locationText } from '../page.js';
+import { goToTab, seatTextValues, page, locationText } from '../page.js';
 import { refusalSlot } from '../refusal.js';
 import { asksForPeople, peopleForm } from './party.js';
 import { notBeforeNow, requestedPeriod } from './wish.js';
@@ -15,7 +16,40 @@ import { notBeforeNow, requestedPeriod } from './wish.js';
 /** @typedef {import('../page.js').WaitlistEntry} WaitlistEntry */
 
 export const waitlistCards = (entries = page.waiting) =>
-  entries.map((each) => (each.held ? offerCard(each) : waitingCard(each)));
+  entries.map((each) => (offeredSeatId(each) ? offerCard(each) : [freeSeatCard(each), waitingCard(each)]));
+
+/** A seat that is free for less than this is not worth showing. */
+const usefulMinutesMin = 15;
+
+/**
+ * Points out a seat of the selected branch for which the user need not wait.
+ * @param {WaitlistEntry} entry
+ */
+function freeSeatCard(entry) {
+  if (page.cachedAt || !page.live || page.live.mayBeStale()) {
+    return nothing;
+  }
+  const from = notBeforeNow(entry.desired_time ? parseTime(entry.desired_time) : undefined);
+  const until = new Date(+from + Math.max(usefulMinutesMin, rulesAt(entry).minutes_min ?? 0) * 60_000);
+  const seat = alreadyFreeSeat(entry, [...page.live.seats.values()], {
+    from,
+    until,
+    closing: nextClosing(page.open, from),
+  });
+  if (!seat) {
+    return nothing;
+  }
+  const showSeat = () => {
+    goToTab('seats');
+    showSeatOnPlan({ ...seat, seat_id: seat.id, start_time: from.toISOString(), end_time: until.toISOString() });
+  };
+  return html`
+    <section class="card waits already-free">
+      <div class="grow"><h2>${say('waiting.already-free', seatTextValues(seat.id))}</h2>
+        ${locationLine({ ...entry, seat_id: seat.id })}</div>
+      <button class="main" @click=${showSeat}>${say('mine.on-plan')}</button>
+    </section>`;
+}
 
 /** @param {WaitlistEntry} entry */
 function waitingCard(entry) {
@@ -37,11 +71,11 @@ function waitingCard(entry) {
 }
 
 /**
- * Renders a waitlist offer, with buttons to accept or decline the held seat.
+ * Renders a waitlist offer, with buttons to accept or decline the seat.
  * @param {WaitlistEntry} entry
  */
 function offerCard(entry) {
-  const id = entry.offered_seat_id ?? 0;
+  const id = offeredSeatId(entry);
   const { from, until } = requestedTime(entry);
   const offered = entry.offered_end_time
     ? { from: notBeforeNow(parseTime(entry.offered_start_time)), until: parseTime(entry.offered_end_time) }
@@ -49,7 +83,9 @@ function offerCard(entry) {
   const seat = seatTextValues(id);
   const room = page.live?.seats.get(id);
   const rules = rulesAt(room ?? entry);
-  const answerBy = parseTime(entry.offer_end_time);
+  const answerBy = entry.offer_end_time;
+  const deadlineText =
+    answerBy && say('waiting.answer-by', { time: formatDeadline(answerBy), left: formatTimeLeft(parseTime(answerBy)) });
   return html`
     <section class="card offer urgent" aria-label=${say('waiting.offer-title', seat)}>
       <div class="grow"><h2>${
@@ -58,10 +94,7 @@ function offerCard(entry) {
           : say('waiting.offer', { ...seat, time: formatEnd(offered.until) })
       }</h2>
         ${locationLine(entry)}
-        <small>${say('waiting.answer-by', {
-          time: formatDeadline(entry.offer_end_time),
-          left: formatTimeLeft(answerBy),
-        })}</small></div>
+        <small>${deadlineText} ${entry.held ? nothing : say('waiting.not-held')}</small></div>
       ${
         seat.context || asksForPeople(room, rules)
           ? peopleForm({ seat: room, rules }, say('waiting.take', seat), (people) =>
@@ -77,8 +110,9 @@ function offerCard(entry) {
 }
 
 /** @param {WaitlistEntry} entry */
-function locationLine({ branch, area, offered_seat_id: offeredSeatId, seat_id: requestedSeatId }) {
-  const seat = page.live?.seats.get(offeredSeatId || requestedSeatId);
+function locationLine(entry) {
+  const { branch, area } = entry;
+  const seat = page.live?.seats.get(offeredSeatId(entry) || entry.seat_id);
   const place = { branch: branch || seat?.branch, area: area || seat?.area };
   const isInView = place.branch === page.branch && place.area === page.area;
   return html`<p class="where ${isInView ? 'detail' : ''}">${locationText(place)}</p>`;
@@ -90,14 +124,16 @@ function locationLine({ branch, area, offered_seat_id: offeredSeatId, seat_id: r
  * @param {WaitlistEntry} entry
  */
 function requestedTime(entry) {
-  const from = notBeforeNow(entry.desired_time ? parseTime(entry.desired_time) : undefined);
+  const start = entry.desired_time ?? entry.offered_start_time;
+  const from = notBeforeNow(start ? parseTime(start) : undefined);
   if (entry.desired_end_time) {
     return { from, until: parseTime(entry.desired_end_time) };
   }
   const wish = requestedPeriod();
   const until = new Date(from.getTime() + wish.until.getTime() - wish.from.getTime());
-  const heldPeriod = page.live?.seats
-    .get(entry.offered_seat_id ?? 0)
-    ?.taken?.find((each) => each.offered && parseTime(each.start_time) < until && parseTime(each.end_time) > from);
-  return { from, until: heldPeriod && parseTime(heldPeriod.end_time) < until ? parseTime(heldPeriod.end_time) : until };
+  // The offered time ends with the period that is held for the user, or else where somebody else's begins.
+  const limits = (page.live?.seats.get(offeredSeatId(entry))?.taken ?? [])
+    .map((each) => +parseTime(entry.held && each.offered ? each.end_time : each.start_time))
+    .filter((limit) => limit > +from);
+  return { from, until: new Date(Math.min(+until, ...limits)) };
 }

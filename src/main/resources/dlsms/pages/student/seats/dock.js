@@ -1,7 +1,7 @@
 /** The bar below the plan. It holds only the user's next action, and grows into a sheet for a seat or the time. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { overlaps } from '../../standing.js';
+import { hasPressingOffer, overlaps } from '../../standing.js';
 import { formatPeriod, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { entryCardFor } from '../daily-draw/entries.js';
@@ -60,7 +60,7 @@ export function dock(wish, area, reserveControls) {
  */
 function ownCard(wish, area) {
   const reportedStay = page.mine.find((each) => each.reported_empty);
-  const offer = page.waiting.find((each) => each.held);
+  const offer = page.waiting.find((each) => hasPressingOffer(each, wish));
   const stay =
     page.mine.find((each) => isCheckInDue(each) && !isPlanningAhead())
     ?? page.mine.find((each) => overlaps(each, wish.from, wish.until));
@@ -68,7 +68,7 @@ function ownCard(wish, area) {
   if (reportedStay) {
     return reservationCard(reportedStay);
   }
-  if (offer) {
+  if (offer && (offer.offer_end_time || !stay || !isCheckInDue(stay))) {
     return waitlistCards([offer]);
   }
   if (requestedSeatCount(area.map(({ seat }) => seat)) > 1) {

@@ -2,7 +2,15 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { positionSeats, planView } from '../../room.js';
-import { isReported, isRoom, seatLabel, nextOpening, overlaps, availability } from '../../standing.js';
+import {
+  hasPressingOffer,
+  isReported,
+  isRoom,
+  seatLabel,
+  nextOpening,
+  overlaps,
+  availability,
+} from '../../standing.js';
 import { formatClock, formatDay } from '../../times.js';
 import { loading } from '../../view-state.js';
 import { sayCount, say } from '../../words.js';
@@ -111,7 +119,7 @@ const hasOverlappingReservation = (wish) => otherReservations().some((each) => o
 /** @param {Wish} wish */
 const hasSeatOfferOrDrawEntry = (wish) =>
   hasOverlappingReservation(wish)
-  || page.waiting.some((each) => each.held)
+  || page.waiting.some((each) => hasPressingOffer(each, wish))
   || Boolean(page.start && drawEntryOn(openingDay(wish.from)));
 
 /**

@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.rules.Campus;
+import dlsms.core.rules.Library;
 import dlsms.feature.messages.SampleLoanMessages;
 import dlsms.feature.messages.SampleMessages;
 import dlsms.feature.messages.mail.CalendarUpdate;
@@ -51,6 +56,22 @@ class MessageTextTest {
         Files.writeString(MADE, made);
 
         assertThat(PAGE).hasContent(made);
+    }
+
+    @Test
+    void cancellationAsksForANewReservationOnlyIfTheStayNoLongerCounts() {
+        for (String reason : List.of("", "Exam")) {
+            var campus = new Campus();
+            Reservation stay = Campus.accepted(campus.ann.sitsDown(Campus.DESK, campus.at("12:00")));
+            campus.waitsUntil("09:00");
+            Reservation cancelled = Campus.accepted(
+                    campus.library.does(Library.STAFF.withReason(reason), new LibraryCommand.Cancel(stay.id())));
+            var notice = PersonalNotice.of(
+                    new NoticeId(1, 1), stay.user(), PersonalNotice.Kind.CANCELLED, campus.library.now(), cancelled);
+
+            assertThat(MessageText.of(SampleMessages.of(notice, "en", SampleMessages.PLACE)).advice())
+                    .contains(reason.isEmpty() ? "still counts" : "make a new reservation");
+        }
     }
 
     @Test
