@@ -165,13 +165,19 @@ public final class PersonalNotices {
                         Optional.empty(),
                         cause == Cause.DRAW_SKIPPED ? nextPeriodStart(entry, drawEntry, id) : Optional.empty(),
                         Optional.empty(),
-                        cause == Cause.DRAW_STOPPED ? "" : entry.actor().reason(),
+                        cause == Cause.DRAW_STOPPED || hasInternalReason(entry) ? "" : entry.actor().reason(),
                         Optional.of(drawEntry.criteria().slot()),
                         Optional.empty(),
                         drawEntry.area().branch(),
                         Optional.empty()));
             default -> Optional.empty();
         };
+    }
+
+    /** Returns whether the entry changes booking rules. Staff write the reason for that as a note for the audit log. */
+    private static boolean hasInternalReason(OutboxEntry entry) {
+        return entry.events().getFirst() instanceof LibraryEvent.Changed first
+                && first.cause() == Cause.BOOKING_RULES_SET;
     }
 
     /**

@@ -10,6 +10,7 @@ import dlsms.core.model.LocalPeriod;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +45,8 @@ import java.util.function.Consumer;
  * 4 on. Like a reservation in {@link Displacement}, each entry is shortened to the part that is still open, and its
  * user is notified.
  *
- * <p>From level 5 on, users are also notified when a change of rules {@linkplain DrawExclusions excludes} their draw
- * entry or admits it again.
+ * <p>From level 5 on, users are also notified when a change of rules or of their group
+ * {@linkplain DrawExclusions excludes} their draw entry or admits it again.
  */
 public final class DisplacedRequests {
 
@@ -97,7 +99,11 @@ public final class DisplacedRequests {
                 if (changed.record() instanceof OpeningHours hours && changed.cause() == Cause.OPENING_HOURS_SET) {
                     calendars = changed.after().isPresent() ? calendars.with(hours) : calendars.without(hours.number());
                 } else if (changed.record() instanceof BookingRules rules) {
-                    recordExclusionsIn(new Scope(rules.scope().branch(), ""));
+                    recordExclusions(context.state().draws().entries(), new Scope(rules.scope().branch(), ""));
+                } else if (changed.record() instanceof User user
+                        && changed.before().orElse(user) instanceof User before
+                        && !before.details().group().equals(user.details().group())) {
+                    recordExclusions(context.state().draws().entriesOf(user.id()), Scope.ALL);
                 } else if (changed.record() instanceof Seat seat
                         && changed.before().orElse(seat) instanceof Seat before
                         && UnsatisfiableWaitlistEntries.mayAffectAvailability(before, seat)) {
@@ -119,8 +125,8 @@ public final class DisplacedRequests {
         }
     }
 
-    private void recordExclusionsIn(Scope place) {
-        context.state().draws().entries().stream()
+    private void recordExclusions(Collection<DrawEntry> entries, Scope place) {
+        entries.stream()
                 .filter(entry -> entry.isActive() && place.encloses(entry.area()))
                 .forEach(entry -> oldExclusions.put(entry.number(), isExcluded(entry)));
     }

@@ -68,6 +68,26 @@ class ChangeNoticesTest {
     }
 
     @Test
+    void changeOfGroupExcludesAndAdmitsAnEntry() {
+        entersDraw();
+        setInMain("groups_excluded: 'guest'");
+
+        ann.joins("guest");
+        assertThat(campus.causes()).endsWith(Cause.DRAW_SKIPPED);
+        ann.joins("law");
+        assertThat(campus.causes()).endsWith(Cause.DRAW_CHANGED);
+    }
+
+    @Test
+    void noteOnAChangeOfRulesIsNotShownToEntrants() {
+        entersDraw();
+
+        assertThat(noticesOf(RuleFiles.commands("{branch: 'Main', minutes_max: 60}").getFirst()))
+                .extracting(PersonalNotice::reason)
+                .containsExactly("");
+    }
+
+    @Test
     void closureDoesNotSayThatAnExcludedEntryTakesPart() {
         campus.sets(DRAW);
         ann.entersDraw(tuesday, anyIn("Doctoral"));
@@ -173,6 +193,6 @@ class ChangeNoticesTest {
         assertThat(library.does(command)).isNotInstanceOf(Outcome.Rejected.class);
         List<LibraryEvent> events = List.copyOf(library.events.subList(before, library.events.size()));
         return PersonalNotices.of(
-                new OutboxEntry(new LogPosition(1, 1), library.now(), Library.STAFF, events), Optional.empty());
+                new OutboxEntry(new LogPosition(1, 1), library.now(), Library.STAFF.withReason("Note"), events), Optional.empty());
     }
 }
