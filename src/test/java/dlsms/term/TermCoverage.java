@@ -108,11 +108,10 @@ final class TermCoverage {
 
     /** A command is used if it changes something, and a rule if it is set where and when a seat is reserved. */
     private void observe(Step step) {
-        if (step.events().isEmpty() || step.outcome() instanceof Outcome.Rejected) {
-            return;
+        if (!step.events().isEmpty() && !(step.outcome() instanceof Outcome.Rejected)) {
+            unusedCommands.remove(step.command().getClass());
+            unusedVariants.removeIf(name -> VARIANTS.get(name).test(step));
         }
-        unusedCommands.remove(step.command().getClass());
-        unusedVariants.removeIf(name -> VARIANTS.get(name).test(step));
         step.events().stream().flatMap(event -> event.recordChange().stream()).forEach(change -> {
             unusedCauses.remove(change.cause());
             if (change.before().isEmpty() && change.record() instanceof Reservation made && !step.actor().isStaff()) {

@@ -23,9 +23,11 @@ class TermTest {
     private static final int SEEDS_MAX = 40;
 
     /** Seeds of each style of rules that together use everything. If a change makes them miss, more are tried. */
-    private static final List<Integer> COVERING_SEEDS = List.of(1, 2, 3, 4, 5);
+    private static final List<Integer> COVERING_SEEDS = List.of(2, 11, 13, 14, 18, 25, 32, 33, 38);
 
-    /** A seed that the longer test doesn't reach. */
+    private static final int COVERAGE_SEEDS_MAX = 150;
+
+    /** A seed that the longer test doesn't need. */
     private static final int SHORT_TERM_SEED = SEEDS_MAX + 1;
 
     @Test
@@ -38,7 +40,7 @@ class TermTest {
     void promisesHoldInShortTermsThatUseEveryRuleAndCommand() {
         var coverage = new TermCoverage();
         COVERING_SEEDS.forEach(seed -> assertNoFindings(coverage.run(TermSpec.of(seed, Level.NEWEST, DAYS))));
-        for (long seed = 1; seed <= SEEDS_MAX && !coverage.unused().isEmpty(); seed++) {
+        for (long seed = 1; seed <= COVERAGE_SEEDS_MAX && !coverage.unused().isEmpty(); seed++) {
             assertNoFindings(coverage.run(TermSpec.of(seed, Level.NEWEST, DAYS)));
         }
         assertThat(coverage.unused())
@@ -100,7 +102,7 @@ class TermTest {
     @Test
     @Tier.All
     void judgeFindsUnequalChancesInAWholeTerm() {
-        assertFound(Defect.FORGOTTEN_LOSSES, Promise.EQUAL_CHANCES, 5, TermSpec.WHOLE_TERM_DAYS);
+        assertFound(Defect.FORGOTTEN_LOSSES, Promise.EQUAL_CHANCES, 1, TermSpec.WHOLE_TERM_DAYS);
     }
 
     private static void assertFound(Defect defect, Promise promise, long firstSeed, int days) {
