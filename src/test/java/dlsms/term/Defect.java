@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Faults that tests plant in the rules, one for each promise, to show that the judge finds them. */
+/** Faults that tests plant in the rules, at least one for each promise, to show that the judge finds them. */
 public enum Defect {
     NONE,
     /** Gates report entries, but check nobody in. */
@@ -34,6 +34,8 @@ public enum Defect {
     INTERRUPTED_STAYS_COUNT,
     /** Extensions are decided as if staff had asked. */
     UNCHECKED_EXTENSIONS,
+    /** Requests for any seat are decided as if staff had asked. */
+    UNCHECKED_REQUESTS,
     /** A request for any seat ignores the required features. */
     IGNORED_NEEDS,
     /** A request for any seat joins the waitlist although a seat is free. */
@@ -66,6 +68,10 @@ public enum Defect {
                                     : changed);
                 case UNCHECKED_EXTENSIONS ->
                     command instanceof LibraryCommand.ChangeEnd
+                            ? rules.decide(state, Library.STAFF, now, command)
+                            : right;
+                case UNCHECKED_REQUESTS ->
+                    command instanceof LibraryCommand.ReserveAny
                             ? rules.decide(state, Library.STAFF, now, command)
                             : right;
                 case IGNORED_NEEDS ->

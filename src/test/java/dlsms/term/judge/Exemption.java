@@ -18,7 +18,7 @@ public enum Exemption {
     WINNER_MAY_NOT_WAIT(2, "the lost time is closed, too short, or against the rules or the winner's limits"),
     OFFER_IGNORED(2, "the user let the deadline of an offer pass"),
     NOTIFIED_BY_STAFF(2, "staff notified the user by hand, which answers the entry"),
-    ORIGINAL_API(2, "an entry of the original system's API gets one notification, and nobody is told after it"),
+    ORIGINAL_API(2, "an entry of the original system's API is spent by one notification, which names no time"),
     ENTRIES_MERGED(2, "the user has another entry with the same request"),
 
     GIVEN_BY_STAFF(3, "staff or an import gave the time, or the user is exempt as desk staff"),
@@ -41,6 +41,7 @@ public enum Exemption {
     SMALL_SEAT_BY_STAFF(4, "the replacement is as large as the seat that staff had chosen"),
 
     OFFERED_TO_ANOTHER(5, "another user has time to answer an offer of the seat"),
+    LAST_NOTIFICATION(5, "the seat went to an entry of the original system's API, after which nobody is told"),
     SEAT_REPORTED(5, "the seat has an open report"),
     MAY_NOT_RESERVE(5, "the rules refuse the user this seat; a quota's refusal is checked against the judge's count"),
     HAS_ANOTHER_OFFER(5, "the user's other offers count towards their limits"),
@@ -61,7 +62,7 @@ public enum Exemption {
     ALREADY_IMPOSSIBLE(7, "the user couldn't have made the entry before this change either"),
     DAY_HAS_ENTRY(7, "a repeating entry skips a day for which the user has another"),
     NEW_TIME_ZONE(7, "a new time zone moved the local time of a repeating entry"),
-    OUTAGE(7, "an outage delayed the draw"),
+    OUTAGE(7, "the draw ran late, after an outage or because staff moved its time into the past"),
 
     IMPORTED(8, "imports send no messages");
 

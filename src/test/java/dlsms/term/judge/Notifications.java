@@ -30,6 +30,9 @@ final class Notifications {
     private final List<Notification> withoutOffer = new ArrayList<>();
     private final List<Notification> latest = new ArrayList<>();
 
+    /** When each seat was last announced to an entry of the original API. Such a notification names no time. */
+    private final Map<SeatId, Instant> originalNotifications = new HashMap<>();
+
     /** @param isRuled whether a rule says how long the offer lasts */
     record Notification(WaitlistEntry entry, SeatId seat, Slot slot, Instant time, boolean isRuled) {}
 
@@ -42,18 +45,24 @@ final class Notifications {
         withoutOffer.removeIf(each -> !endOfTurn(each).isAfter(step.time()));
         for (LibraryEvent event : step.events()) {
             if (event instanceof LibraryEvent.WaiterNotified told && !(step.command() instanceof LibraryCommand.Notify)) {
-                WaitlistEntry entry = told.entry();
-                Slot slot = step.remainder(
-                        entry.offer().map(Offer::slot).or(entry::requestedPeriod).orElseGet(() -> freedTime(step, told.seat())));
-                BookingRules settings = observations.settings(entry.user(), told.seat(), slot.start());
-                boolean isRuled = settings.isEnabled(BookingRule.HOLD_MINUTES) || settings.has(BookingRule.OFFER_MINUTES);
-                var notification = new Notification(entry, told.seat(), slot, step.time(), isRuled);
-                latest.add(notification);
-                byEntry.put(entry.id(), notification);
-                if (entry.offer().isEmpty()) {
-                    withoutOffer.add(notification);
-                }
+                record(step, told.entry(), told.seat());
             }
+        }
+    }
+
+    private void record(Step step, WaitlistEntry entry, SeatId seat) {
+        if (observations.excuses(Exemption.ORIGINAL_API, entry.offer().isEmpty() && !entry.getsStandingOffers())) {
+            originalNotifications.put(seat, step.time());
+            return;
+        }
+        Slot slot = step.remainder(entry.offer().map(Offer::slot).or(entry::requestedPeriod).orElseGet(() -> freedTime(step, seat)));
+        BookingRules settings = observations.settings(entry.user(), seat, slot.start());
+        boolean isRuled = settings.isEnabled(BookingRule.HOLD_MINUTES) || settings.has(BookingRule.OFFER_MINUTES);
+        var notification = new Notification(entry, seat, slot, step.time(), isRuled);
+        latest.add(notification);
+        byEntry.put(entry.id(), notification);
+        if (entry.offer().isEmpty()) {
+            withoutOffer.add(notification);
         }
     }
 
@@ -64,6 +73,11 @@ final class Notifications {
                 .map(Reservation::slot)
                 .findFirst()
                 .orElse(new Slot(step.time(), step.time().plus(DEFAULT_TURN)));
+    }
+
+    /** Returns whether the seat has just been announced to an entry of the original API. */
+    boolean wentToOriginalApi(SeatId seat) {
+        return observations.now().equals(originalNotifications.get(seat));
     }
 
     /** Returns the notifications of the step that is being judged. */

@@ -72,7 +72,7 @@ final class PositionCheck {
     private void checkTakenByAnother(Step step, Notifications.Notification told) {
         boolean isTaken = step.added(Reservation.class).stream()
                 .anyMatch(each -> each.seat().equals(told.seat()) && each.slot().overlaps(told.slot()));
-        if (isTaken && !observations.excuses(Exemption.ORIGINAL_API, !told.entry().getsStandingOffers()) && !observations.hasSeatDuring(told.entry().user(), told.slot())) {
+        if (isTaken && !observations.hasSeatDuring(told.entry().user(), told.slot())) {
             observations.state.waitlistEntry(told.entry().id())
                     .filter(Waiting::isSpent)
                     .ifPresent(entry -> report("an entry is spent although somebody else took the seat", entry));

@@ -49,7 +49,7 @@ final class TimelinessCheck {
     void check(Step step) {
         if (step.command() instanceof DrawCommand.ServeDraw) {
             step.changes(DrawEntry.class).forEach(change -> checkResult(step, change));
-            step.added(WaitlistEntry.class).forEach(this::checkLosersEntry);
+            step.added(WaitlistEntry.class).forEach(entry -> checkLosersEntry(step, entry));
         }
         for (Notifications.Notification told : observations.notifications.latest()) {
             if (told.slot().lengthMicros() <= 0 || !step.notifies(told.entry().user()) && !observations.isOvertaken(told)) {
@@ -76,10 +76,16 @@ final class TimelinessCheck {
         }
     }
 
-    private void checkLosersEntry(WaitlistEntry entry) {
+    private void checkLosersEntry(Step step, WaitlistEntry entry) {
         refusal(requestOf(entry))
-                .filter(why -> !NEW_ENTRIES_ONLY.contains(why))
+                .filter(why -> !NEW_ENTRIES_ONLY.contains(why) && !observations.excuses(Exemption.OUTAGE, isLate(step)))
                 .ifPresent(why -> report("a loser of the draw waits for what is refused: " + why, entry.user(), "entry " + entry.id()));
+    }
+
+    private boolean isLate(Step draw) {
+        return draw.changes(DrawEntry.class).stream()
+                .flatMap(change -> change.before().stream())
+                .anyMatch(entry -> observations.state.draws().dueTime(entry.area(), entry.day()).isBefore(draw.time()));
     }
 
     private Stream<Request> requests() {

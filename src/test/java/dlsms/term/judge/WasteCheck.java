@@ -61,7 +61,7 @@ final class WasteCheck {
         step.changes(Seat.class).forEach(this::checkSeat);
         entries.forEach(this::checkEntry);
         for (Notifications.Notification told : observations.notifications.latest()) {
-            if (!told.isRuled() && !observations.excuses(Exemption.ORIGINAL_API, !told.entry().getsStandingOffers())) {
+            if (!told.isRuled()) {
                 checkAt(observations.notifications.endOfTurn(told), () -> checkEndOfTurn(told));
             }
         }
@@ -180,6 +180,7 @@ final class WasteCheck {
                         Exemption.MAY_NOT_RESERVE,
                         observations.dryRun(entry.user(), Waiting.reserve(entry, seat, wanted)) instanceof Outcome.Rejected)
                 || observations.excuses(Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(entry.user()))
+                || observations.excuses(Exemption.LAST_NOTIFICATION, observations.notifications.wentToOriginalApi(seat))
                 || observations.isExemptFromRules(entry.user());
     }
 

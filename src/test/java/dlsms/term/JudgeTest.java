@@ -1,0 +1,67 @@
+package dlsms.term;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.value.Level;
+import dlsms.term.judge.Finding;
+import dlsms.tier.Tier;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Shows that the judge's single checks can fail, by running terms until each has found its fault. */
+@Tier.Release
+class JudgeTest {
+
+    private static final int DAYS = 14;
+    private static final int SEEDS_MAX = 100;
+
+    @Test
+    void findsTheFaultsOfLevelFour() {
+        assertFinds(
+                Level.FOUR,
+                Defect.NONE,
+                List.of(
+                        "a seat is lost before its check-in deadline",
+                        "a penalty for cancelling at a reported seat",
+                        "a penalty for a no-show that did not happen",
+                        "a stay that was taken away counts towards day_reservations_max",
+                        "an entry is spent although somebody else took the seat",
+                        "a winner whose seat is taken away must queue behind the losers",
+                        "week_minutes_max refuses what it allows",
+                        "an accepted offer gives less than was offered",
+                        "a reserved desk stops being accessible without a word",
+                        "a seat that is free 15 minutes after a notification is not offered",
+                        "a seat whose closure or report has ended is not offered",
+                        "SetBookingRules makes a draw entry impossible without a word"));
+    }
+
+    @Test
+    void findsLimitsThatAreNotEnforced() {
+        List<String> summaries = List.of(
+                "too many open reservations",
+                "too many seats at a time",
+                "two stays without the gap between them",
+                "a seat during a suspension or a block",
+                "more than day_minutes_max allows",
+                "more than day_reservations_max allows",
+                "more than week_minutes_max allows",
+                "more than week_reservations_max allows",
+                "more than month_reservations_max allows",
+                "more than term_minutes_max allows");
+
+        assertFinds(Level.NEWEST, Defect.UNCHECKED_REQUESTS, summaries);
+    }
+
+    private static void assertFinds(Level level, Defect defect, List<String> summaries) {
+        var missing = new ArrayList<>(summaries);
+        for (long seed = 1; seed <= SEEDS_MAX && !missing.isEmpty(); seed++) {
+            for (Finding finding : SimulatedTerm.run(TermSpec.of(seed, level, DAYS).with(defect)).judge.findings()) {
+                if (missing.remove(finding.summary())) {
+                    System.out.println("seed " + seed + ": " + finding.kind());
+                }
+            }
+        }
+        assertThat(missing).isEmpty();
+    }
+}
