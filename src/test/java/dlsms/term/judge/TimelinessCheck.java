@@ -3,6 +3,7 @@ package dlsms.term.judge;
 import dlsms.core.model.Cause;
 import dlsms.core.model.DrawEntry;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.DrawCommand;
@@ -78,6 +79,7 @@ final class TimelinessCheck {
 
     private void checkLosersEntry(Step step, WaitlistEntry entry) {
         refusal(requestOf(entry))
+                .filter(why -> !step.notifies(entry.user(), PersonalNotice.Kind.CLOSED_THEN))
                 .filter(why -> !NEW_ENTRIES_ONLY.contains(why) && !observations.excuses(Exemption.OUTAGE, isLate(step)))
                 .ifPresent(why -> report("a loser of the draw waits for what is refused: " + why, entry.user(), "entry " + entry.id()));
     }
