@@ -3,6 +3,8 @@ package dlsms.release;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.Offer;
 import dlsms.core.model.AccountFlag;
 import dlsms.core.model.Allocation;
 import dlsms.core.model.Application;
@@ -119,6 +121,7 @@ class StoredNamesTest {
         assertThat(reached).contains(LoanKey.State.class, Refusal.class);
         reached.removeAll(BY_NAME.values());
         reached.removeAll(BY_ORDINAL.values());
+reached.removeAll(List.of(WaitlistEntry.Kind.class, Offer.Kind.class)); // stored as flags
         assertThat(reached).isEmpty();
     }
 

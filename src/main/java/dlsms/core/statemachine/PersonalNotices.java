@@ -165,7 +165,7 @@ public final class PersonalNotices {
                         Optional.empty(),
                         cause == Cause.DRAW_SKIPPED ? nextPeriodStart(entry, drawEntry, id) : Optional.empty(),
                         Optional.empty(),
-                        cause == Cause.DRAW_STOPPED || hasInternalReason(entry) ? "" : entry.actor().reason(),
+                        cause == Cause.DRAW_STOPPED ? "" : publicReason(entry),
                         Optional.of(drawEntry.criteria().slot()),
                         Optional.empty(),
                         drawEntry.area().branch(),
@@ -174,10 +174,20 @@ public final class PersonalNotices {
         };
     }
 
-    /** Returns whether the entry changes booking rules. Staff write the reason for that as a note for the audit log. */
-    private static boolean hasInternalReason(OutboxEntry entry) {
-        return entry.events().getFirst() instanceof LibraryEvent.Changed first
-                && first.cause() == Cause.BOOKING_RULES_SET;
+    /**
+     * Returns the reason to show to a user whose request a log entry affects indirectly. The reason for new rules is a
+     * note for the audit log, and the reason for a reservation is meant for its own user.
+     */
+    private static String publicReason(OutboxEntry entry) {
+        boolean isPrivate = entry.events().getFirst() instanceof LibraryEvent.Changed first
+                && (first.cause() == Cause.BOOKING_RULES_SET
+                        || first.record() instanceof Reservation && entry.events().stream().noneMatch(PersonalNotices::changesPlace));
+        return isPrivate ? "" : entry.actor().reason();
+    }
+
+    private static boolean changesPlace(LibraryEvent event) {
+        return event instanceof LibraryEvent.Changed changed
+                && (changed.cause() == Cause.SEAT_CHANGED || changed.cause() == Cause.OPENING_HOURS_SET);
     }
 
     /**
@@ -423,10 +433,7 @@ public final class PersonalNotices {
                         PersonalNotice.Kind.WAITS_ON,
                         entry.stamp(),
                         Optional.empty(),
-                        Optional.of(offer.seat()),
-                        Optional.empty(),
-                        Optional.empty(),
-                        entry.actor().reason(),
+                        Optional.of(offer.seat()), Optional.empty(), Optional.empty(), publicReason(entry),
                         Optional.empty(),
                         Optional.empty()));
     }
@@ -473,9 +480,7 @@ public final class PersonalNotices {
                 Optional.empty(),
                 waitlistEntry.seat(),
                 Optional.empty(),
-                Optional.empty(),
-                entry.actor().reason(),
-                waitlistEntry
+                Optional.empty(), publicReason(entry), waitlistEntry
                         .desired()
                         .map(from -> new Slot(from, waitlistEntry.end().orElse(from))),
                 Optional.empty());

@@ -2,6 +2,7 @@ package dlsms.feature.privacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.Offer;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dlsms.core.hours.ZoneOffsets;
@@ -99,7 +100,7 @@ class PersonalDataTest {
             List.of(AccountFlag.values()),
             "PersonalNotice.kind",
             PersonalNotice.Kind.CANCELLED,
-            "EmptyReport.isOpen",
+            "Offer.kind", Offer.Kind.HELD, "EmptyReport.isOpen",
             false,
             "LoanUpdate.step",
             LoanUpdate.Step.PLACE_LOST,

@@ -50,6 +50,8 @@ public enum Exemption {
     ALREADY_FREE(5, "the user began to wait without a period while the page showed a free seat"),
     ENDED_ON_TIME(5, "the user waits without a period, and the reservation ended on time"),
 
+    LOAN_OVER(5, "the seat was lent until now; the manual says that it is not offered"),
+
     NARROW_ENTRY(6, "the entry didn't accept every seat of the branch, so it has no equal"),
     LIMITED_ENTRANT(6, "the entrant's own limits excluded a free seat"),
     NOTHING_TO_WIN(6, "no seat that the entrant could use was drawn"),

@@ -46,7 +46,7 @@ final class Waiting {
     }
 
     static PartyRequest party(WaitlistEntry entry) {
-        return new PartyRequest(entry.requirements().map(SeatRequirements::people).orElse(1), List.of());
+        return new PartyRequest(entry.people(), List.of());
     }
 
     static LibraryCommand.Reserve reserve(WaitlistEntry entry, SeatId seat, Slot slot) {

@@ -181,7 +181,7 @@ final class WasteCheck {
                         observations.dryRun(entry.user(), Waiting.reserve(entry, seat, wanted)) instanceof Outcome.Rejected)
                 || observations.excuses(Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(entry.user()))
                 || observations.excuses(Exemption.LAST_NOTIFICATION, observations.notifications.wentToOriginalApi(seat))
-                || observations.isExemptFromRules(entry.user());
+                || observations.excuses(Exemption.LOAN_OVER, vacancy.occasion() == Occasion.END_OF_LOAN) || observations.isExemptFromRules(entry.user());
     }
 
     private boolean isExcusedWithoutPeriod(WaitlistEntry entry, Vacancy vacancy) {

@@ -372,7 +372,7 @@ public enum Behaviour {
     QUOTAS_COUNT_OWN_WEEKDAYS(Level.FIVE),
     /** A user is notified at once if a change of the rules makes their draw entry impossible. */
     DRAW_ENTRIES_FOLLOW_RULES(Level.FIVE),
-    /** A waiting user is also notified if a new quota or a change of their group makes their entry impossible. */
+    /** A waiting user is also notified if a quota, their group or a cut in the draw makes their entry impossible. */
     WAITLIST_FOLLOWS_RULES(Level.FIVE),
     /** A user is notified if their reserved desk is no longer accessible. */
     LOST_ACCESSIBILITY_NOTICES(Level.FIVE);

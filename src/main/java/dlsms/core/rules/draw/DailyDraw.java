@@ -1,5 +1,7 @@
 package dlsms.core.rules.draw;
 
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.rules.waitlist.UnsatisfiableWaitlistEntries;
 import dlsms.core.hours.Calendar;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.lot.SeededOrder;
@@ -261,7 +263,10 @@ public final class DailyDraw {
         } else {
             applyWithFollowUps.accept(decision, eventSink);
         }
-        setPriority(entry, priorityAfter(effectiveEntry, decision.outcome()));
+        if (decision.outcome() instanceof Outcome.WaitlistJoined(WaitlistEntry joined)) {
+state.waitlistEntry(joined.id()).flatMap(waiting -> UnsatisfiableWaitlistEntries.warnLoser(context, waiting)).ifPresent(eventSink);
+}
+setPriority(entry, priorityAfter(effectiveEntry, decision.outcome()));
         scheduleNextOccurrence(entry, effectiveEntry);
         OptionalInt won = choice.preference();
         totals = won.isPresent() ? totals.withWinner(won.getAsInt()) : totals.withLoser();

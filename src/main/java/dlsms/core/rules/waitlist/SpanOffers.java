@@ -287,10 +287,12 @@ public final class SpanOffers {
     /** Returns whether the rules and the user's limits allow the seat for the rest of the entry's period. */
     static boolean isEligible(RuleContext context, Seat seat, WaitlistEntry entry) {
         Slot remainder = context.remainingSlot(entry.requestedPeriod().orElseThrow());
+        return entry.accepts(seat) && mayWait(context, seat, entry) && OfferChecks.canAcceptOffer(context, seat, entry, remainder, new PartialDecision()); }
+
+    /** Returns whether the seat's rules allow the rest of the entry's period, ignoring the user's reservations. */
+    static boolean mayWait(RuleContext context, Seat seat, WaitlistEntry entry) {
+        Slot remainder = context.remainingSlot(entry.requestedPeriod().orElseThrow());
         var request = new SeatRequest(BookingPath.WAIT, entry.user(), remainder);
-        return entry.accepts(seat)
-                && Eligibility.checkRules(context.asUser(entry.user()), seat, request)
-                        .isEmpty()
-                && OfferChecks.canAcceptOffer(context, seat, entry, remainder, new PartialDecision());
+        return Eligibility.checkRules(context.asUser(entry.user()), seat, request).isEmpty();
     }
 }

@@ -57,7 +57,7 @@ boolean changesRules = changesRules(context, events);
                     tracker.entriesWithSeats.add(entry.id());
                 }
                 if (entry.isQueued() && cache.isSatisfiable(entry)) { tracker.satisfiableEntries.add(entry.id());
-if (changesRules && tracker.couldJoin(entry)) {
+if (changesRules && couldJoin(context, entry)) {
 tracker.joinableEntries.add(entry.id());
 }
                 }
@@ -77,10 +77,21 @@ tracker.joinableEntries.add(entry.id());
     }
 
     /** Returns whether the user could make this entry now. Unlike the cached check, this includes their quotas. */
-    private boolean couldJoin(WaitlistEntry entry) {
-        return entry.requestedPeriod()
-                .flatMap(span -> WaitlistRules.checkRequestedPeriod(context, entry, context.remainingSlot(span)))
-                .isEmpty();
+    private static boolean couldJoin(RuleContext context, WaitlistEntry entry) {
+        return entry.requestedPeriod().stream()
+                .filter(span -> span.end().isAfter(context.now()))
+                .allMatch(span -> context.state().seatIndex().firstOfEachArea(SpanOffers.seatNumbers(context.state(), entry))
+                        .anyMatch(seat -> SpanOffers.mayWait(context, seat, entry)));
+    }
+
+    /**
+     * Returns the event that warns a loser of the draw that their entry can get no offer. The draw accepts a period
+     * that a closure or an outage has cut, but the rules may not allow it for a reservation.
+     */
+    public static Optional<LibraryEvent> warnLoser(RuleContext context, WaitlistEntry entry) {
+        return context.has(Behaviour.WAITLIST_FOLLOWS_RULES) && !couldJoin(context, entry)
+                ? Optional.of(LibraryEvent.Changed.updated(Cause.WAIT_HOPELESS, entry, entry))
+                : Optional.empty();
     }
 
     private static boolean mayAffectAvailability(LibraryEvent event) {
@@ -127,7 +138,7 @@ tracker.joinableEntries.add(entry.id());
                     .ifPresent(entry -> {
                         if (!cache.hasMatchingSeat(entry)) {
                             events.add(LibraryEvent.Changed.removed(Cause.WAIT_HOPELESS, entry));
-                        } else if (satisfiableEntries.contains(id) && !cache.isSatisfiable(entry) || joinableEntries.contains(id) && !couldJoin(entry)) {
+                        } else if (satisfiableEntries.contains(id) && !cache.isSatisfiable(entry) || joinableEntries.contains(id) && !couldJoin(context, entry)) {
                             events.add(LibraryEvent.Changed.updated(Cause.WAIT_HOPELESS, entry, entry));
                         }
                     });

@@ -183,7 +183,7 @@ class DatedRulesTest {
     @EnumSource(BookingRule.class)
     void rulesFromFilesNeedTheLevelThatIntroducedThem(BookingRule rule) {
         String value = switch (rule.kind()) {
-            case NUMBER -> Integer.toString(rule.min());
+            case NUMBER -> Integer.toString(Math.max(1, rule.min()));
             case TIME_OF_DAY -> "'08:00'";
             case FLAG -> "false";
             case TEXT -> rule == BookingRule.PRESENCE ? "'none'" : "''";

@@ -66,6 +66,17 @@ class DisplacedWinnersTest {
     }
 
     @Test
+    void loserIsWarnedIfAClosureHasLeftAPeriodThatNoOfferCanGive() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', length_step_minutes: 120}");
+        List.of(campus.ann, campus.ben, campus.cem).forEach(each -> each.entersDraw(campus.from("2026-03-04 09:00", "17:00"), Campus.anyIn("")));
+        List.copyOf(library.state.seats()).forEach(seat -> campus.changes(seat.id(), SeatChanges.closed(campus.from("2026-03-04 16:00", "18:00"), "")));
+
+        campus.draws();
+
+        assertThat(campus.causes()).containsOnlyOnce(Cause.WAIT_HOPELESS);
+    }
+
+    @Test
     void winnerWhoCancelsDoesNotWait() {
         unlucky.cancels(reservationAt(DESK));
 
