@@ -3,8 +3,6 @@ package dlsms.release;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.model.WaitlistEntry;
-import dlsms.core.model.Offer;
 import dlsms.core.model.AccountFlag;
 import dlsms.core.model.Allocation;
 import dlsms.core.model.Application;
@@ -16,6 +14,7 @@ import dlsms.core.model.LoanKey;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.MessagePreferences;
+import dlsms.core.model.Offer;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.PlaceNameField;
@@ -29,6 +28,7 @@ import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.SeatQuantity;
 import dlsms.core.model.SeatText;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Figure;
 import dlsms.core.model.value.Level;
@@ -121,7 +121,7 @@ class StoredNamesTest {
         assertThat(reached).contains(LoanKey.State.class, Refusal.class);
         reached.removeAll(BY_NAME.values());
         reached.removeAll(BY_ORDINAL.values());
-reached.removeAll(List.of(WaitlistEntry.Kind.class, Offer.Kind.class)); // stored as flags
+        reached.removeAll(List.of(WaitlistEntry.Kind.class, Offer.Kind.class)); // stored as flags
         assertThat(reached).isEmpty();
     }
 

@@ -177,8 +177,10 @@ final class Attendance {
         if (dice.chance(agenda.isEmpty() ? 0.3 : 0.5) && person.friends().isEmpty()) {
             requests.walkIn(dice).ifPresent(free -> {
                 building.enter(person.id(), person.branch(), dice);
-                proofs.send(free.seat(), proof -> new LibraryCommand.SitDown(
-                        person.id(), free.seat(), free.slot().end(), proof));
+                proofs.send(
+                        free.seat(),
+                        proof -> new LibraryCommand.SitDown(
+                                person.id(), free.seat(), free.slot().end(), proof));
                 reportEmptySeat(dice);
             });
         } else if (building.branchOf(person.id()).isPresent() && dice.chance(70)) {
@@ -295,16 +297,15 @@ final class Attendance {
                         .isPresent();
         if (isSeated
                 && !due.isReportedEmpty()
-                && (due.id().equals(stayedSeatedFor) && !due.isAway() || due.isAway() && !announcedBreak && reliesOnGate)) {
+                && (due.id().equals(stayedSeatedFor) && !due.isAway()
+                        || due.isAway() && !announcedBreak && reliesOnGate)) {
             return;
         }
         if (!isSeated && building.hasDoor(due.seat()) && service.opensDoor(person, due.seat())) {
             announcedBreak = false;
         } else if (isAwaited
                 && !reliesOnGate
-                && (hasStarted(due)
-                        || due.isAway()
-                        || startsWithin(due, earlyCheckInTime(due)))) {
+                && (hasStarted(due) || due.isAway() || startsWithin(due, earlyCheckInTime(due)))) {
             announcedBreak &= !proofs.checkIn(due, dice);
         }
         announcedBreak &= due.isAway();
@@ -336,7 +337,8 @@ final class Attendance {
     }
 
     private void work(Reservation there, SeededRandom dice) {
-        long others = there.party().people() > 1 ? building.sittingAt(there.seat()).count() - 1 : 0;
+        long others =
+                there.party().people() > 1 ? building.sittingAt(there.seat()).count() - 1 : 0;
         if (!isHost(there)) {
             if (dice.chance(2) && building.reservationOf(there.user()).isPresent()) {
                 stepOut(there, dice.minutes(5, 60), dice);

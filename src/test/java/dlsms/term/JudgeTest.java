@@ -56,7 +56,10 @@ class JudgeTest {
     private static void assertFinds(Level level, Defect defect, List<String> summaries) {
         var missing = new ArrayList<>(summaries);
         for (long seed = 1; seed <= SEEDS_MAX && !missing.isEmpty(); seed++) {
-            for (Finding finding : SimulatedTerm.run(TermSpec.of(seed, level, DAYS).with(defect)).judge.findings()) {
+            for (Finding finding : SimulatedTerm.run(
+                            TermSpec.of(seed, level, DAYS).with(defect))
+                    .judge
+                    .findings()) {
                 if (missing.remove(finding.summary())) {
                     System.out.println("seed " + seed + ": " + finding.kind());
                 }

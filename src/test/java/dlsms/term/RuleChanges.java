@@ -39,7 +39,8 @@ final class RuleChanges {
     List<Participant> actions() {
         return List.of(
                 new RandomEvent("new rules", 0.15, this::replaceAll),
-                new RandomEvent("adjusted rules", term.layout.ruleStyle == RuleMix.Style.MIXED ? 1 : 0, this::adjustOne));
+                new RandomEvent(
+                        "adjusted rules", term.layout.ruleStyle == RuleMix.Style.MIXED ? 1 : 0, this::adjustOne));
     }
 
     void replaceAll(SeededRandom dice) {
@@ -55,7 +56,8 @@ final class RuleChanges {
     /** Sets or removes one rule of the whole library. */
     private void adjustOne(SeededRandom dice) {
         BookingRules old = state.rules().all().stream()
-                .filter(rules -> rules.scope().equals(Scope.ALL) && rules.terms().hasSameDays(RuleTerms.NONE))
+                .filter(rules ->
+                        rules.scope().equals(Scope.ALL) && rules.terms().hasSameDays(RuleTerms.NONE))
                 .findFirst()
                 .orElse(BookingRules.NONE);
         var values = new TreeMap<>(old.values());

@@ -68,7 +68,8 @@ final class RuleMix {
     }
 
     /** Returns the commands that set the rules. A library of an older level gets only the rules that it knows. */
-    static List<LibraryCommand.SetBookingRules> generate(SeededRandom dice, Level level, Layout layout, LocalDate today) {
+    static List<LibraryCommand.SetBookingRules> generate(
+            SeededRandom dice, Level level, Layout layout, LocalDate today) {
         return switch (layout.ruleStyle) {
             case NONE -> List.of();
             case PRESET ->

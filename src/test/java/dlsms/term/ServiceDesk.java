@@ -38,8 +38,12 @@ final class ServiceDesk {
                 new RandomEvent("approvals", 200, this::decideApproval),
                 new RandomEvent("reservations by staff", 10, this::reserve),
                 new RandomEvent("moves by staff", 10, this::move),
-                new RandomEvent("cancellations by staff", 4, dice -> cutShort(dice, one -> new LibraryCommand.Cancel(one.id()))),
-                new RandomEvent("check-outs by staff", 3, dice -> cutShort(dice, one -> new LibraryCommand.End(one.id()))),
+                new RandomEvent(
+                        "cancellations by staff",
+                        4,
+                        dice -> cutShort(dice, one -> new LibraryCommand.Cancel(one.id()))),
+                new RandomEvent(
+                        "check-outs by staff", 3, dice -> cutShort(dice, one -> new LibraryCommand.End(one.id()))),
                 new RandomEvent("shortenings by staff", 3, dice -> cutShort(dice, one -> shortening(one, dice))),
                 new RandomEvent("notifications by staff", 2, this::notifyWaiter),
                 new RandomEvent("removals from the waitlist", 1, this::removeWaiter),
@@ -50,7 +54,8 @@ final class ServiceDesk {
         state.parties()
                 .awaitingApproval()
                 .findFirst()
-                .ifPresent(room -> service.send(new PartyCommand.DecideApproval(room.id(), dice.chance(85), dice.chance(50))));
+                .ifPresent(room ->
+                        service.send(new PartyCommand.DecideApproval(room.id(), dice.chance(85), dice.chance(50))));
     }
 
     /** Staff may reserve any seat, even one that is offered to somebody. */
@@ -108,7 +113,14 @@ final class ServiceDesk {
 
     private void forgive(SeededRandom dice) {
         var forgiving = new UserChange(
-                Optional.empty(), Optional.empty(), new TreeMap<>(), new TreeMap<>(), true, Optional.empty(), Optional.empty(), false);
+                Optional.empty(),
+                Optional.empty(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                false);
         service.send(new LibraryCommand.ChangeUser(pages.anyPerson(dice), forgiving));
     }
 }

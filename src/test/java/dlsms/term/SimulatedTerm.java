@@ -86,7 +86,11 @@ final class SimulatedTerm implements GroundTruth {
     }
 
     List<Participant> participants() {
-        return Stream.of(people.values(), new Staff(this).actions(), new ServiceDesk(this).actions(), new RuleChanges(this).actions())
+        return Stream.of(
+                        people.values(),
+                        new Staff(this).actions(),
+                        new ServiceDesk(this).actions(),
+                        new RuleChanges(this).actions())
                 .flatMap(Collection::stream)
                 .filter(each -> !spec.excluded().contains(each.name()))
                 .toList();
@@ -142,7 +146,10 @@ final class SimulatedTerm implements GroundTruth {
         // The setting is missing for a moment while staff replace all rules, and some presets cover only one area.
         return !layout.limitsDeskStaff
                 || service.state().has(Behaviour.DESK_STAFF_LIMITS)
-                        && !service.state().rules().at(Scope.ALL, service.now()).isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF);
+                        && !service.state()
+                                .rules()
+                                .at(Scope.ALL, service.now())
+                                .isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF);
     }
 
     @Override

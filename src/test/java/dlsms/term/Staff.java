@@ -112,18 +112,24 @@ final class Staff {
                                 .findFirst()
                                 .ifPresent(user -> service.send(new LibraryCommand.ChangeUser(
                                         user.id(), UserChange.NONE.withBlocked(Optional.of(false)))))),
-                new RandomEvent("erasures", 0.05, dice -> service.send(new LibraryCommand.EraseUser(pages.anyPerson(dice)))),
+                new RandomEvent(
+                        "erasures", 0.05, dice -> service.send(new LibraryCommand.EraseUser(pages.anyPerson(dice)))),
                 new RandomEvent(
                         "broken seats",
                         3,
-                        dice -> term.building.obstruct(pages.anySeat(dice), SeatProblem.Kind.BROKEN, dice.minutes(120, 900))),
+                        dice -> term.building.obstruct(
+                                pages.anySeat(dice), SeatProblem.Kind.BROKEN, dice.minutes(120, 900))),
                 new RandomEvent(
                         "strangers",
                         15,
-                        dice -> term.building.obstruct(pages.anySeat(dice), SeatProblem.Kind.OCCUPIED, dice.minutes(20, 60))),
+                        dice -> term.building.obstruct(
+                                pages.anySeat(dice), SeatProblem.Kind.OCCUPIED, dice.minutes(20, 60))),
                 new RandomEvent("offline screens", 7, this::loseScreen),
-                new RandomEvent("repaired screens", 40, dice -> dice.anyOf(List.copyOf(state.places().areasWithScreensOffline()))
-                        .ifPresent(area -> service.send(new PresenceCommand.SeeScreen(area)))),
+                new RandomEvent(
+                        "repaired screens",
+                        40,
+                        dice -> dice.anyOf(List.copyOf(state.places().areasWithScreensOffline()))
+                                .ifPresent(area -> service.send(new PresenceCommand.SeeScreen(area)))),
                 new RandomEvent("offline gates", 5, dice -> term.building.disconnectGate(dice.minutes(10, 400), dice)),
                 new RandomEvent(
                         "outages",
@@ -166,7 +172,8 @@ final class Staff {
     private void setSpecialDay(SeededRandom dice) {
         List<OpenSpan> open =
                 dice.oneOf(List.of(List.of(), List.of(OpenSpan.of(480, 720)), List.of(OpenSpan.of(660, 1_200))));
-        var days = new TreeMap<>(Map.of(pages.today().plusDays(dice.between(0, 5)), new SpecialDay(open, "Staff meeting")));
+        var days = new TreeMap<>(
+                Map.of(pages.today().plusDays(dice.between(0, 5)), new SpecialDay(open, "Staff meeting")));
         service.send(new LibraryCommand.SetOpeningHours(
                 dice.chance(50) ? Scope.ALL : new Scope(Layout.MAIN, ""),
                 Optional.empty(),

@@ -138,7 +138,11 @@ final class Summary {
         }
         text.append("\nHow often the judge made an exception\n");
         exemptions.forEach((exemption, count) -> text.append(String.format(
-                Locale.ROOT, "%,11d  promise %d: %s%n", count, exemption.promise().number(), exemption.reason())));
+                Locale.ROOT,
+                "%,11d  promise %d: %s%n",
+                count,
+                exemption.promise().number(),
+                exemption.reason())));
         text.append("\nWhat went wrong\n")
                 .append(seedsByFinding.isEmpty() ? "  nothing: all eight promises held\n" : "");
         seedsByFinding.forEach((kind, seeds) ->

@@ -70,9 +70,11 @@ final class TermCoverage {
             "a preference for an area",
             step -> prefers(step, first -> !first.place().area().isEmpty()),
             "waiting without a period",
-            step -> step.command() instanceof LibraryCommand.JoinWaitlist join && join.end().isEmpty(),
+            step -> step.command() instanceof LibraryCommand.JoinWaitlist join
+                    && join.end().isEmpty(),
             "forgiving",
-            step -> step.command() instanceof LibraryCommand.ChangeUser user && user.change().forgive(),
+            step -> step.command() instanceof LibraryCommand.ChangeUser user
+                    && user.change().forgive(),
             "a check-out by staff",
             step -> step.command() instanceof LibraryCommand.End && step.actor().isStaff());
 
@@ -114,7 +116,9 @@ final class TermCoverage {
         }
         step.events().stream().flatMap(event -> event.recordChange().stream()).forEach(change -> {
             unusedCauses.remove(change.cause());
-            if (change.before().isEmpty() && change.record() instanceof Reservation made && !step.actor().isStaff()) {
+            if (change.before().isEmpty()
+                    && change.record() instanceof Reservation made
+                    && !step.actor().isStaff()) {
                 Scope scope = Scope.of(state.seat(made.seat()).orElseThrow()).of(User.groupOf(state.user(made.user())));
                 state.rules().at(scope, made.slot().start()).rules().forEach(unusedRules::remove);
             }

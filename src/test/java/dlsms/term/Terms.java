@@ -105,7 +105,8 @@ final class Terms {
             summary.run(TermSpec.of(seed, level, days)).ifPresent(this::recordFindings);
             long count = finishedTerms.incrementAndGet();
             if (count % TERMS_PER_PROGRESS_LINE == 0) {
-                System.out.println(count + " terms in " + Duration.ofNanos(System.nanoTime() - began).toSeconds() + " s");
+                System.out.println(count + " terms in "
+                        + Duration.ofNanos(System.nanoTime() - began).toSeconds() + " s");
             }
         }
     }

@@ -82,7 +82,9 @@ final class CommandDescriptions {
                     Optional<SeatId> seat,
                     String branch,
                     Optional<Instant> desired,
-                    Optional<Instant> end, String area, boolean _) ->
+                    Optional<Instant> end,
+                    String area,
+                    boolean _) ->
                 "put user " + user + " on the waitlist for "
                         + seat.map(id -> "seat " + id).orElse(toOneLine(branch))
                         + (area.isEmpty() ? "" : " / " + toOneLine(area))

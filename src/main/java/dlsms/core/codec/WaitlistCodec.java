@@ -24,7 +24,9 @@ final class WaitlistCodec {
                 .setUserId(entry.user().value())
                 .setSeatId(entry.seat().map(SeatId::value).orElse(0))
                 .setBranch(entry.branch())
-                .setArea(entry.area()).setKeepsPosition(entry.kind() == WaitlistEntry.Kind.KEEPS_POSITION).setDisplaced(entry.isDisplaced())
+                .setArea(entry.area())
+                .setKeepsPosition(entry.kind() == WaitlistEntry.Kind.KEEPS_POSITION)
+                .setDisplaced(entry.isDisplaced())
                 .setCreated(Micros.of(entry.created()));
         entry.desired().ifPresent(moment -> record.setDesired(Micros.of(moment)));
         entry.end().ifPresent(moment -> record.setEnd(Micros.of(moment)));
@@ -34,7 +36,9 @@ final class WaitlistCodec {
                         .setSeatId(offer.seat().value())
                         .setSlot(ValueCodec.encode(offer.slot()))
                         .setUntil(Micros.of(offer.until()))
-                        .setHeld(offer.held()).setStanding(offer.isStanding()).setPassedOn(offer.isPassedOn())));
+                        .setHeld(offer.held())
+                        .setStanding(offer.isStanding())
+                        .setPassedOn(offer.isPassedOn())));
         entry.requirements()
                 .ifPresent(needs -> record.getNeedsBuilder()
                         .addAllFeatures(needs.features())
@@ -55,7 +59,9 @@ final class WaitlistCodec {
                 ValueCodec.optionalInstant(entry.hasNotified(), entry.getNotified()),
                 entry.hasOffer() ? Optional.of(decode(entry.getOffer())) : Optional.empty(),
                 entry.getArea(),
-                entry.hasNeeds() ? Optional.of(decode(entry.getNeeds())) : Optional.empty(), kindOf(entry)); }
+                entry.hasNeeds() ? Optional.of(decode(entry.getNeeds())) : Optional.empty(),
+                kindOf(entry));
+    }
 
     private static WaitlistEntry.Kind kindOf(WaitlistRecord entry) {
         if (entry.getDisplaced()) {
@@ -69,7 +75,8 @@ final class WaitlistCodec {
                 new SeatId(offer.getSeatId()),
                 ValueCodec.decode(offer.getSlot()),
                 Micros.toInstant(offer.getUntil()),
-                kindOf(offer)); }
+                kindOf(offer));
+    }
 
     private static Offer.Kind kindOf(dlsms.wire.command.Offer offer) {
         if (offer.getStanding()) {
@@ -87,7 +94,8 @@ final class WaitlistCodec {
                 .setUserId(command.user().value())
                 .setSeatId(command.seat().map(SeatId::value).orElse(0))
                 .setBranch(command.branch())
-                .setArea(command.area()).setKeepsPosition(command.keepsPosition());
+                .setArea(command.area())
+                .setKeepsPosition(command.keepsPosition());
         command.desired().ifPresent(moment -> join.setDesired(Micros.of(moment)));
         command.end().ifPresent(moment -> join.setEnd(Micros.of(moment)));
         return join.build();
@@ -100,6 +108,7 @@ final class WaitlistCodec {
                 join.getBranch(),
                 ValueCodec.optionalInstant(join.hasDesired(), join.getDesired()),
                 ValueCodec.optionalInstant(join.hasEnd(), join.getEnd()),
-                join.getArea(), join.getKeepsPosition());
+                join.getArea(),
+                join.getKeepsPosition());
     }
 }

@@ -16,7 +16,8 @@ import java.util.TreeMap;
  *     towards every area's quota until the week ends
  * @param buckets the usage recorded from level 2 on
  */
-public record PeriodUsage(QuotaPeriod period, LocalDate firstDay, Amount unattributed, SortedMap<Bucket, Amount> buckets) {
+public record PeriodUsage(
+        QuotaPeriod period, LocalDate firstDay, Amount unattributed, SortedMap<Bucket, Amount> buckets) {
 
     public PeriodUsage {
         buckets = Collections.unmodifiableSortedMap(new TreeMap<>(buckets));

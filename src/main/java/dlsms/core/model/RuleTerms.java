@@ -40,8 +40,7 @@ public record RuleTerms(
 
     /** Returns whether the dates include {@code day}, and the weekdays include {@code weekday}. */
     public boolean appliesOn(LocalDate day, DayOfWeek weekday) {
-        return (days.isEmpty() || days.get().contains(day))
-                && (weekdays.isEmpty() || weekdays.contains(weekday));
+        return (days.isEmpty() || days.get().contains(day)) && (weekdays.isEmpty() || weekdays.contains(weekday));
     }
 
     /**

@@ -1,8 +1,8 @@
 package dlsms.core.model;
 
-import java.time.Instant;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -124,7 +124,9 @@ public record Seat(
     }
 
     public Seat withoutPastClosures(Instant now) {
-        return withClosures(details.closings().stream().filter(each -> each.slot().end().isAfter(now)).toList());
+        return withClosures(details.closings().stream()
+                .filter(each -> each.slot().end().isAfter(now))
+                .toList());
     }
 
     public Seat with(Optional<SeatReport> report) {

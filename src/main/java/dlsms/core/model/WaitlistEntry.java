@@ -31,7 +31,9 @@ public record WaitlistEntry(
         Optional<Instant> notified,
         Optional<Offer> offer,
         String area,
-        Optional<SeatRequirements> requirements, Kind kind) implements StateRecord {
+        Optional<SeatRequirements> requirements,
+        Kind kind)
+        implements StateRecord {
 
     /** How the entry came about. Below level 5, all entries are plain. */
     public enum Kind {
@@ -54,10 +56,22 @@ public record WaitlistEntry(
             Optional<Instant> notified,
             Optional<Offer> offer,
             String area) {
-        this(id, user, seat, branch, desired, end, created, notified, offer, area, Optional.empty()); }
+        this(id, user, seat, branch, desired, end, created, notified, offer, area, Optional.empty());
+    }
 
     /** Creates a plain entry. */
-    public WaitlistEntry(WaitlistId id, UserId user, Optional<SeatId> seat, String branch, Optional<Instant> desired, Optional<Instant> end, Instant created, Optional<Instant> notified, Optional<Offer> offer, String area, Optional<SeatRequirements> requirements) {
+    public WaitlistEntry(
+            WaitlistId id,
+            UserId user,
+            Optional<SeatId> seat,
+            String branch,
+            Optional<Instant> desired,
+            Optional<Instant> end,
+            Instant created,
+            Optional<Instant> notified,
+            Optional<Offer> offer,
+            String area,
+            Optional<SeatRequirements> requirements) {
         this(id, user, seat, branch, desired, end, created, notified, offer, area, requirements, Kind.PLAIN);
     }
 
@@ -78,11 +92,14 @@ public record WaitlistEntry(
                 created,
                 Optional.of(moment),
                 Optional.empty(),
-                area, requirements, kind);
+                area,
+                requirements,
+                kind);
     }
 
     public WaitlistEntry with(Optional<Offer> next) {
-        return new WaitlistEntry(id, user, seat, branch, desired, end, created, notified, next, area, requirements, kind);
+        return new WaitlistEntry(
+                id, user, seat, branch, desired, end, created, notified, next, area, requirements, kind);
     }
 
     /** Returns a copy that waits for another period. */
@@ -97,7 +114,9 @@ public record WaitlistEntry(
                 created,
                 notified,
                 offer,
-                area, requirements, kind);
+                area,
+                requirements,
+                kind);
     }
 
     /** Returns whether both entries are for the same user, seats and time. */
@@ -156,6 +175,17 @@ public record WaitlistEntry(
     /** Returns a copy that is waiting again, without a notification or an offer. */
     public WaitlistEntry asWaiting() {
         return new WaitlistEntry(
-                id, user, seat, branch, desired, end, created, Optional.empty(), Optional.empty(), area, requirements, kind);
+                id,
+                user,
+                seat,
+                branch,
+                desired,
+                end,
+                created,
+                Optional.empty(),
+                Optional.empty(),
+                area,
+                requirements,
+                kind);
     }
 }

@@ -1,13 +1,13 @@
 package dlsms.core.rules;
 
-import dlsms.core.rules.waitlist.DisplacedWinners;
-import dlsms.core.rules.waitlist.GapOffers;
 import dlsms.core.model.Actor;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.rules.administration.DisplacedRequests;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.waitlist.DisplacedWinners;
+import dlsms.core.rules.waitlist.GapOffers;
 import dlsms.core.rules.waitlist.SpanOffers;
 import dlsms.core.rules.waitlist.UnsatisfiableWaitlistEntries;
 import dlsms.core.rules.waitlist.WaitlistReview;
@@ -36,21 +36,26 @@ final class DecisionApplier {
         baseDecision.events().forEach(eventSink);
         Decision decision = baseDecision
                 .followedBy(displacedRequests.apply(eventSink))
-                .followedBy(FollowUps.apply(context, baseDecision.events(), eventSink)).followedBy(DisplacedWinners.addToWaitlist(context, baseDecision.events(), eventSink));
+                .followedBy(FollowUps.apply(context, baseDecision.events(), eventSink))
+                .followedBy(DisplacedWinners.addToWaitlist(context, baseDecision.events(), eventSink));
         List<LibraryEvent> unsatisfiableEvents = unsatisfiableEntries.createEvents();
         unsatisfiableEvents.forEach(eventSink);
         List<LibraryEvent> reviewEvents = WaitlistReview.apply(context, decision.events(), eventSink);
         if (unsatisfiableEvents.isEmpty()
                 && reviewEvents.isEmpty()
-                && !state.waitlist().hasPeriodEntries() && !state.waitlist().hasEntriesWithoutPeriod()) {
+                && !state.waitlist().hasPeriodEntries()
+                && !state.waitlist().hasEntriesWithoutPeriod()) {
             return decision;
         }
         List<LibraryEvent> allEvents = new ArrayList<>(decision.events());
         allEvents.addAll(unsatisfiableEvents);
         allEvents.addAll(reviewEvents);
         var offers = new SpanOffers(context);
-        List<LibraryEvent> notified = notifyWaiters(context, offers, 
-                Stream.concat(decision.events().stream(), reviewEvents.stream()).toList(), eventSink);
+        List<LibraryEvent> notified = notifyWaiters(
+                context,
+                offers,
+                Stream.concat(decision.events().stream(), reviewEvents.stream()).toList(),
+                eventSink);
         allEvents.addAll(notified);
         // Review the offers again. A user may have to move a reservation to accept an earlier offer, and a new offer to
         // somebody else may now hold time that this move needs. Only one extra pass is made, so that the process
@@ -60,12 +65,15 @@ final class DecisionApplier {
             allEvents.addAll(withdrawalEvents);
             allEvents.addAll(notifyWaiters(context, offers, withdrawalEvents, eventSink));
         }
-        return new Decision(decision.outcome(), List.copyOf(allEvents)); }
+        return new Decision(decision.outcome(), List.copyOf(allEvents));
+    }
 
     /** Offers freed time first to the entries without a period, and what is left to those with one. */
-    private static List<LibraryEvent> notifyWaiters(RuleContext context, SpanOffers spanOffers, List<LibraryEvent> changes, Consumer<LibraryEvent> eventSink) {
+    private static List<LibraryEvent> notifyWaiters(
+            RuleContext context, SpanOffers spanOffers, List<LibraryEvent> changes, Consumer<LibraryEvent> eventSink) {
         List<LibraryEvent> notified = new ArrayList<>(GapOffers.notifyWaiters(context, changes, eventSink));
-        notified.addAll(spanOffers.notifyWaiters(Stream.concat(changes.stream(), notified.stream()).toList(), eventSink));
+        notified.addAll(spanOffers.notifyWaiters(
+                Stream.concat(changes.stream(), notified.stream()).toList(), eventSink));
         return notified;
     }
 }

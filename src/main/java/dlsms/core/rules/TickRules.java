@@ -1,13 +1,12 @@
 package dlsms.core.rules;
 
-import dlsms.core.model.Seat;
-import dlsms.core.model.value.Behaviour;
-import java.util.BitSet;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
+import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.rules.administration.SeatProblemRules;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.PartialDecision;
@@ -17,6 +16,7 @@ import dlsms.core.rules.presence.DeadlineExtensions;
 import dlsms.core.rules.reservations.DueDeadlines;
 import dlsms.core.rules.waitlist.OfferRules;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -72,10 +72,13 @@ final class TickRules {
                 changedSeats.set(seat.number());
             }
         }
-        return context.state().seatIndex().seatsWithEndedClosure(context.now())
+        return context.state()
+                .seatIndex()
+                .seatsWithEndedClosure(context.now())
                 .filter(seat -> !changedSeats.get(seat.number()))
                 .limit(policy.duePerTickMax())
-                .<LibraryEvent>map(seat -> LibraryEvent.Changed.updated(Cause.CLOSURE_ENDED, seat, seat.withoutPastClosures(context.now())))
+                .<LibraryEvent>map(seat -> LibraryEvent.Changed.updated(
+                        Cause.CLOSURE_ENDED, seat, seat.withoutPastClosures(context.now())))
                 .toList();
     }
 

@@ -181,7 +181,8 @@ public final class PersonalNotices {
     private static String publicReason(OutboxEntry entry) {
         boolean isPrivate = entry.events().getFirst() instanceof LibraryEvent.Changed first
                 && (first.cause() == Cause.BOOKING_RULES_SET
-                        || first.record() instanceof Reservation && entry.events().stream().noneMatch(PersonalNotices::changesPlace));
+                        || first.record() instanceof Reservation
+                                && entry.events().stream().noneMatch(PersonalNotices::changesPlace));
         return isPrivate ? "" : entry.actor().reason();
     }
 
@@ -433,7 +434,10 @@ public final class PersonalNotices {
                         PersonalNotice.Kind.WAITS_ON,
                         entry.stamp(),
                         Optional.empty(),
-                        Optional.of(offer.seat()), Optional.empty(), Optional.empty(), publicReason(entry),
+                        Optional.of(offer.seat()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        publicReason(entry),
                         Optional.empty(),
                         Optional.empty()));
     }
@@ -480,7 +484,9 @@ public final class PersonalNotices {
                 Optional.empty(),
                 waitlistEntry.seat(),
                 Optional.empty(),
-                Optional.empty(), publicReason(entry), waitlistEntry
+                Optional.empty(),
+                publicReason(entry),
+                waitlistEntry
                         .desired()
                         .map(from -> new Slot(from, waitlistEntry.end().orElse(from))),
                 Optional.empty());

@@ -7,7 +7,6 @@ import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
-import dlsms.core.model.SeatRequirements;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
@@ -112,8 +111,7 @@ final class LinkPlanner {
                     .asRefused(new Failure.Rejected(Refusal.WAITLIST_ENTRY_UNKNOWN.rejected())));
         }
         List<Slot> slots = candidateSlots(entry.get());
-        var party = new PartyRequest(
-                entry.get().people(), List.of());
+        var party = new PartyRequest(entry.get().people(), List.of());
         return state.reservationsOf(link.user()).stream()
                 .filter(each -> each.seat().equals(id) && each.status().isOpen())
                 .map(Reservation::slot)
@@ -139,7 +137,11 @@ final class LinkPlanner {
      * Otherwise the slots have various lengths, up to the default length of a stay.
      */
     private List<Slot> candidateSlots(WaitlistEntry entry) {
-        Instant start = entry.offer().map(offer -> entry.startIn(offer.slot())).or(entry::desired).filter(now::isBefore).orElse(now);
+        Instant start = entry.offer()
+                .map(offer -> entry.startIn(offer.slot()))
+                .or(entry::desired)
+                .filter(now::isBefore)
+                .orElse(now);
         return entry.end()
                 .map(Stream::of)
                 .orElseGet(() -> SeatActions.candidateEnds(

@@ -128,7 +128,8 @@ public final class Overviews {
                 .map(Reservations.Detail::reservation)
                 .filter(each -> LibraryRules.willCarryCheckInOver(state, each, now))
                 .toList();
-        return new UserState(reader, reservations, carriedCheckIns, invitations, waiting, draws, loans, ownPlaces, place);
+        return new UserState(
+                reader, reservations, carriedCheckIns, invitations, waiting, draws, loans, ownPlaces, place);
     }
 
     private static Scope areaOf(LibraryState state, WaitlistEntry entry) {

@@ -44,7 +44,8 @@ public final class DailyDraws {
      *
      * @param requestedSlot the period that the user asked for, if it differs from the entry's current period
      */
-    public record EntryView(DrawEntry entry, Instant drawTime, List<String> guests, Optional<Slot> requestedSlot, boolean isExcluded) {
+    public record EntryView(
+            DrawEntry entry, Instant drawTime, List<String> guests, Optional<Slot> requestedSlot, boolean isExcluded) {
 
         public static EntryView of(LibraryState state, DrawEntry entry) {
             return new EntryView(

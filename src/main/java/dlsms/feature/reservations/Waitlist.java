@@ -52,10 +52,17 @@ public final class Waitlist {
      * @param area an area of the branch; empty for any
      * @param isOriginalApi whether the request comes from a client of the original system
      */
-    public record JoinRequest(Optional<SeatId> seat, String branch, String desiredTime, String endTime, String area, boolean isOriginalApi) {
+    public record JoinRequest(
+            Optional<SeatId> seat,
+            String branch,
+            String desiredTime,
+            String endTime,
+            String area,
+            boolean isOriginalApi) {
 
         /** Creates a request of the original system's API. */
-public JoinRequest(Optional<SeatId> seat, String branch, String desiredTime) { this(seat, branch, desiredTime, "", "", true);
+        public JoinRequest(Optional<SeatId> seat, String branch, String desiredTime) {
+            this(seat, branch, desiredTime, "", "", true);
         }
     }
 
@@ -213,7 +220,7 @@ public JoinRequest(Optional<SeatId> seat, String branch, String desiredTime) { t
         // The area limits the entry to a part of the branch. Levels below 2 don't support this, so there the user waits
         // for any seat in the branch.
         String area = gateway.has(Behaviour.WAITLIST_FOR_AREAS) ? request.area() : "";
-boolean keepsPosition = !request.isOriginalApi() && gateway.has(Behaviour.STANDING_OFFERS);
+        boolean keepsPosition = !request.isOriginalApi() && gateway.has(Behaviour.STANDING_OFFERS);
         return parseOptionalTime("desired_time", request.desiredTime())
                 .flatMap(from -> parseOptionalTime("desired_end_time", request.endTime())
                         .map(to -> new LibraryCommand.JoinWaitlist(

@@ -57,7 +57,8 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
         return formatOptionalTime("desired_time", request.hasDesiredTime(), request.getDesiredTime())
                 .flatMap(from -> formatOptionalTime(
                                 "desired_end_time", request.hasDesiredEndTime(), request.getDesiredEndTime())
-                        .map(to -> new Waitlist.JoinRequest(seat, request.getBranch(), from, to, request.getArea(), false)));
+                        .map(to -> new Waitlist.JoinRequest(
+                                seat, request.getBranch(), from, to, request.getArea(), false)));
     }
 
     private static Result<String> formatOptionalTime(String field, boolean isSet, Timestamp time) {
@@ -138,8 +139,12 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
         entry.end().map(Convert::timestamp).ifPresent(message::setDesiredEndTime);
         entry.notified().map(Convert::timestamp).ifPresent(message::setNotifyTime);
         entry.offer().ifPresent(offer -> {
-            message.setAvailableSeatId(offer.seat().value()).setOfferedStartTime(Convert.timestamp(entry.startIn(offer.slot())));
-            offer.deadline().ifPresent(deadline -> message.setOfferedSeatId(offer.seat().value()).setOfferEndTime(Convert.timestamp(deadline)).setHeld(offer.held()));
+            message.setAvailableSeatId(offer.seat().value())
+                    .setOfferedStartTime(Convert.timestamp(entry.startIn(offer.slot())));
+            offer.deadline()
+                    .ifPresent(deadline -> message.setOfferedSeatId(offer.seat().value())
+                            .setOfferEndTime(Convert.timestamp(deadline))
+                            .setHeld(offer.held()));
         });
         view.offeredPeriod()
                 .ifPresent(period -> message.setOfferedStartTime(Convert.timestamp(period.start()))

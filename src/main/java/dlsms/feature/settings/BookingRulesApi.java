@@ -97,7 +97,9 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
         trial.unevaluatedRules().forEach(rule -> message.addUntriedRules(rule.field()));
         trial.conflicts()
                 .forEach(conflict -> message.addConflicts(BookingRulesTrial.Conflict.newBuilder()
-                        .addAllRules(conflict.rules().stream().map(BookingRule::field).toList())
+                        .addAllRules(conflict.rules().stream()
+                                .map(BookingRule::field)
+                                .toList())
                         .setBranch(conflict.scope().branch())
                         .setArea(conflict.scope().area())
                         .setGroup(conflict.scope().group())

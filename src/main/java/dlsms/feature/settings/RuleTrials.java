@@ -179,13 +179,15 @@ public final class RuleTrials {
                         each -> Inputs.check(
                                 Inputs.checkBranchAccess(call, each.scope().branch())))
                 .map(allowed -> replay(
-                        new RuleComparison(baseline, state, tried, List.copyOf(untried), findConflicts(input, proposals)),
+                        new RuleComparison(
+                                baseline, state, tried, List.copyOf(untried), findConflicts(input, proposals)),
                         reservationsSince(input, since),
                         since));
     }
 
     /** Unlike the replay, this applies each proposal on its own dates. */
-    private List<RuleConflicts.Conflict> findConflicts(TrialInput input, List<LibraryCommand.SetBookingRules> proposals) {
+    private List<RuleConflicts.Conflict> findConflicts(
+            TrialInput input, List<LibraryCommand.SetBookingRules> proposals) {
         LibraryState state = buildStateWithoutUsers(input);
         var rules = new LibraryRules(gateway.machine().policy());
         List<BookingRules> changes = new ArrayList<>();
@@ -201,7 +203,11 @@ public final class RuleTrials {
 
     /** The states with the current and the proposed rules. */
     private record RuleComparison(
-            LibraryState before, LibraryState after, List<BookingRules> tried, List<BookingRule> untried, List<RuleConflicts.Conflict> conflicts) {}
+            LibraryState before,
+            LibraryState after,
+            List<BookingRules> tried,
+            List<BookingRule> untried,
+            List<RuleConflicts.Conflict> conflicts) {}
 
     private LibraryState buildStateForReplay(TrialInput input) {
         LibraryState state = buildStateWithoutUsers(input);

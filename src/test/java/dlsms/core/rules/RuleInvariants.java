@@ -167,7 +167,8 @@ public final class RuleInvariants {
             long done = changes.stream()
                     .filter(changed -> changed.record() instanceof Reservation
                             || changed.cause() == Cause.OFFER_OVER
-                            || changed.cause() == Cause.OFFER_PASSED_ON || changed.cause() == Cause.OFFER_EXTENDED)
+                            || changed.cause() == Cause.OFFER_PASSED_ON
+                            || changed.cause() == Cause.OFFER_EXTENDED)
                     .map(changed -> List.of(
                             changed.record().getClass(), changed.record().number()))
                     .distinct()

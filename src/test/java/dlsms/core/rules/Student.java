@@ -1,8 +1,8 @@
 package dlsms.core.rules;
 
-import dlsms.core.model.Offer;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.Guest;
+import dlsms.core.model.Offer;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
@@ -122,11 +122,15 @@ public record Student(Library library, UserId id) {
     }
 
     public Outcome waitsFor(SeatId seat, Slot slot) {
-        return does(new LibraryCommand.JoinWaitlist(id, Optional.of(seat), "", Optional.of(slot.start()), Optional.of(slot.end())));
+        return does(new LibraryCommand.JoinWaitlist(
+                id, Optional.of(seat), "", Optional.of(slot.start()), Optional.of(slot.end())));
     }
 
     public List<SeatId> offeredSeats() {
-        return library.state.waitlistOf(id).stream().flatMap(entry -> entry.offer().stream()).map(Offer::seat).toList();
+        return library.state.waitlistOf(id).stream()
+                .flatMap(entry -> entry.offer().stream())
+                .map(Offer::seat)
+                .toList();
     }
 
     public AccountDetails details() {

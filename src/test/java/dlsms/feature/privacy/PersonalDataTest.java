@@ -2,7 +2,6 @@ package dlsms.feature.privacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.model.Offer;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dlsms.core.hours.ZoneOffsets;
@@ -15,6 +14,7 @@ import dlsms.core.model.LoanKey;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.LocalPeriod;
+import dlsms.core.model.Offer;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.QueuedMessage;
@@ -100,7 +100,9 @@ class PersonalDataTest {
             List.of(AccountFlag.values()),
             "PersonalNotice.kind",
             PersonalNotice.Kind.CANCELLED,
-            "Offer.kind", Offer.Kind.HELD, "EmptyReport.isOpen",
+            "Offer.kind",
+            Offer.Kind.HELD,
+            "EmptyReport.isOpen",
             false,
             "LoanUpdate.step",
             LoanUpdate.Step.PLACE_LOST,
@@ -127,7 +129,11 @@ class PersonalDataTest {
                 own,
                 List.of(new Waitlist.EntryView(full(WaitlistEntry.class), user, 1, Optional.empty())),
                 List.of(new DailyDraws.EntryView(
-                        full(DrawEntry.class), NOW, List.of("S2"), Optional.of(new Slot(NOW, NOW.plusSeconds(120))), true)),
+                        full(DrawEntry.class),
+                        NOW,
+                        List.of("S2"),
+                        Optional.of(new Slot(NOW, NOW.plusSeconds(120))),
+                        true)),
                 List.of(full(PersonalNotice.class)),
                 List.of(full(QueuedMessage.class)),
                 List.of(full(Announcement.class)),

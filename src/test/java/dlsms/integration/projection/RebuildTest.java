@@ -2,13 +2,12 @@ package dlsms.integration.projection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.storage.ConsistentView;
-import java.util.function.Supplier;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
+import dlsms.core.storage.ConsistentView;
 import dlsms.servers.TcpRelay;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -245,7 +245,17 @@ class RebuildTest {
             site.pause(Duration.ofMillis(600));
             return source.snapshots().get();
         };
-        return site.start(site.database.url(), new ProjectionSource(node, source.clusterId(), source.isLeader(), source.appliedIndex(), source.outbox(), slowSnapshots, source.auditSecret()), SMALL);
+        return site.start(
+                site.database.url(),
+                new ProjectionSource(
+                        node,
+                        source.clusterId(),
+                        source.isLeader(),
+                        source.appliedIndex(),
+                        source.outbox(),
+                        slowSnapshots,
+                        source.auditSecret()),
+                SMALL);
     }
 
     @Test

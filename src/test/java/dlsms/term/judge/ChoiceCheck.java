@@ -50,9 +50,17 @@ final class ChoiceCheck {
     private void checkStillAccessible(Step step, Step.Change<Seat> change) {
         Seat seat = change.record();
         if (change.before().filter(Seat::isAccessible).isPresent() && !seat.isAccessible()) {
-            observations.state.schedule(seat.id()).orElseThrow().reservationsEndingAfter(step.time(), Short.MAX_VALUE).stream()
+            observations
+                    .state
+                    .schedule(seat.id())
+                    .orElseThrow()
+                    .reservationsEndingAfter(step.time(), Short.MAX_VALUE)
+                    .stream()
                     .filter(each -> each.status().isOpen() && !step.notifies(each.user()))
-                    .forEach(each -> report("a reserved desk stops being accessible without a word", each.user(), "reservation " + each.id()));
+                    .forEach(each -> report(
+                            "a reserved desk stops being accessible without a word",
+                            each.user(),
+                            "reservation " + each.id()));
         }
     }
 
@@ -85,7 +93,8 @@ final class ChoiceCheck {
     private Optional<List<String>> requiredFeatures(SeatCriteria wish, Reservation given) {
         Seat seat = observations.seat(given.seat());
         SeatPreference met = wish.preferences().stream()
-                .filter(each -> each.seat().map(seat.id()::equals)
+                .filter(each -> each.seat()
+                        .map(seat.id()::equals)
                         .orElse(each.place().contains(seat) && seat.features().containsAll(each.features())))
                 .findFirst()
                 .orElse(wish.preferences().getLast());
@@ -130,7 +139,9 @@ final class ChoiceCheck {
                 .filter(old -> old.stayId().equals(given.stayId()) && !old.id().equals(given.id()))
                 .map(old -> observations.seat(old.seat()).details().people())
                 .findFirst()
-                .map(capacity -> stated == 1 || observations.excuses(Exemption.SMALL_SEAT_BY_STAFF, capacity < stated) ? capacity : stated)
+                .map(capacity -> stated == 1 || observations.excuses(Exemption.SMALL_SEAT_BY_STAFF, capacity < stated)
+                        ? capacity
+                        : stated)
                 .orElse(stated);
     }
 

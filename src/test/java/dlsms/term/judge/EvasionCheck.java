@@ -39,7 +39,9 @@ final class EvasionCheck {
                     && !observations.excuses(Exemption.GUEST_MAY_HAVE_COME, doubtfulStays.contains(room.stayId()))
                     && !observations.excuses(
                             Exemption.LEAVING_IS_FREE,
-                            room.details().interrupted() || room.details().noCheckIn() || room.details().problem().isPresent())) {
+                            room.details().interrupted()
+                                    || room.details().noCheckIn()
+                                    || room.details().problem().isPresent())) {
                 observations.report(
                         Promise.LIMITS_HOLD,
                         "no penalty for leaving a room whose guests never came",

@@ -77,14 +77,18 @@ public final class FairnessCheck {
         SeatCriteria wish = change.record().criteria();
         SeatPreference only = wish.preferences().getFirst();
         var needs = new SeatRequirements(only.features(), wish.party().people(), true);
-        boolean isNarrow = wish.preferences().size() > 1 || !only.place().area().isEmpty() || only.features().contains(Seat.POWER);
+        boolean isNarrow = wish.preferences().size() > 1
+                || !only.place().area().isEmpty()
+                || only.features().contains(Seat.POWER);
         return !observations.excuses(Exemption.NARROW_ENTRY, isNarrow)
-                && !observations.excuses(Exemption.LIMITED_ENTRANT, change.cause() != Cause.DRAW_WON && isLimited(wish, needs))
+                && !observations.excuses(
+                        Exemption.LIMITED_ENTRANT, change.cause() != Cause.DRAW_WON && isLimited(wish, needs))
                 && !observations.excuses(
                         Exemption.NOTHING_TO_WIN,
                         step.changes(Reservation.class).stream()
                                 .noneMatch(won -> won.record().slot().overlaps(wish.slot())
-                                        && needs.areMetBy(observations.seat(won.record().seat()))));
+                                        && needs.areMetBy(
+                                                observations.seat(won.record().seat()))));
     }
 
     /** Returns whether the user's own limits exclude a seat that would fit. */
@@ -93,9 +97,8 @@ public final class FairnessCheck {
         return observations.state.seats().stream()
                 .filter(seat -> place.contains(seat) && needs.areMetBy(seat) && observations.isFree(seat, wish.slot()))
                 .map(seat -> new LibraryCommand.Reserve(wish.user(), seat.id(), wish.slot(), false, wish.party()))
-                .anyMatch(
-                        reserve -> observations.dryRun(wish.user(), reserve) instanceof Outcome.Rejected why
-                                && why.limit().isPresent());
+                .anyMatch(reserve -> observations.dryRun(wish.user(), reserve) instanceof Outcome.Rejected why
+                        && why.limit().isPresent());
     }
 
     private String competitionKey(SeatCriteria wish) {

@@ -75,7 +75,8 @@ final class LimitCheck {
         Instant exempt = exemption(step, change, isChosen, isGivenBack || isReplacement);
         observations.usage.allowExemption(got, exempt);
         exemptionOfStay.put(got.stayId(), exempt);
-        if (observations.excuses(Exemption.RESTORED, isGivenBack) || observations.excuses(Exemption.GIVEN_BY_STAFF, !isChosen)) {
+        if (observations.excuses(Exemption.RESTORED, isGivenBack)
+                || observations.excuses(Exemption.GIVEN_BY_STAFF, !isChosen)) {
             return;
         }
         BookingRules settings =
@@ -94,13 +95,15 @@ final class LimitCheck {
                     got,
                     observations.settings(got.user(), got.seat(), got.staySlot().start()));
             checkSeatsAtATime(got, added, settings);
-            if (observations.isSuspended(got.user(), got.seat()) || observations.accountDetails(got.user()).isBlocked()) {
+            if (observations.isSuspended(got.user(), got.seat())
+                    || observations.accountDetails(got.user()).isBlocked()) {
                 report("a seat during a suspension or a block", got);
             }
             if (change.before().isEmpty()) {
                 checkOpenReservations(step, got, settings);
             }
-            if (!observations.excuses(Exemption.FREE_WALK_IN, !exempt.isBefore(got.slot().end()))) {
+            if (!observations.excuses(
+                    Exemption.FREE_WALK_IN, !exempt.isBefore(got.slot().end()))) {
                 checkQuotas(step, got, added);
                 checkGap(got, settings);
             }
@@ -133,7 +136,8 @@ final class LimitCheck {
             BookingRules settings = observations.settings(got.user(), got.seat(), moment);
             List<String> groups = settings.listValue(BookingRule.GROUPS_ONLY);
             String group = observations.accountDetails(got.user()).group();
-            if (!groups.isEmpty() && !groups.contains(group) || settings.listValue(BookingRule.GROUPS_EXCLUDED).contains(group)) {
+            if (!groups.isEmpty() && !groups.contains(group)
+                    || settings.listValue(BookingRule.GROUPS_EXCLUDED).contains(group)) {
                 report("a seat on a day for other groups", got);
             }
             if (settings.releaseTime(calendar, calendar.openingDay(moment))
@@ -141,7 +145,8 @@ final class LimitCheck {
                     .isPresent()) {
                 report("a seat before its day is released", got);
             }
-            if (got.party().people() < settings.value(BookingRule.PEOPLE_MIN).orElse(1) && !observations.excuses(Exemption.PARTY_ADMITTED, !isNewRequest(step))) {
+            if (got.party().people() < settings.value(BookingRule.PEOPLE_MIN).orElse(1)
+                    && !observations.excuses(Exemption.PARTY_ADMITTED, !isNewRequest(step))) {
                 report("a room for too few people", got);
             }
         }
@@ -156,7 +161,8 @@ final class LimitCheck {
         long max = (long) settings.upperLimit(BookingRule.MINUTES_MAX)
                 + settings.value(BookingRule.EXTRA_MINUTES).orElse(0);
         if (got.staySlot().length().toMinutes() > max + 1
-                && !observations.excuses(Exemption.CUT_BY_CLOSURE, shortenedEntries.contains(List.of(got.user(), got.slot())))) {
+                && !observations.excuses(
+                        Exemption.CUT_BY_CLOSURE, shortenedEntries.contains(List.of(got.user(), got.slot())))) {
             report("a stay is longer than allowed", got);
         }
     }
@@ -169,7 +175,11 @@ final class LimitCheck {
                     .filter(each -> each.status().isOpen() && each.slot().overlaps(added))
                     .map(each -> each.slot().intersection(added))
                     .toList();
-            if (held.stream().anyMatch(one -> held.stream().filter(other -> other.contains(one.start())).count() > max)) {
+            if (held.stream()
+                    .anyMatch(one -> held.stream()
+                                    .filter(other -> other.contains(one.start()))
+                                    .count()
+                            > max)) {
                 report("too many seats at a time", got);
             }
         });
@@ -177,8 +187,11 @@ final class LimitCheck {
 
     private void checkOpenReservations(Step step, Reservation got, BookingRules settings) {
         long others = observations.state.reservationsOf(got.user()).stream()
-                .filter(each -> sourceOf(BookingRule.OPEN_RESERVATIONS_MAX, each).equals(sourceOf(BookingRule.OPEN_RESERVATIONS_MAX, got)))
-                .filter(each -> each.status().isOpen() && each.slot().end().isAfter(step.time()) && each.id().compareTo(got.id()) < 0)
+                .filter(each -> sourceOf(BookingRule.OPEN_RESERVATIONS_MAX, each)
+                        .equals(sourceOf(BookingRule.OPEN_RESERVATIONS_MAX, got)))
+                .filter(each -> each.status().isOpen()
+                        && each.slot().end().isAfter(step.time())
+                        && each.id().compareTo(got.id()) < 0)
                 .count();
         if (others >= settings.upperLimit(BookingRule.OPEN_RESERVATIONS_MAX)) {
             report("too many open reservations", got);
@@ -186,7 +199,11 @@ final class LimitCheck {
     }
 
     private Optional<BookingRules> sourceOf(BookingRule limit, Reservation reservation) {
-        return observations.source(limit, reservation.user(), reservation.seat(), reservation.slot().start());
+        return observations.source(
+                limit,
+                reservation.user(),
+                reservation.seat(),
+                reservation.slot().start());
     }
 
     private void checkQuotas(Step step, Reservation got, Slot added) {
@@ -209,13 +226,17 @@ final class LimitCheck {
         return step.changes(Reservation.class).stream()
                 .flatMap(change -> change.before().stream())
                 .anyMatch(old -> old.stayId().equals(got.stayId())
-                        && got.slot().without(observations.usage.countedPart(old)).findAny().isEmpty()
+                        && got.slot()
+                                .without(observations.usage.countedPart(old))
+                                .findAny()
+                                .isEmpty()
                         && sourceOf(quota.rule, old).equals(sourceOf(quota.rule, got)));
     }
 
     private void checkGap(Reservation got, BookingRules settings) {
         settings.positiveValue(BookingRule.GAP_MINUTES).map(Duration::ofMinutes).ifPresent(gap -> {
-            var padded = new Slot(got.slot().start().minus(gap), got.slot().end().plus(gap));
+            var padded =
+                    new Slot(got.slot().start().minus(gap), got.slot().end().plus(gap));
             if (othersUnder(BookingRule.GAP_MINUTES, got)
                     .anyMatch(other -> other.slot().overlaps(padded)
                             && !other.staySlot().start().equals(got.staySlot().start())
@@ -227,7 +248,8 @@ final class LimitCheck {
     }
 
     private boolean isInterrupted(Reservation reservation) {
-        return observations.losses.contains(reservation.stayId()) || observations.wasInterruptedByLibrary(reservation.stayId());
+        return observations.losses.contains(reservation.stayId())
+                || observations.wasInterruptedByLibrary(reservation.stayId());
     }
 
     /** Returns the user's other current stays in the place that sets a limit. */
@@ -244,7 +266,9 @@ final class LimitCheck {
         times.add(step.time());
         times.removeIf(step.time().minus(Duration.ofDays(1))::isAfter);
         if (times.size() > REPORTS_MAX
-                && !observations.excuses(Exemption.GIVEN_BY_STAFF, observations.groundTruth.isExempt(step.actor().user()))) {
+                && !observations.excuses(
+                        Exemption.GIVEN_BY_STAFF,
+                        observations.groundTruth.isExempt(step.actor().user()))) {
             observations.report(
                     Promise.LIMITS_HOLD,
                     "one person reports seat after seat",
@@ -279,7 +303,7 @@ final class LimitCheck {
                             || observations.groundTruth.hasUnreportedPassage(member));
             boolean isThere = after.members().stream()
                     .anyMatch(member -> observations.state.seats().stream()
-                                    .anyMatch(seat -> observations.groundTruth.isInside(member, seat.branch())));
+                            .anyMatch(seat -> observations.groundTruth.isInside(member, seat.branch())));
             if (needsProof && !isThere && !observations.excuses(Exemption.MAY_BE_PRESENT, mayBeThere)) {
                 report("an empty seat is kept from home", after);
             }

@@ -55,7 +55,10 @@ final class LossCheck {
     /** Does what the message suggests, as a dry run whose answer {@link RefusalCheck} judges. */
     private void tryToReserveAgain(Step step, Reservation lost) {
         observations.mayHaveSeatLike(
-                lost.user(), lost.seat(), step.remainder(lost.slot()), new PartyRequest(lost.party().people(), List.of()));
+                lost.user(),
+                lost.seat(),
+                step.remainder(lost.slot()),
+                new PartyRequest(lost.party().people(), List.of()));
     }
 
     /** An undo spends the priority that giving the seat back has returned, and no other. */
@@ -92,7 +95,8 @@ final class LossCheck {
 
     private void checkPriority(Step step, Reservation lost) {
         int spent = Optional.ofNullable(priorityOfWin.remove(lost.stayId())).orElse(0);
-        boolean wasUsed = lost.checkedIn().isPresent() && !step.time().isBefore(lost.staySlot().start().plus(WIN_USED_AFTER));
+        boolean wasUsed = lost.checkedIn().isPresent()
+                && !step.time().isBefore(lost.staySlot().start().plus(WIN_USED_AFTER));
         if (observations.accountDetails(lost.user()).history().drawLosses() < spent
                 && !observations.excuses(Exemption.WIN_USED, wasUsed)) {
             observations.report(

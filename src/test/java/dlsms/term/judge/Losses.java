@@ -62,7 +62,9 @@ final class Losses {
     private boolean resumes(Step step, Reservation next) {
         Loss loss = byStay.get(next.stayId());
         return loss.kind() == Kind.UNUSABLE
-                || !step.remainder(next.slot()).start().equals(step.notBeforeNow(loss.after().slot().start()));
+                || !step.remainder(next.slot())
+                        .start()
+                        .equals(step.notBeforeNow(loss.after().slot().start()));
     }
 
     private Optional<Kind> kindOf(Step step, Cause cause, Reservation before) {
@@ -75,7 +77,8 @@ final class Losses {
         boolean isRequested = step.command() instanceof LibraryCommand.ReservationScoped
                 && step.actor().reason().isBlank();
         if (!step.isBy(before.user()) && !observations.excuses(Exemption.ENDED_ON_REQUEST, isRequested)) {
-            return Optional.of(step.command() instanceof LibraryCommand.ReservationScoped ? Kind.ENDED_BY_STAFF : Kind.CLOSED);
+            return Optional.of(
+                    step.command() instanceof LibraryCommand.ReservationScoped ? Kind.ENDED_BY_STAFF : Kind.CLOSED);
         }
         Slot stay = before.staySlot();
         boolean isUnusable = cause != Cause.SHORTENED

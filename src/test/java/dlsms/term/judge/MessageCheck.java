@@ -62,8 +62,7 @@ final class MessageCheck {
                 ? observations.state.users().stream()
                         .flatMap(user -> observations.state.reservationsOf(user.id()).stream())
                 : changed.stream().map(each -> latest(changed, each));
-        shown.filter(each -> each.slot().end().isAfter(step.time()))
-                .forEach(each -> compare(step, each));
+        shown.filter(each -> each.slot().end().isAfter(step.time())).forEach(each -> compare(step, each));
         if (changesSettings) {
             observations.state.draws().entries().forEach(entry -> checkOpen(step, entry));
         }
@@ -109,8 +108,17 @@ final class MessageCheck {
                     ? !truth.isOpen() || !member.equals(shown.user())
                     : truth.isOpen() ? truth.equals(belief) : !belief.isOpen();
             if (!agrees
-                    && !observations.excuses(Exemption.IMPORTED, shown.details().source().isPresent() && (belief == null || step.command() instanceof ImportReservations))
-                    && !observations.excuses(Exemption.ACCOUNT_ERASED, observations.state.accounts().getOrPlaceholder(member).isErased())) {
+                    && !observations.excuses(
+                            Exemption.IMPORTED,
+                            shown.details().source().isPresent()
+                                    && (belief == null || step.command() instanceof ImportReservations))
+                    && !observations.excuses(
+                            Exemption.ACCOUNT_ERASED,
+                            observations
+                                    .state
+                                    .accounts()
+                                    .getOrPlaceholder(member)
+                                    .isErased())) {
                 report(
                         step.command() instanceof LibraryCommand.SetOpeningHours
                                 ? "new opening hours or a new zone change a stay without a word"

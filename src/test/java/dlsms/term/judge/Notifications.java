@@ -44,7 +44,8 @@ final class Notifications {
         latest.clear();
         withoutOffer.removeIf(each -> !endOfTurn(each).isAfter(step.time()));
         for (LibraryEvent event : step.events()) {
-            if (event instanceof LibraryEvent.WaiterNotified told && !(step.command() instanceof LibraryCommand.Notify)) {
+            if (event instanceof LibraryEvent.WaiterNotified told
+                    && !(step.command() instanceof LibraryCommand.Notify)) {
                 record(step, told.entry(), told.seat());
             }
         }
@@ -55,7 +56,8 @@ final class Notifications {
             originalNotifications.put(seat, step.time());
             return;
         }
-        Slot slot = step.remainder(entry.offer().map(Offer::slot).or(entry::requestedPeriod).orElseGet(() -> freedTime(step, seat)));
+        Slot slot = step.remainder(
+                entry.offer().map(Offer::slot).or(entry::requestedPeriod).orElseGet(() -> freedTime(step, seat)));
         BookingRules settings = observations.settings(entry.user(), seat, slot.start());
         boolean isRuled = settings.isEnabled(BookingRule.HOLD_MINUTES) || settings.has(BookingRule.OFFER_MINUTES);
         var notification = new Notification(entry, seat, slot, step.time(), isRuled);
@@ -96,7 +98,8 @@ final class Notifications {
 
     /** Returns when the next user must be told if no rule says so. An outage starts the turn again. */
     Instant endOfTurn(Notification notification) {
-        return Collections.max(List.of(notification.time(), observations.state.outageEnd())).plus(DEFAULT_TURN);
+        return Collections.max(List.of(notification.time(), observations.state.outageEnd()))
+                .plus(DEFAULT_TURN);
     }
 
     /** Returns whether somebody has their turn to take the seat for a part of the slot. */

@@ -44,7 +44,10 @@ final class Observations {
 
     private static final List<BookingRule> PERSONAL_LIMITS = Stream.concat(
                     QuotaPeriod.quotaRules(),
-                    Stream.of(BookingRule.SEATS_AT_A_TIME_MAX, BookingRule.OPEN_RESERVATIONS_MAX, BookingRule.GAP_MINUTES))
+                    Stream.of(
+                            BookingRule.SEATS_AT_A_TIME_MAX,
+                            BookingRule.OPEN_RESERVATIONS_MAX,
+                            BookingRule.GAP_MINUTES))
             .toList();
 
     final LibraryState state;
@@ -151,32 +154,43 @@ final class Observations {
     }
 
     boolean hasSeatDuring(UserId user, Slot slot) {
-        return state.reservationsOf(user).stream().anyMatch(own -> own.status().isOpen() && own.slot().overlaps(slot));
+        return state.reservationsOf(user).stream()
+                .anyMatch(own -> own.status().isOpen() && own.slot().overlaps(slot));
     }
 
     /** Returns whether the user has an offer, and the library has a limit towards which it may count. */
     boolean hasOfferUnderLimits(UserId user) {
         return PERSONAL_LIMITS.stream().anyMatch(state.rules()::isSet)
-                && state.waitlistOf(user).stream().anyMatch(entry -> entry.offer().filter(offer -> !offer.isPassedOn()).isPresent());
+                && state.waitlistOf(user).stream()
+                        .anyMatch(entry -> entry.offer()
+                                .filter(offer -> !offer.isPassedOn())
+                                .isPresent());
     }
 
     /** A draw can make an offer and then withdraw it, because a later entry of the same user has won. */
     boolean isOvertaken(Notifications.Notification told) {
-        return excuses(Exemption.OFFER_OVERTAKEN, !state.waitlistEntry(told.entry().id()).equals(Optional.of(told.entry())));
+        return excuses(
+                Exemption.OFFER_OVERTAKEN,
+                !state.waitlistEntry(told.entry().id()).equals(Optional.of(told.entry())));
     }
 
     /** Returns whether a dry run says nothing about what the waitlist may give the user. */
     boolean isExemptFromRules(UserId user) {
-        return excuses(Exemption.EXEMPT_DESK_STAFF, groundTruth.isExempt(user) && !state.rules().all().isEmpty());
+        return excuses(
+                Exemption.EXEMPT_DESK_STAFF,
+                groundTruth.isExempt(user) && !state.rules().all().isEmpty());
     }
 
     boolean isSuspended(UserId user, SeatId seat) {
         return accountDetails(user).penalties().stream()
-                .anyMatch(each -> each.activeSuspensionEnd(now).isPresent() && each.place().contains(seat(seat)));
+                .anyMatch(each -> each.activeSuspensionEnd(now).isPresent()
+                        && each.place().contains(seat(seat)));
     }
 
     boolean wereScreensOffline(SeatId seat, Slot slot) {
-        return state.places().details().get(Scope.of(seat(seat)))
+        return state.places()
+                .details()
+                .get(Scope.of(seat(seat)))
                 .flatMap(PlaceDetails::screenOutage)
                 .filter(outage -> outage.overlaps(slot))
                 .isPresent();
@@ -237,7 +251,8 @@ final class Observations {
     }
 
     BookingRules settings(Reservation reservation) {
-        return settings(reservation.user(), reservation.seat(), reservation.slot().start());
+        return settings(
+                reservation.user(), reservation.seat(), reservation.slot().start());
     }
 
     /** Returns the record that sets a rule for a user at a seat, on the opening day of a moment. */
@@ -247,7 +262,8 @@ final class Observations {
         }
         Scope scope = scope(user, seat);
         LocalDate day = state.rules().dependsOnDay() ? calendar(seat).openingDay(moment) : LocalDate.EPOCH;
-        return Optional.ofNullable(rulesByDay.computeIfAbsent(scope, any -> new HashMap<>())
+        return Optional.ofNullable(rulesByDay
+                .computeIfAbsent(scope, any -> new HashMap<>())
                 .computeIfAbsent(day, any -> state.rules().resolve(scope, day))
                 .sources()
                 .get(rule));
@@ -256,7 +272,9 @@ final class Observations {
     /** Returns whether the seat takes its value of a limit from the same place as {@code source}. */
     boolean isUnder(BookingRules source, BookingRule limit, UserId user, SeatId seat, Instant moment) {
         return !state.rules().dependsOnPlace(limit)
-                || source(limit, user, seat, moment).filter(own -> own.scope().equals(source.scope())).isPresent();
+                || source(limit, user, seat, moment)
+                        .filter(own -> own.scope().equals(source.scope()))
+                        .isPresent();
     }
 
     AccountDetails accountDetails(UserId user) {

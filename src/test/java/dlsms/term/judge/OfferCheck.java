@@ -38,8 +38,13 @@ final class OfferCheck {
             Refusal.CHECK_IN_FIRST);
 
     /** The refusals that somebody who waits without a period can't avoid by choosing other times. */
-    private static final Set<Refusal> PERSONAL_REFUSALS =
-            EnumSet.of(Refusal.BLOCKED, Refusal.PAUSED, Refusal.PAUSED_HERE, Refusal.NOT_FOR_GROUP, Refusal.ONLY_FOR_GROUPS, Refusal.TOO_MANY_OPEN);
+    private static final Set<Refusal> PERSONAL_REFUSALS = EnumSet.of(
+            Refusal.BLOCKED,
+            Refusal.PAUSED,
+            Refusal.PAUSED_HERE,
+            Refusal.NOT_FOR_GROUP,
+            Refusal.ONLY_FOR_GROUPS,
+            Refusal.TOO_MANY_OPEN);
 
     private final Observations observations;
 
@@ -63,7 +68,11 @@ final class OfferCheck {
 
     private void checkNew(Notifications.Notification told) {
         WaitlistEntry entry = told.entry();
-        refusal(entry, told.seat(), Waiting.wantedTime(observations, entry, told.seat(), told.slot()).intersection(told.slot()))
+        refusal(
+                        entry,
+                        told.seat(),
+                        Waiting.wantedTime(observations, entry, told.seat(), told.slot())
+                                .intersection(told.slot()))
                 .filter(why -> entry.end().isPresent() || PERSONAL_REFUSALS.contains(why))
                 .filter(why -> !observations.excuses(Exemption.STEP_LEFT_TO_USER, RECOVERABLE_REFUSALS.contains(why)))
                 .ifPresent(why -> report("an offer can't be taken: " + why, entry.user(), "seat " + told.seat()));
@@ -75,7 +84,8 @@ final class OfferCheck {
             observations.state.seats().forEach(seat -> seats.add(seat.id()));
         }
         step.changes(Seat.class).forEach(change -> seats.add(change.record().id()));
-        step.changes(Reservation.class).forEach(change -> seats.add(change.record().seat()));
+        step.changes(Reservation.class)
+                .forEach(change -> seats.add(change.record().seat()));
         observations.notifications.latest().forEach(told -> seats.add(told.seat()));
         return seats;
     }
@@ -86,7 +96,8 @@ final class OfferCheck {
         if (entry.end().isPresent()) {
             refusal(entry, offer.seat(), rest)
                     .filter(UNAVAILABLE_REFUSALS::contains)
-                    .ifPresent(why -> report("an offer stays after its seat is gone", entry.user(), why + " at seat " + offer.seat()));
+                    .ifPresent(why -> report(
+                            "an offer stays after its seat is gone", entry.user(), why + " at seat " + offer.seat()));
         } else if (rest.lengthMicros() > 0 && isGoneThroughout(offer.seat(), rest)) {
             report("an offer without a period stays after its seat is gone", entry.user(), "seat " + offer.seat());
         }
@@ -94,7 +105,9 @@ final class OfferCheck {
 
     private boolean isGoneThroughout(SeatId seat, Slot slot) {
         return observations.seat(seat).isClosedThroughout(slot)
-                || observations.state.findOverlapping(seat, slot)
+                || observations
+                        .state
+                        .findOverlapping(seat, slot)
                         .filter(other -> slot.without(other.slot()).findAny().isEmpty())
                         .isPresent();
     }
@@ -104,10 +117,13 @@ final class OfferCheck {
                 .flatMap(change -> change.before().stream())
                 .filter(entry -> entry.user().equals(asked.user()))
                 .flatMap(entry -> entry.offer().stream())
-                .filter(offer -> offer.seat().equals(asked.seat()) && offer.slot().overlaps(asked.slot()))
+                .filter(offer ->
+                        offer.seat().equals(asked.seat()) && offer.slot().overlaps(asked.slot()))
                 .map(offer -> step.remainder(offer.slot().intersection(asked.slot())))
-                .filter(owed -> owed.lengthMicros() > 0 && step.added(Reservation.class).stream()
-                        .noneMatch(got -> got.seat().equals(asked.seat()) && owed.without(got.slot()).findAny().isEmpty()))
+                .filter(owed -> owed.lengthMicros() > 0
+                        && step.added(Reservation.class).stream()
+                                .noneMatch(got -> got.seat().equals(asked.seat())
+                                        && owed.without(got.slot()).findAny().isEmpty()))
                 .forEach(owed -> report("an accepted offer gives less than was offered", asked.user(), owed));
     }
 

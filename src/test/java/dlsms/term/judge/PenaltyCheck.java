@@ -57,22 +57,33 @@ final class PenaltyCheck {
     private void checkDeadline(Step step, Step.Change<Reservation> change) {
         Reservation after = change.record();
         if (after.status() == Reservation.Status.CONFIRMED) {
-            deadlines.put(after.id(), after.checkInDeadline().orElse(after.slot().start().plus(observations.state.policy().noShowGrace())));
+            deadlines.put(
+                    after.id(),
+                    after.checkInDeadline()
+                            .orElse(after.slot()
+                                    .start()
+                                    .plus(observations.state.policy().noShowGrace())));
         } else if (!after.status().isOpen()
                 && deadlines.remove(after.id()) instanceof Instant deadline
                 && (change.cause() == Cause.NO_SHOW || change.cause() == Cause.STAYED_AWAY)
                 && step.time().isBefore(deadline)
                 && step.time().isBefore(change.before().orElseThrow().slot().end())
                 && !observations.excuses(
-                        Exemption.POSTPONEMENT_USED, after.checkedIn().isPresent() && !step.time().isBefore(regularDeadline(after)))) {
+                        Exemption.POSTPONEMENT_USED,
+                        after.checkedIn().isPresent() && !step.time().isBefore(regularDeadline(after)))) {
             report("a seat is lost before its check-in deadline", after);
         }
     }
 
     private Instant regularDeadline(Reservation reservation) {
-        return observations.settings(reservation).positiveValue(BookingRule.CHECK_IN_LATE_MINUTES)
+        return observations
+                .settings(reservation)
+                .positiveValue(BookingRule.CHECK_IN_LATE_MINUTES)
                 .map(minutes -> reservation.usableFrom().plus(Duration.ofMinutes(minutes)))
-                .orElse(reservation.slot().start().plus(observations.state.policy().noShowGrace()));
+                .orElse(reservation
+                        .slot()
+                        .start()
+                        .plus(observations.state.policy().noShowGrace()));
     }
 
     private void checkCancellation(Step step, Reservation open) {
@@ -88,10 +99,14 @@ final class PenaltyCheck {
                 && open.checkedIn().isEmpty()
                 && !open.isPending()
                 && !step.time().isBefore(open.slot().start())
-                && (settings.isEnabled(BookingRule.LATE_CANCEL_COUNTS) || settings.isEnabled(BookingRule.NO_SHOWS_USE_QUOTA));
-        if (observations.seat(open.seat()).hasOpenReport(new Slot(step.time(), step.time().plusMillis(1)))) {
+                && (settings.isEnabled(BookingRule.LATE_CANCEL_COUNTS)
+                        || settings.isEnabled(BookingRule.NO_SHOWS_USE_QUOTA));
+        if (observations
+                .seat(open.seat())
+                .hasOpenReport(new Slot(step.time(), step.time().plusMillis(1)))) {
             report("a penalty for cancelling at a reported seat", open);
-        } else if (observations.losses.contains(open.stayId()) || !observations.excuses(Exemption.CANCELLED_LATE, isLate)) {
+        } else if (observations.losses.contains(open.stayId())
+                || !observations.excuses(Exemption.CANCELLED_LATE, isLate)) {
             report("a penalty for a cancellation that is free", open);
         }
     }
@@ -114,13 +129,15 @@ final class PenaltyCheck {
     /** Several seats with the same start count as one no-show, so the user must have followed for all of them. */
     private boolean hasComplied(Reservation released) {
         boolean hasComplied = observations.reservationsOf(released.user()).stream()
-                        .filter(each -> each.user().equals(released.user())
-                                && each.slot().start().equals(released.slot().start()))
-                        .allMatch(each -> observations.groundTruth.hasComplied(each.user(), each.stayId()));
+                .filter(each -> each.user().equals(released.user())
+                        && each.slot().start().equals(released.slot().start()))
+                .allMatch(each -> observations.groundTruth.hasComplied(each.user(), each.stayId()));
         return !observations.excuses(Exemption.NOT_COMPLIED, !hasComplied)
                 && !observations.excuses(
                         Exemption.BLOCKED_MEMBER,
-                        released.members().stream().anyMatch(member -> observations.accountDetails(member).isBlocked()));
+                        released.members().stream()
+                                .anyMatch(member ->
+                                        observations.accountDetails(member).isBlocked()));
     }
 
     private boolean areGatesUpToDate(Reservation reservation) {
@@ -128,13 +145,19 @@ final class PenaltyCheck {
     }
 
     private boolean isPenalized(Reservation released) {
-        return hasPenalty(observations.accountDetails(released.user()), released, released.slot().start());
+        return hasPenalty(
+                observations.accountDetails(released.user()),
+                released,
+                released.slot().start());
     }
 
     /** Returns whether the account shows a no-show with this start, or a charge to its quota for the stay. */
     private static boolean hasPenalty(AccountDetails account, Reservation missed, Instant start) {
-        return account.penalties().stream().anyMatch(each -> each.noShows().contains(start) || each.suspensionCauses().contains(start))
-                || account.history().charges().stream().anyMatch(each -> !each.asGuest() && each.stay().equals(missed.stayId()));
+        return account.penalties().stream()
+                        .anyMatch(each -> each.noShows().contains(start)
+                                || each.suspensionCauses().contains(start))
+                || account.history().charges().stream()
+                        .anyMatch(each -> !each.asGuest() && each.stay().equals(missed.stayId()));
     }
 
     private static String circumstances(Reservation released) {

@@ -54,11 +54,17 @@ final class PositionCheck {
         boolean isRemoved = step.command() instanceof LibraryCommand.LeaveWaitlist
                 || step.command() instanceof LibraryCommand.EraseUser
                 || change.cause() == Cause.WAITLIST_LEFT && step.isBy(entry.user());
-        boolean ends = !Waiting.isSpent(entry) && change.after().map(Waiting::isSpent).orElse(true);
-        if (ends && !isAnswered && !isRemoved && !Waiting.isOver(entry, step.time())
+        boolean ends =
+                !Waiting.isSpent(entry) && change.after().map(Waiting::isSpent).orElse(true);
+        if (ends
+                && !isAnswered
+                && !isRemoved
+                && !Waiting.isOver(entry, step.time())
                 && !observations.excuses(
                         Exemption.OFFER_IGNORED,
-                        change.cause() == Cause.OFFER_OVER && entry.offer().flatMap(Offer::deadline).isPresent() && observations.notifications.of(entry).isRuled())
+                        change.cause() == Cause.OFFER_OVER
+                                && entry.offer().flatMap(Offer::deadline).isPresent()
+                                && observations.notifications.of(entry).isRuled())
                 && !observations.excuses(Exemption.ENTRIES_MERGED, hasTwin(entry))) {
             report("a waitlist position is lost through " + change.cause(), entry);
         }
@@ -73,7 +79,9 @@ final class PositionCheck {
         boolean isTaken = step.added(Reservation.class).stream()
                 .anyMatch(each -> each.seat().equals(told.seat()) && each.slot().overlaps(told.slot()));
         if (isTaken && !observations.hasSeatDuring(told.entry().user(), told.slot())) {
-            observations.state.waitlistEntry(told.entry().id())
+            observations
+                    .state
+                    .waitlistEntry(told.entry().id())
                     .filter(Waiting::isSpent)
                     .ifPresent(entry -> report("an entry is spent although somebody else took the seat", entry));
         }
@@ -82,14 +90,21 @@ final class PositionCheck {
     private void checkDisplacedWinner(Step step, Losses.Loss loss) {
         Reservation won = loss.before();
         Slot rest = step.remainder(won.slot());
-        List<Slot> lost = loss.after().status().isOpen() ? rest.without(loss.after().slot()).toList() : List.of(rest);
+        List<Slot> lost = loss.after().status().isOpen()
+                ? rest.without(loss.after().slot()).toList()
+                : List.of(rest);
         List<WaitlistId> entries = observations.state.waitlistOf(won.user()).stream()
-                .filter(entry -> !Waiting.isSpent(entry) && entry.requestedPeriod().filter(rest::overlaps).isPresent())
+                .filter(entry -> !Waiting.isSpent(entry)
+                        && entry.requestedPeriod().filter(rest::overlaps).isPresent())
                 .map(WaitlistEntry::id)
                 .toList();
-        step.added(WaitlistEntry.class).stream().map(WaitlistEntry::id).filter(entries::contains).forEach(displacedWinners::add);
+        step.added(WaitlistEntry.class).stream()
+                .map(WaitlistEntry::id)
+                .filter(entries::contains)
+                .forEach(displacedWinners::add);
         if (entries.isEmpty()
-                && !observations.excuses(Exemption.WINNER_MAY_NOT_WAIT, lost.stream().noneMatch(part -> mayWait(won, part)))
+                && !observations.excuses(
+                        Exemption.WINNER_MAY_NOT_WAIT, lost.stream().noneMatch(part -> mayWait(won, part)))
                 && !observations.isExemptFromRules(won.user())) {
             observations.report(
                     Promise.LOSSES_COST_NOTHING,
@@ -101,18 +116,27 @@ final class PositionCheck {
 
     private boolean mayWait(Reservation won, Slot lost) {
         return lost.length().compareTo(Waiting.USEFUL_TIME_MIN) >= 0
-                && observations.mayHaveSeatLike(won.user(), won.seat(), lost, new PartyRequest(won.party().people(), List.of()));
+                && observations.mayHaveSeatLike(
+                        won.user(),
+                        won.seat(),
+                        lost,
+                        new PartyRequest(won.party().people(), List.of()));
     }
 
     private void checkOrder(Notifications.Notification told) {
         Seat seat = observations.seat(told.seat());
-        boolean needsThisDesk = told.entry().requirements()
+        boolean needsThisDesk = told.entry()
+                .requirements()
                 .filter(needs -> needs.features().contains(SeatFeature.ACCESSIBLE.fieldName()))
                 .isPresent();
         if (!losers.contains(told.entry().id()) || needsThisDesk) {
             return;
         }
-        displacedWinners.removeIf(id -> observations.state.waitlistEntry(id).filter(entry -> entry.notified().isEmpty()).isEmpty());
+        displacedWinners.removeIf(id -> observations
+                .state
+                .waitlistEntry(id)
+                .filter(entry -> entry.notified().isEmpty())
+                .isEmpty());
         for (WaitlistId id : displacedWinners) {
             WaitlistEntry winner = observations.state.waitlistEntry(id).orElseThrow();
             Slot wanted = Waiting.wantedTime(observations, winner, seat.id(), told.slot());
@@ -121,7 +145,8 @@ final class PositionCheck {
                     && !observations.excuses(
                             Exemption.WINNER_MAY_NOT_WAIT,
                             !observations.mayHaveSeatLike(winner.user(), seat.id(), wanted, Waiting.party(winner)))
-                    && !observations.excuses(Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(winner.user()))
+                    && !observations.excuses(
+                            Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(winner.user()))
                     && !observations.isExemptFromRules(winner.user())) {
                 report("a loser of the draw is served before a displaced winner", winner);
             }

@@ -47,6 +47,8 @@ enum Quota {
 
     /** Returns a moment in each day, week, month or term towards which the slot counts. */
     List<Instant> momentsOf(Slot slot) {
-        return period.isPresent() ? List.of(slot.start()) : List.of(slot.start(), slot.end().minusMillis(1));
+        return period.isPresent()
+                ? List.of(slot.start())
+                : List.of(slot.start(), slot.end().minusMillis(1));
     }
 }

@@ -55,18 +55,32 @@ final class RefusalCheck {
         Instant now = observations.now();
         return switch (command) {
             case LibraryCommand.Reserve one -> Optional.of(new Request(one.user(), one.seat(), one.slot()));
-            case LibraryCommand.SitDown one -> Optional.of(new Request(one.user(), one.seat(), new Slot(now, one.end())));
+            case LibraryCommand.SitDown one ->
+                Optional.of(new Request(one.user(), one.seat(), new Slot(now, one.end())));
             case LibraryCommand.ReserveAny any -> Optional.of(requestOf(any.criteria(), any.together()));
             case DrawCommand.EnterDraw entry -> Optional.of(requestOf(entry.criteria(), 1));
-            case LibraryCommand.ReserveSeveral several -> Optional.of(new Request(
-                    several.user(),
-                    several.items().stream().map(LibraryCommand.SeatTime::seat).distinct().toList(),
-                    several.items().stream().map(LibraryCommand.SeatTime::slot).toList(),
-                    Optional.empty()));
-            case LibraryCommand.ChangeEnd change -> observations.state.reservation(change.reservation())
-                    .map(old -> new Request(old, old.seat(), old.withEnd(change.end()).slot()));
-            case LibraryCommand.Move move -> observations.state.reservation(move.reservation())
-                    .map(old -> new Request(old, move.seat(), move.time().orElse(old.slot())));
+            case LibraryCommand.ReserveSeveral several ->
+                Optional.of(new Request(
+                        several.user(),
+                        several.items().stream()
+                                .map(LibraryCommand.SeatTime::seat)
+                                .distinct()
+                                .toList(),
+                        several.items().stream()
+                                .map(LibraryCommand.SeatTime::slot)
+                                .toList(),
+                        Optional.empty()));
+            case LibraryCommand.ChangeEnd change ->
+                observations
+                        .state
+                        .reservation(change.reservation())
+                        .map(old -> new Request(
+                                old, old.seat(), old.withEnd(change.end()).slot()));
+            case LibraryCommand.Move move ->
+                observations
+                        .state
+                        .reservation(move.reservation())
+                        .map(old -> new Request(old, move.seat(), move.time().orElse(old.slot())));
             default -> Optional.empty();
         };
     }
@@ -74,7 +88,9 @@ final class RefusalCheck {
     private Request requestOf(SeatCriteria criteria, int together) {
         List<SeatId> seats = observations.state.seats().stream()
                 .filter(seat -> criteria.preferences().stream()
-                        .anyMatch(each -> each.seat().map(seat.id()::equals).orElse(each.place().contains(seat))))
+                        .anyMatch(each -> each.seat()
+                                .map(seat.id()::equals)
+                                .orElse(each.place().contains(seat))))
                 .map(Seat::id)
                 .toList();
         return new Request(criteria.user(), seats, Collections.nCopies(together, criteria.slot()), Optional.empty());
@@ -115,8 +131,9 @@ final class RefusalCheck {
 
     private List<Usage.Use> usesWith(Request request, Usage.Window window) {
         List<Usage.Use> uses = observations.usage.uses(window);
-        request.replaced().ifPresent(old -> uses.removeIf(
-                use -> use.stay().equals(old.stayId()) && use.slot().end().equals(old.slot().end())));
+        request.replaced()
+                .ifPresent(old -> uses.removeIf(use -> use.stay().equals(old.stayId())
+                        && use.slot().end().equals(old.slot().end())));
         for (Slot slot : request.slots()) {
             if (window.includes(slot) || window.includes(slot.from(observations.now()))) {
                 ReservationId stay = request.replaced()

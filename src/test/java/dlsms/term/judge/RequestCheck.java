@@ -37,12 +37,17 @@ final class RequestCheck {
         for (Step.Change<WaitlistEntry> change : step.changes(WaitlistEntry.class)) {
             WaitlistEntry entry = change.record();
             boolean isOver = Waiting.isOver(entry, step.time())
-                    || change.before().flatMap(WaitlistEntry::offer).filter(offer -> !offer.slot().end().isAfter(step.time())).isPresent();
+                    || change.before()
+                            .flatMap(WaitlistEntry::offer)
+                            .filter(offer -> !offer.slot().end().isAfter(step.time()))
+                            .isPresent();
             boolean hasSeat = change.cause() == Cause.WAIT_FULFILLED || change.cause() == Cause.OFFER_TAKEN;
             boolean ends = change.after().isEmpty() && entry.notified().isEmpty()
                     || change.before().filter(before -> hadOffer(step, before)).isPresent()
                             && entry.offer().isEmpty();
-            if (ends && !step.isBy(entry.user()) && !step.notifies(entry.user())
+            if (ends
+                    && !step.isBy(entry.user())
+                    && !step.notifies(entry.user())
                     && !observations.excuses(Exemption.PERIOD_OVER, isOver)
                     && !observations.excuses(Exemption.GOT_A_SEAT, hasSeat)) {
                 report("a waitlist entry or an offer ends without a word", entry.user(), entry.id());
@@ -82,7 +87,9 @@ final class RequestCheck {
         } else if (change.after().isPresent() && observations.excuses(Exemption.NEW_TIME_ZONE, changesZone(step))) {
             startTimes.remove(entry.number());
         } else if (change.after().isEmpty()) {
-            if (!step.isBy(entry.user()) && !step.notifies(entry.user()) && !observations.excuses(Exemption.TOLD_EARLIER, !entry.isActive())) {
+            if (!step.isBy(entry.user())
+                    && !step.notifies(entry.user())
+                    && !observations.excuses(Exemption.TOLD_EARLIER, !entry.isActive())) {
                 report("a draw entry ends without a word", entry.user(), entry.day());
             }
         } else if (change.cause() == Cause.DRAW_ENTERED
@@ -97,7 +104,9 @@ final class RequestCheck {
 
     private static boolean changesZone(Step step) {
         return step.changes(OpeningHours.class).stream()
-                .anyMatch(change -> !change.before().flatMap(OpeningHours::zone).equals(change.after().flatMap(OpeningHours::zone)));
+                .anyMatch(change -> !change.before()
+                        .flatMap(OpeningHours::zone)
+                        .equals(change.after().flatMap(OpeningHours::zone)));
     }
 
     private void checkRepetition(Step step, DrawEntry before, DrawEntry next, Calendar calendar) {
@@ -111,7 +120,8 @@ final class RequestCheck {
                         dayOf(next).isAfter(dayOf(before))
                                 ? dayOf(next)
                                 : dayOf(before).plusDays(1))
-                .anyMatch(day -> next.weekdays().contains(day.getDayOfWeek()) && !observations.excuses(Exemption.DAY_HAS_ENTRY, hasEntry(step, user, day)));
+                .anyMatch(day -> next.weekdays().contains(day.getDayOfWeek())
+                        && !observations.excuses(Exemption.DAY_HAS_ENTRY, hasEntry(step, user, day)));
         if (skips && !step.notifies(user, PersonalNotice.Kind.DRAW_SKIPPED)) {
             report("a repeating entry skips a day without a word", user, dayOf(next));
         }

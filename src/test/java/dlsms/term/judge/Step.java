@@ -36,15 +36,22 @@ public record Step(
     <T> List<Change<T>> changes(Class<T> type) {
         List<Change<T>> changes = new ArrayList<>();
         for (LibraryEvent event : events) {
-            if (event.recordChange().orElse(null) instanceof LibraryEvent.Changed changed && type.isInstance(changed.record())) {
-                changes.add(new Change<>(changed.cause(), changed.before().map(type::cast), changed.after().map(type::cast)));
+            if (event.recordChange().orElse(null) instanceof LibraryEvent.Changed changed
+                    && type.isInstance(changed.record())) {
+                changes.add(new Change<>(
+                        changed.cause(),
+                        changed.before().map(type::cast),
+                        changed.after().map(type::cast)));
             }
         }
         return changes;
     }
 
     <T> List<T> added(Class<T> type) {
-        return changes(type).stream().filter(change -> change.before().isEmpty()).map(Change::record).toList();
+        return changes(type).stream()
+                .filter(change -> change.before().isEmpty())
+                .map(Change::record)
+                .toList();
     }
 
     /** Returns whether staff changed rules, opening hours or somebody's group. */
@@ -53,7 +60,8 @@ public record Step(
                 && (!changes(BookingRules.class).isEmpty()
                         || !changes(OpeningHours.class).isEmpty()
                         || changes(User.class).stream()
-                                .anyMatch(change -> !User.groupOf(change.before()).equals(User.groupOf(change.after()))));
+                                .anyMatch(
+                                        change -> !User.groupOf(change.before()).equals(User.groupOf(change.after()))));
     }
 
     Instant notBeforeNow(Instant moment) {

@@ -44,7 +44,8 @@ final class SuspensionCheck {
                 .filter(each -> each.noShows().contains(missed.slot().start()))
                 .map(each -> each.noShows().indexOf(missed.slot().start()) + 1)
                 .min(Integer::compare);
-        if (count.map(number -> number >= settings.get(BookingRule.NO_SHOWS_MAX)).orElse(true)
+        if (count.map(number -> number >= settings.get(BookingRule.NO_SHOWS_MAX))
+                        .orElse(true)
                 && !observations.excuses(Exemption.NO_FAIR_CHECK_IN, hadNoFairCheckIn(step, missed))) {
             observations.report(
                     Promise.LIMITS_HOLD,
@@ -66,8 +67,13 @@ final class SuspensionCheck {
     private void checkLength(Step step, User before, User after) {
         for (Penalties each : before.details().penalties()) {
             each.activeSuspensionEnd(step.time())
-                    .filter(end -> after.details().penalties(each.place()).pausedUntil().map(end::isAfter).orElse(true))
-                    .ifPresent(end -> observations.report(Promise.LIMITS_HOLD, "a suspension ends early", after.id(), end));
+                    .filter(end -> after.details()
+                            .penalties(each.place())
+                            .pausedUntil()
+                            .map(end::isAfter)
+                            .orElse(true))
+                    .ifPresent(end ->
+                            observations.report(Promise.LIMITS_HOLD, "a suspension ends early", after.id(), end));
         }
     }
 }

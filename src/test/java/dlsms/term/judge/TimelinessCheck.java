@@ -21,7 +21,12 @@ final class TimelinessCheck {
 
     /** The refusals of a new entry that say nothing about an existing one. */
     private static final Set<Refusal> NEW_ENTRIES_ONLY = EnumSet.of(
-            Refusal.NO_DRAW, Refusal.DRAW_NOT_OPEN_YET, Refusal.DRAW_UNDER_WAY, Refusal.DAY_NOT_OPEN_YET, Refusal.NOT_OPEN_YET, Refusal.LIMIT_REACHED);
+            Refusal.NO_DRAW,
+            Refusal.DRAW_NOT_OPEN_YET,
+            Refusal.DRAW_UNDER_WAY,
+            Refusal.DAY_NOT_OPEN_YET,
+            Refusal.NOT_OPEN_YET,
+            Refusal.LIMIT_REACHED);
 
     private final Observations observations;
 
@@ -41,8 +46,10 @@ final class TimelinessCheck {
                 || command instanceof LibraryCommand.ChangeUser;
         possible = mayChangeSettings
                 ? requests()
-                        .filter(each -> !(command instanceof LibraryCommand.ChangeUser change) || change.user().equals(each.user()))
-                        .filter(each -> !observations.excuses(Exemption.ALREADY_IMPOSSIBLE, refusal(each).isPresent()))
+                        .filter(each -> !(command instanceof LibraryCommand.ChangeUser change)
+                                || change.user().equals(each.user()))
+                        .filter(each -> !observations.excuses(
+                                Exemption.ALREADY_IMPOSSIBLE, refusal(each).isPresent()))
                         .toList()
                 : List.of();
     }
@@ -53,8 +60,12 @@ final class TimelinessCheck {
             step.added(WaitlistEntry.class).forEach(entry -> checkLosersEntry(step, entry));
         }
         for (Notifications.Notification told : observations.notifications.latest()) {
-            if (told.slot().lengthMicros() <= 0 || !step.notifies(told.entry().user()) && !observations.isOvertaken(told)) {
-                report("an offer is not announced in time", told.entry().user(), "entry " + told.entry().id());
+            if (told.slot().lengthMicros() <= 0
+                    || !step.notifies(told.entry().user()) && !observations.isOvertaken(told)) {
+                report(
+                        "an offer is not announced in time",
+                        told.entry().user(),
+                        "entry " + told.entry().id());
             }
         }
         if (step.changesSettings()) {
@@ -64,7 +75,9 @@ final class TimelinessCheck {
 
     private void checkResult(Step step, Step.Change<DrawEntry> change) {
         DrawEntry entry = change.before().orElse(change.record());
-        if (change.cause() != Cause.DRAW_WON && change.cause() != Cause.DRAW_LOST && change.cause() != Cause.DRAW_REFUSED) {
+        if (change.cause() != Cause.DRAW_WON
+                && change.cause() != Cause.DRAW_LOST
+                && change.cause() != Cause.DRAW_REFUSED) {
             return;
         }
         if (!step.notifies(entry.user())) {
@@ -81,28 +94,39 @@ final class TimelinessCheck {
         refusal(requestOf(entry))
                 .filter(why -> !step.notifies(entry.user(), PersonalNotice.Kind.CLOSED_THEN))
                 .filter(why -> !NEW_ENTRIES_ONLY.contains(why) && !observations.excuses(Exemption.OUTAGE, isLate(step)))
-                .ifPresent(why -> report("a loser of the draw waits for what is refused: " + why, entry.user(), "entry " + entry.id()));
+                .ifPresent(why -> report(
+                        "a loser of the draw waits for what is refused: " + why, entry.user(), "entry " + entry.id()));
     }
 
     private boolean isLate(Step draw) {
         return draw.changes(DrawEntry.class).stream()
                 .flatMap(change -> change.before().stream())
-                .anyMatch(entry -> observations.state.draws().dueTime(entry.area(), entry.day()).isBefore(draw.time()));
+                .anyMatch(entry -> observations
+                        .state
+                        .draws()
+                        .dueTime(entry.area(), entry.day())
+                        .isBefore(draw.time()));
     }
 
     private Stream<Request> requests() {
         return Stream.concat(
                 observations.state.draws().entries().stream()
                         .filter(DrawEntry::isActive)
-                        .map(entry -> new Request("a draw entry", entry.user(), new DrawCommand.EnterDraw(entry.criteria(), List.of()))),
+                        .map(entry -> new Request(
+                                "a draw entry", entry.user(), new DrawCommand.EnterDraw(entry.criteria(), List.of()))),
                 observations.state.waitlist().all().stream()
-                        .filter(entry -> entry.notified().isEmpty() && entry.end().filter(observations.now()::isBefore).isPresent())
+                        .filter(entry -> entry.notified().isEmpty()
+                                && entry.end()
+                                        .filter(observations.now()::isBefore)
+                                        .isPresent())
                         .map(this::requestOf));
     }
 
     private Request requestOf(WaitlistEntry entry) {
-        Optional<Instant> start = entry.requestedPeriod().map(period -> period.from(observations.now()).start());
-        var join = new LibraryCommand.JoinWaitlist(entry.user(), entry.seat(), entry.branch(), start, entry.end(), entry.area());
+        Optional<Instant> start = entry.requestedPeriod()
+                .map(period -> period.from(observations.now()).start());
+        var join = new LibraryCommand.JoinWaitlist(
+                entry.user(), entry.seat(), entry.branch(), start, entry.end(), entry.area());
         return new Request("a waitlist entry", entry.user(), join);
     }
 
@@ -110,7 +134,8 @@ final class TimelinessCheck {
         refusal(request)
                 .filter(why -> !NEW_ENTRIES_ONLY.contains(why) && !step.notifies(request.user()))
                 .ifPresent(why -> report(
-                        step.command().getClass().getSimpleName() + " makes " + request.subject() + " impossible without a word",
+                        step.command().getClass().getSimpleName() + " makes " + request.subject()
+                                + " impossible without a word",
                         request.user(),
                         why + " for " + request.command()));
     }

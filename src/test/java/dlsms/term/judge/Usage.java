@@ -69,7 +69,8 @@ final class Usage {
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             Reservation each = change.record();
             if (each.status() == Reservation.Status.COMPLETED) {
-                LocalDate day = observations.calendar(each.seat()).day(each.slot().start());
+                LocalDate day =
+                        observations.calendar(each.seat()).day(each.slot().start());
                 endings.putIfAbsent(each.id(), new Ending(day, observations.settings(each), step.time()));
             }
         }
@@ -85,7 +86,9 @@ final class Usage {
         return observations.source(quota.rule, user, seat, moment).map(source -> {
             Calendar calendar = observations.calendar(seat);
             RuleTerms.Days days = quota.daysContaining(calendar.day(moment), observations.settings(user, seat, moment));
-            var time = new Slot(calendar.startOfDay(days.first()), calendar.startOfDay(days.last().plusDays(1)));
+            var time = new Slot(
+                    calendar.startOfDay(days.first()),
+                    calendar.startOfDay(days.last().plusDays(1)));
             return new Window(quota, user, moment, source, days.first(), time);
         });
     }
@@ -94,23 +97,39 @@ final class Usage {
     List<Use> uses(Window window) {
         List<Use> uses = new ArrayList<>();
         // A new time zone can move a reservation out of the window in which it was counted.
-        var near = new Slot(window.time().start().minus(Duration.ofDays(1)), window.time().end().plus(Duration.ofDays(1)));
+        var near = new Slot(
+                window.time().start().minus(Duration.ofDays(1)),
+                window.time().end().plus(Duration.ofDays(1)));
         for (Reservation each : observations.reservationsOf(window.user())) {
-            if (each.slot().overlaps(near) && each.status().occupiesSeat() && each.user().equals(window.user())) {
+            if (each.slot().overlaps(near)
+                    && each.status().occupiesSeat()
+                    && each.user().equals(window.user())) {
                 ownUse(window, each).ifPresent(uses::add);
             }
         }
-        observations.state.parties().confirmedBy(window.user())
+        observations
+                .state
+                .parties()
+                .confirmedBy(window.user())
                 .filter(room -> window.includes(room.slot())
-                        && observations.settings(window.user(), room.seat(), room.slot().start())
+                        && observations
+                                .settings(
+                                        window.user(), room.seat(), room.slot().start())
                                 .isEnabled(BookingRule.LIMITS_FOR_GUESTS))
-                .forEach(room -> use(window, room.stayId(), room.seat(), room.slot(), room.details().interrupted())
+                .forEach(room -> use(
+                                window,
+                                room.stayId(),
+                                room.seat(),
+                                room.slot(),
+                                room.details().interrupted())
                         .ifPresent(uses::add));
-        for (QuotaCharge each : observations.accountDetails(window.user()).history().charges()) {
+        for (QuotaCharge each :
+                observations.accountDetails(window.user()).history().charges()) {
             if (window.includes(each.slot())) {
                 BookingRule rule = each.asGuest() ? BookingRule.LIMITS_FOR_GUESTS : BookingRule.NO_SHOWS_USE_QUOTA;
                 use(window, each.stay(), each.seat(), each.slot(), each.interrupted())
-                        .map(use -> observations.state.rules().isSet(rule) ? use : underOtherRules(use.stay(), use.slot()))
+                        .map(use ->
+                                observations.state.rules().isSet(rule) ? use : underOtherRules(use.stay(), use.slot()))
                         .ifPresent(uses::add);
             }
         }
@@ -133,20 +152,27 @@ final class Usage {
 
     /** Returns the time that counts: all but what the page shows as exempt, as far as the library may exempt it. */
     Slot countedPart(Reservation own) {
-        Instant shown = own.details().uncounted() ? own.slot().end() : own.countedSlot().start();
+        Instant shown =
+                own.details().uncounted() ? own.slot().end() : own.countedSlot().start();
         Instant allowed = exemptUntil.getOrDefault(own.id(), Instant.MAX);
         return own.slot().from(shown.isBefore(allowed) ? shown : allowed);
     }
 
     private boolean hasEndedUnderOtherRules(Window window, Reservation own) {
         Ending ending = endings.get(own.id());
-        if (ending == null || window.quota().period.isEmpty() || ending.time().isAfter(observations.settingsChangedAt())) {
+        if (ending == null
+                || window.quota().period.isEmpty()
+                || ending.time().isAfter(observations.settingsChangedAt())) {
             return false;
         }
         boolean wasCounted = ending.settings().has(window.quota().rule)
-                && window.quota().daysContaining(ending.day(), ending.settings()).first().equals(window.firstDay());
+                && window.quota()
+                        .daysContaining(ending.day(), ending.settings())
+                        .first()
+                        .equals(window.firstDay());
         return wasCounted != window.includes(own.slot())
-                || wasCounted && window.source().since().get(window.quota().rule).isAfter(ending.time());
+                || wasCounted
+                        && window.source().since().get(window.quota().rule).isAfter(ending.time());
     }
 
     private Optional<Use> use(Window window, ReservationId stay, SeatId seat, Slot slot, boolean isChanged) {
@@ -155,7 +181,9 @@ final class Usage {
             if (!observations.isUnder(window.source(), quota.rule, window.user(), seat, window.moment())) {
                 return Optional.empty();
             }
-        } else if (!observations.source(quota.rule, window.user(), seat, slot.start()).equals(Optional.of(window.source()))) {
+        } else if (!observations
+                .source(quota.rule, window.user(), seat, slot.start())
+                .equals(Optional.of(window.source()))) {
             return dependsOnDates(quota) ? Optional.of(underOtherRules(stay, slot)) : Optional.empty();
         }
         boolean isDoubtful = !quota.limitsTime && (isChanged || observations.wasInterruptedByLibrary(stay));
@@ -163,7 +191,8 @@ final class Usage {
     }
 
     private boolean dependsOnDates(Quota quota) {
-        return observations.state.rules().all().stream().anyMatch(each -> each.has(quota.rule) && each.terms().days().isPresent());
+        return observations.state.rules().all().stream()
+                .anyMatch(each -> each.has(quota.rule) && each.terms().days().isPresent());
     }
 
     private static Use underOtherRules(ReservationId stay, Slot slot) {
@@ -185,7 +214,10 @@ final class Usage {
         if (window.total(counted.stream().filter(use -> use.doubt().isEmpty())) > window.max()) {
             return true;
         }
-        counted.stream().flatMap(use -> use.doubt().stream()).distinct().forEach(doubt -> observations.excuses(doubt, true));
+        counted.stream()
+                .flatMap(use -> use.doubt().stream())
+                .distinct()
+                .forEach(doubt -> observations.excuses(doubt, true));
         return inDoubt;
     }
 }

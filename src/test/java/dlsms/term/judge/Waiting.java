@@ -3,7 +3,6 @@ package dlsms.term.judge;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Seat;
-import dlsms.core.model.SeatRequirements;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.SeatId;
@@ -38,11 +37,17 @@ final class Waiting {
 
     /** Returns the rest of the entry's period, or else the shortest reservation that it could make of free time. */
     static Slot wantedTime(Observations observations, WaitlistEntry entry, SeatId seat, Slot free) {
-        return entry.requestedPeriod().map(period -> period.from(observations.now())).orElseGet(() -> {
-            Instant start = Collections.max(List.of(entry.desired().orElse(free.start()), observations.now()));
-            int minutes = observations.settings(entry.user(), seat, start).value(BookingRule.MINUTES_MIN).orElse(0);
-            return new Slot(start, start.plus(Duration.ofMinutes(Math.max(minutes, USEFUL_TIME_MIN.toMinutes()))));
-        });
+        return entry.requestedPeriod()
+                .map(period -> period.from(observations.now()))
+                .orElseGet(() -> {
+                    Instant start = Collections.max(List.of(entry.desired().orElse(free.start()), observations.now()));
+                    int minutes = observations
+                            .settings(entry.user(), seat, start)
+                            .value(BookingRule.MINUTES_MIN)
+                            .orElse(0);
+                    return new Slot(
+                            start, start.plus(Duration.ofMinutes(Math.max(minutes, USEFUL_TIME_MIN.toMinutes()))));
+                });
     }
 
     static PartyRequest party(WaitlistEntry entry) {

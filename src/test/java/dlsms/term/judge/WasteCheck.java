@@ -55,7 +55,9 @@ final class WasteCheck {
         List<Step.Change<WaitlistEntry>> entries = step.changes(WaitlistEntry.class);
         for (Step.Change<WaitlistEntry> change : entries) {
             waiting.remove(change.record().id());
-            change.after().filter(entry -> entry.notified().isEmpty()).ifPresent(entry -> waiting.put(entry.id(), entry));
+            change.after()
+                    .filter(entry -> entry.notified().isEmpty())
+                    .ifPresent(entry -> waiting.put(entry.id(), entry));
         }
         step.changes(Reservation.class).forEach(this::checkReservation);
         step.changes(Seat.class).forEach(this::checkSeat);
@@ -97,18 +99,30 @@ final class WasteCheck {
     private void checkSeat(Step.Change<Seat> change) {
         Seat seat = change.record();
         Seat before = change.before().orElse(seat);
-        if (before.isClosed(thisMoment()) && !seat.isClosed(thisMoment()) || change.cause() == Cause.SEAT_REPORT_ENDED) {
+        if (before.isClosed(thisMoment()) && !seat.isClosed(thisMoment())
+                || change.cause() == Cause.SEAT_REPORT_ENDED) {
             checkReopened(seat.id(), Occasion.END_OF_CLOSURE);
         }
         if (!change.before().equals(change.after())) {
-            waiting.values().stream().filter(entry -> entry.end().isPresent()).forEach(entry -> checkMatch(entry, seat));
+            waiting.values().stream()
+                    .filter(entry -> entry.end().isPresent())
+                    .forEach(entry -> checkMatch(entry, seat));
         }
-        seat.details().unavailablePeriods()
+        seat.details()
+                .unavailablePeriods()
                 .filter(closed -> closed.end().isAfter(observations.now())
                         && before.details().unavailablePeriods().noneMatch(closed::equals))
                 .forEach(closed -> checkAt(closed.end(), () -> {
-                    if (observations.seat(seat.id()).details().unavailablePeriods().anyMatch(closed::equals)) {
-                        checkReopened(seat.id(), seat.details().lent().contains(closed) ? Occasion.END_OF_LOAN : Occasion.END_OF_CLOSURE);
+                    if (observations
+                            .seat(seat.id())
+                            .details()
+                            .unavailablePeriods()
+                            .anyMatch(closed::equals)) {
+                        checkReopened(
+                                seat.id(),
+                                seat.details().lent().contains(closed)
+                                        ? Occasion.END_OF_LOAN
+                                        : Occasion.END_OF_CLOSURE);
                     }
                 }));
     }
@@ -120,8 +134,11 @@ final class WasteCheck {
     private void checkEntry(Step.Change<WaitlistEntry> change) {
         WaitlistEntry entry = change.record();
         if (change.after().flatMap(WaitlistEntry::offer).isEmpty()) {
-            change.before().flatMap(WaitlistEntry::offer).filter(offer -> !offer.isPassedOn()).ifPresent(offer ->
-                    check(new Vacancy(Occasion.END_OF_OFFER, offer.seat(), offer.slot(), Optional.of(entry.user()))));
+            change.before()
+                    .flatMap(WaitlistEntry::offer)
+                    .filter(offer -> !offer.isPassedOn())
+                    .ifPresent(offer -> check(
+                            new Vacancy(Occasion.END_OF_OFFER, offer.seat(), offer.slot(), Optional.of(entry.user()))));
         }
         if (entry.equals(waiting.get(entry.id())) && !change.before().equals(change.after())) {
             observations.state.seats().forEach(seat -> checkMatch(entry, seat));
@@ -129,18 +146,27 @@ final class WasteCheck {
     }
 
     private void checkMatch(WaitlistEntry entry, Seat seat) {
-        check(entry, new Vacancy(Occasion.NEW_MATCH, seat.id(), new Slot(observations.now(), Instant.MAX), Optional.empty()));
+        check(
+                entry,
+                new Vacancy(
+                        Occasion.NEW_MATCH, seat.id(), new Slot(observations.now(), Instant.MAX), Optional.empty()));
     }
 
     private void checkEndOfTurn(Notifications.Notification told) {
         Instant end = observations.notifications.endOfTurn(told);
         if (end.isAfter(observations.now())) {
             checkAt(end, () -> checkEndOfTurn(told));
-        } else if (observations.state.waitlistEntry(told.entry().id())
+        } else if (observations
+                .state
+                .waitlistEntry(told.entry().id())
                 .filter(entry -> entry.notified().equals(told.entry().notified())
                         && entry.offer().isPresent() == told.entry().offer().isPresent())
                 .isPresent()) {
-            check(new Vacancy(Occasion.END_OF_TURN, told.seat(), told.slot(), Optional.of(told.entry().user())));
+            check(new Vacancy(
+                    Occasion.END_OF_TURN,
+                    told.seat(),
+                    told.slot(),
+                    Optional.of(told.entry().user())));
         }
     }
 
@@ -162,7 +188,8 @@ final class WasteCheck {
         if (isFreed && observations.isVacant(seat, wanted) && !isExcused(entry, vacancy, wanted)) {
             observations.report(
                     Promise.NO_SEAT_IS_WASTED,
-                    vacancy.occasion().subject + " is not offered" + (entry.end().isEmpty() ? " to an entry without a period" : ""),
+                    vacancy.occasion().subject + " is not offered"
+                            + (entry.end().isEmpty() ? " to an entry without a period" : ""),
                     entry.user(),
                     "seat " + seat.id() + ", entry " + entry.id() + ", " + wanted);
         }
@@ -174,20 +201,25 @@ final class WasteCheck {
             return true;
         }
         Slot offerable = entry.end().isEmpty() ? wanted.union(vacancy.slot()) : wanted;
-        return observations.excuses(Exemption.OFFERED_TO_ANOTHER, observations.notifications.isSomebodysTurn(seat, offerable))
-                || observations.excuses(Exemption.SEAT_REPORTED, observations.isReported(observations.seat(seat), wanted))
+        return observations.excuses(
+                        Exemption.OFFERED_TO_ANOTHER, observations.notifications.isSomebodysTurn(seat, offerable))
+                || observations.excuses(
+                        Exemption.SEAT_REPORTED, observations.isReported(observations.seat(seat), wanted))
                 || observations.excuses(
                         Exemption.MAY_NOT_RESERVE,
-                        observations.dryRun(entry.user(), Waiting.reserve(entry, seat, wanted)) instanceof Outcome.Rejected)
+                        observations.dryRun(entry.user(), Waiting.reserve(entry, seat, wanted))
+                                instanceof Outcome.Rejected)
                 || observations.excuses(Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(entry.user()))
                 || observations.excuses(Exemption.LAST_NOTIFICATION, observations.notifications.wentToOriginalApi(seat))
-                || observations.excuses(Exemption.LOAN_OVER, vacancy.occasion() == Occasion.END_OF_LOAN) || observations.isExemptFromRules(entry.user());
+                || observations.excuses(Exemption.LOAN_OVER, vacancy.occasion() == Occasion.END_OF_LOAN)
+                || observations.isExemptFromRules(entry.user());
     }
 
     private boolean isExcusedWithoutPeriod(WaitlistEntry entry, Vacancy vacancy) {
         return observations.excuses(Exemption.ALREADY_FREE, vacancy.occasion() == Occasion.NEW_MATCH)
                 || observations.excuses(Exemption.ENDED_ON_TIME, vacancy.occasion() == Occasion.END_OF_RESERVATION)
-                || observations.excuses(Exemption.GAVE_SEAT_UP, vacancy.previousHolder().equals(Optional.of(entry.user())));
+                || observations.excuses(
+                        Exemption.GAVE_SEAT_UP, vacancy.previousHolder().equals(Optional.of(entry.user())));
     }
 
     private Slot thisMoment() {

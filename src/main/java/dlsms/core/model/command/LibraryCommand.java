@@ -213,7 +213,10 @@ public sealed interface LibraryCommand {
             Optional<SeatId> seat,
             String branch,
             Optional<Instant> desired,
-            Optional<Instant> end, String area, boolean keepsPosition) implements LibraryCommand {
+            Optional<Instant> end,
+            String area,
+            boolean keepsPosition)
+            implements LibraryCommand {
 
         public JoinWaitlist(UserId user, Optional<SeatId> seat, String branch, Optional<Instant> desired) {
             this(user, seat, branch, desired, Optional.empty());
@@ -221,9 +224,16 @@ public sealed interface LibraryCommand {
 
         public JoinWaitlist(
                 UserId user, Optional<SeatId> seat, String branch, Optional<Instant> desired, Optional<Instant> end) {
-            this(user, seat, branch, desired, end, ""); }
+            this(user, seat, branch, desired, end, "");
+        }
 
-        public JoinWaitlist(UserId user, Optional<SeatId> seat, String branch, Optional<Instant> desired, Optional<Instant> end, String area) {
+        public JoinWaitlist(
+                UserId user,
+                Optional<SeatId> seat,
+                String branch,
+                Optional<Instant> desired,
+                Optional<Instant> end,
+                String area) {
             this(user, seat, branch, desired, end, area, false);
         }
 

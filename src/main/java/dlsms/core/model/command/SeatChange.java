@@ -110,7 +110,8 @@ public record SeatChange(
     }
 
     private static List<SeatDetails.Closure> mergeClosures(Seat seat, SeatDetails.Closure closure, Instant now) {
-        Stream<SeatDetails.Closure> keptClosures = seat.withoutPastClosures(now).details().closings().stream().filter(each ->  !each.slot().start().equals(closure.slot().start()));
+        Stream<SeatDetails.Closure> keptClosures = seat.withoutPastClosures(now).details().closings().stream()
+                .filter(each -> !each.slot().start().equals(closure.slot().start()));
         return Stream.concat(keptClosures, Stream.of(closure).filter(added -> !added.isRemoval()))
                 .sorted(Comparator.comparing(SeatDetails.Closure::slot, Slot.ORDER))
                 .toList();

@@ -1,21 +1,21 @@
 package dlsms.core.model.state;
 
-import dlsms.core.model.value.Behaviour;
-import java.util.Comparator;
-import java.util.TreeSet;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -35,7 +35,8 @@ public final class SeatIndex {
     private final BitSet retiredSeats = new BitSet();
     private final BitSet possiblyClosedSeats = new BitSet(); // seats in maintenance, or with a closure or a loan
     private final BitSet reportedSeats = new BitSet();
-private final TreeSet<ClosureEnd> closureEnds = new TreeSet<>(Comparator.comparing(ClosureEnd::time).thenComparing(ClosureEnd::seat));
+    private final TreeSet<ClosureEnd> closureEnds =
+            new TreeSet<>(Comparator.comparing(ClosureEnd::time).thenComparing(ClosureEnd::seat));
     private final Map<Slot, BitSet> closedSeatsBySlot = new TreeMap<>(Slot.ORDER); // a cache
     private final Map<Scope, Neighbours> neighbours = new TreeMap<>(); // a cache
 
@@ -43,7 +44,7 @@ private final TreeSet<ClosureEnd> closureEnds = new TreeSet<>(Comparator.compari
 
     private record ClosureEnd(Instant time, int seat) {}
 
-SeatIndex(LibraryState state, QuarterHourIndex quarterHourIndex) {
+    SeatIndex(LibraryState state, QuarterHourIndex quarterHourIndex) {
         this.state = state;
         this.quarterHourIndex = quarterHourIndex;
     }
@@ -69,8 +70,13 @@ SeatIndex(LibraryState state, QuarterHourIndex quarterHourIndex) {
                 seat.number(),
                 seat.maintenance()
                         || seat.details().unavailablePeriods().findAny().isPresent());
-        seat.details().closings().stream().map(closure -> closure.slot().end()).min(Instant::compareTo).map(end -> new ClosureEnd(end, seat.number())).ifPresent(isPresent ? closureEnds::add : closureEnds::remove);
-closedSeatsBySlot.clear(); nextReportEnd = Optional.empty();
+        seat.details().closings().stream()
+                .map(closure -> closure.slot().end())
+                .min(Instant::compareTo)
+                .map(end -> new ClosureEnd(end, seat.number()))
+                .ifPresent(isPresent ? closureEnds::add : closureEnds::remove);
+        closedSeatsBySlot.clear();
+        nextReportEnd = Optional.empty();
         invalidateNeighbours(Scope.of(seat));
     }
 
@@ -133,7 +139,9 @@ closedSeatsBySlot.clear(); nextReportEnd = Optional.empty();
 
     /** Returns when the next closure of a seat ends. Always empty below level 5, where its end is no event. */
     Optional<Instant> nextClosureEnd() {
-        return closureEnds.isEmpty() || !state.has(Behaviour.ALL_FREED_TIME_OFFERED) ? Optional.empty() : Optional.of(closureEnds.first().time());
+        return closureEnds.isEmpty() || !state.has(Behaviour.ALL_FREED_TIME_OFFERED)
+                ? Optional.empty()
+                : Optional.of(closureEnds.first().time());
     }
 
     /** Returns the seats with a closure that has ended by {@code now}, earliest first. */

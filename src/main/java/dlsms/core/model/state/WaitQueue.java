@@ -26,10 +26,9 @@ final class WaitQueue {
 
     private final TreeSet<WaitlistId> entryIds = new TreeSet<>();
     private final TreeSet<WaitlistId> displacedIds = new TreeSet<>();
-private final TreeSet<WaitlistId> forAnyTime = new TreeSet<>();
+    private final TreeSet<WaitlistId> forAnyTime = new TreeSet<>();
     private final TreeMap<Instant, TreeSet<WaitlistId>> byTime = new TreeMap<>();
-    private final TreeMap<Slot, Map<Group, TreeSet<WaitlistId>>> byPeriod =
-            new TreeMap<>(Slot.ORDER);
+    private final TreeMap<Slot, Map<Group, TreeSet<WaitlistId>>> byPeriod = new TreeMap<>(Slot.ORDER);
 
     /** Entries for one period that accept the same seats, and are served in the order of their ids. */
     private record Group(Optional<SeatRequirements> requirements, boolean isDisplaced) {
@@ -38,7 +37,8 @@ private final TreeSet<WaitlistId> forAnyTime = new TreeSet<>();
         }
     }
 
-    void add(WaitlistEntry entry) { entryIds.add(entry.id());
+    void add(WaitlistEntry entry) {
+        entryIds.add(entry.id());
         if (entry.isDisplaced()) {
             displacedIds.add(entry.id());
         }
@@ -53,10 +53,12 @@ private final TreeSet<WaitlistId> forAnyTime = new TreeSet<>();
     void remove(WaitlistEntry entry) {
         entryIds.remove(entry.id());
         displacedIds.remove(entry.id());
-forAnyTime.remove(entry.id());
+        forAnyTime.remove(entry.id());
         entry.desired().ifPresent(desired -> remove(byTime, desired, entry.id()));
         entry.requestedPeriod()
-                .ifPresent(span -> byPeriod.computeIfPresent(span, (same, groups) -> { remove(groups, new Group(entry), entry.id()); return groups.isEmpty() ? null : groups;
+                .ifPresent(span -> byPeriod.computeIfPresent(span, (same, groups) -> {
+                    remove(groups, new Group(entry), entry.id());
+                    return groups.isEmpty() ? null : groups;
                 }));
     }
 
@@ -89,12 +91,18 @@ forAnyTime.remove(entry.id());
                 ? findOverlapping(entry.requestedPeriod().orElseThrow(), any -> true)
                 : List.of(entryIds);
         return (int) competing.stream()
-                        .flatMap(ids -> aheadOf(entry, ids)).limit(max - 1L).count() + 1; }
+                        .flatMap(ids -> aheadOf(entry, ids))
+                        .limit(max - 1L)
+                        .count()
+                + 1;
+    }
 
     private Stream<WaitlistId> aheadOf(WaitlistEntry entry, TreeSet<WaitlistId> ids) {
         return entry.isDisplaced()
                 ? displacedIds.headSet(entry.id()).stream().filter(ids::contains)
-                : Stream.concat(ids.headSet(entry.id()).stream(), displacedIds.tailSet(entry.id()).stream().filter(ids::contains));
+                : Stream.concat(
+                        ids.headSet(entry.id()).stream(),
+                        displacedIds.tailSet(entry.id()).stream().filter(ids::contains));
     }
 
     /**

@@ -29,7 +29,8 @@ public final class WaitlistIndex {
                     (WaitlistEntry entry) -> entry.offer().orElseThrow().until())
             .thenComparing(WaitlistEntry::id);
 
-    private static final Comparator<WaitlistEntry> QUEUE_ORDER = Comparator.comparing((WaitlistEntry entry) -> !entry.isDisplaced()).thenComparing(WaitlistEntry::id);
+    private static final Comparator<WaitlistEntry> QUEUE_ORDER =
+            Comparator.comparing((WaitlistEntry entry) -> !entry.isDisplaced()).thenComparing(WaitlistEntry::id);
 
     private final TreeMap<WaitlistId, WaitlistEntry> entries = new TreeMap<>();
     private final TreeMap<UserId, TreeMap<WaitlistId, WaitlistEntry>> byUser = new TreeMap<>();
@@ -41,14 +42,14 @@ public final class WaitlistIndex {
             Comparator.comparing((WaitlistEntry entry) -> entry.end().orElseThrow())
                     .thenComparing(WaitlistEntry::id));
     private int periodEntryCount;
-private int otherEntryCount; // waiting without a period
-private int deadlineCount; // offers that can expire
+    private int otherEntryCount; // waiting without a period
+    private int deadlineCount; // offers that can expire
 
     /** Adds the entry, or replaces the entry with the same id. */
     void put(WaitlistEntry entry) {
         remove(entry.id());
         entries.put(entry.id(), entry);
-count(entry, 1);
+        count(entry, 1);
         if (entry.requirements().isPresent() && entry.offer().isEmpty()) {
             expiringEntries.add(entry);
         }
@@ -138,7 +139,10 @@ count(entry, 1);
 
     /** Returns the times for which the seat has an offer that has not been passed on. */
     public Stream<Slot> exclusivelyOfferedSlots(SeatId seat) {
-        return offersOf(seat).stream().flatMap(entry -> entry.offer().stream()).filter(offer -> !offer.isPassedOn()).map(Offer::slot);
+        return offersOf(seat).stream()
+                .flatMap(entry -> entry.offer().stream())
+                .filter(offer -> !offer.isPassedOn())
+                .map(Offer::slot);
     }
 
     /** Returns whether anybody has to answer an offer by a deadline. */
@@ -252,14 +256,15 @@ count(entry, 1);
     /** Returns the oldest matching entry. Merges the sets lazily and stops at the first match. */
     private Optional<WaitlistEntry> findOldest(List<TreeSet<WaitlistId>> all, Predicate<WaitlistEntry> eligibility) {
         var queueHeads = new TreeMap<WaitlistEntry, TreeSet<WaitlistId>>(QUEUE_ORDER);
-all.forEach(ids -> queueHeads.put(entries.get(ids.first()), ids));
+        all.forEach(ids -> queueHeads.put(entries.get(ids.first()), ids));
         while (!queueHeads.isEmpty()) {
             var first = queueHeads.pollFirstEntry();
             WaitlistEntry entry = first.getKey();
             if (eligibility.test(entry)) {
                 return Optional.of(entry);
             }
-            Optional.ofNullable(first.getValue().higher(entry.id())).ifPresent(id -> queueHeads.put(entries.get(id), first.getValue()));
+            Optional.ofNullable(first.getValue().higher(entry.id()))
+                    .ifPresent(id -> queueHeads.put(entries.get(id), first.getValue()));
         }
         return Optional.empty();
     }

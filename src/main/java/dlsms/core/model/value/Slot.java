@@ -1,10 +1,10 @@
 package dlsms.core.model.value;
 
-import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**

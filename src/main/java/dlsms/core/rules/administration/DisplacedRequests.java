@@ -99,7 +99,9 @@ public final class DisplacedRequests {
                 if (changed.record() instanceof OpeningHours hours && changed.cause() == Cause.OPENING_HOURS_SET) {
                     calendars = changed.after().isPresent() ? calendars.with(hours) : calendars.without(hours.number());
                 } else if (changed.record() instanceof BookingRules rules) {
-                    recordExclusions(context.state().draws().entries(), new Scope(rules.scope().branch(), ""));
+                    recordExclusions(
+                            context.state().draws().entries(),
+                            new Scope(rules.scope().branch(), ""));
                 } else if (changed.record() instanceof User user
                         && changed.before().orElse(user) instanceof User before
                         && !before.details().group().equals(user.details().group())) {
@@ -209,7 +211,10 @@ public final class DisplacedRequests {
      * @return the events that were applied
      */
     public List<LibraryEvent> apply(Consumer<LibraryEvent> eventSink) {
-        if (drawEntrySlots.isEmpty() && waitlistEntrySlots.isEmpty() && entriesToRemove.isEmpty() && oldExclusions.isEmpty()) {
+        if (drawEntrySlots.isEmpty()
+                && waitlistEntrySlots.isEmpty()
+                && entriesToRemove.isEmpty()
+                && oldExclusions.isEmpty()) {
             return List.of();
         }
         List<LibraryEvent> appliedEvents = new ArrayList<>();

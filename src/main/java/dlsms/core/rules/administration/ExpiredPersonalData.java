@@ -109,7 +109,9 @@ public final class ExpiredPersonalData {
     private boolean isExpired(User user, PeriodUsage usage) {
         Collection<Scope> areas = usage.buckets().isEmpty()
                 ? List.of(Scope.ALL)
-                : usage.buckets().keySet().stream().map(PeriodUsage.Bucket::area).toList();
+                : usage.buckets().keySet().stream()
+                        .map(PeriodUsage.Bucket::area)
+                        .toList();
         return areas.stream().allMatch(area -> {
             BookingRules rules = state.rules().at(area.of(user.details().group()), cutoff);
             LocalDate lastDay =

@@ -59,7 +59,8 @@ public final class RuleConflicts {
                 RuleBook.EffectiveRules effective = state.rules().resolve(scope, day);
                 List<BookingRule> rules = conflictingRules(effective.rules());
                 if (!rules.isEmpty() && bySources.size() < CONFLICTS_MAX) {
-                    List<BookingRules> sources = rules.stream().map(effective.sources()::get).toList();
+                    List<BookingRules> sources =
+                            rules.stream().map(effective.sources()::get).toList();
                     bySources.putIfAbsent(sources, describe(rules, sources, scope, day));
                 }
             }
@@ -74,11 +75,14 @@ public final class RuleConflicts {
         SortedSet<String> groups = new TreeSet<>(List.of(""));
         Stream.concat(state.rules().all().stream(), changes.stream()).forEach(each -> {
             groups.add(each.scope().group());
-            each.textValue(BookingRule.GROUPS_ONLY).map(RuleTextFormat::splitItems).ifPresent(groups::addAll);
+            each.textValue(BookingRule.GROUPS_ONLY)
+                    .map(RuleTextFormat::splitItems)
+                    .ifPresent(groups::addAll);
         });
         SortedSet<Scope> scopes = new TreeSet<>();
         for (BookingRules change : changes) {
-            List<Scope> covered = areas.stream().filter(change.scope()::encloses).toList();
+            List<Scope> covered =
+                    areas.stream().filter(change.scope()::encloses).toList();
             for (Scope place : covered.isEmpty() ? List.of(change.scope()) : covered) {
                 groups.forEach(group -> scopes.add(place.of(group)));
             }
@@ -100,13 +104,15 @@ public final class RuleConflicts {
                 .distinct()
                 .sorted()
                 .filter(day -> changes.stream()
-                        .anyMatch(each -> enclosing.contains(each.scope()) && each.terms().appliesOn(day)))
+                        .anyMatch(each ->
+                                enclosing.contains(each.scope()) && each.terms().appliesOn(day)))
                 .toList();
     }
 
     private static Conflict describe(List<BookingRule> rules, List<BookingRules> sources, Scope scope, LocalDate day) {
         Scope common = scope.selfAndEnclosingScopes().reversed().stream()
-                .filter(each -> sources.stream().map(BookingRules::scope).allMatch(each.selfAndEnclosingScopes()::contains))
+                .filter(each ->
+                        sources.stream().map(BookingRules::scope).allMatch(each.selfAndEnclosingScopes()::contains))
                 .findFirst()
                 .orElseThrow();
         boolean isEveryDay = sources.stream().allMatch(each -> each.terms().hasSameDays(RuleTerms.NONE));
@@ -153,14 +159,18 @@ public final class RuleConflicts {
         Function<BookingRule, Optional<Integer>> value =
                 rule -> applied.contains(rule) ? rules.positiveValue(rule) : Optional.empty();
         int min = value.apply(BookingRule.MINUTES_MIN).orElse(1);
-        int max = LENGTH_LIMITS.stream().flatMap(rule -> value.apply(rule).stream()).reduce(MINUTES_PER_DAY, Math::min);
+        int max = LENGTH_LIMITS.stream()
+                .flatMap(rule -> value.apply(rule).stream())
+                .reduce(MINUTES_PER_DAY, Math::min);
         int step = value.apply(BookingRule.LENGTH_STEP_MINUTES).orElse(1);
         Optional<String> slots = rules.textValue(BookingRule.SLOTS);
         if (slots.isEmpty() || !applied.contains(BookingRule.SLOTS)) {
             return Math.ceilDiv(min, step) * step <= max;
         }
         // Where every reservation starts at once, it takes whatever is left of its slots.
-        return slotLengths(slots.get(), value.apply(BookingRule.START_STEP_MINUTES).orElse(1)).stream()
+        return slotLengths(
+                        slots.get(), value.apply(BookingRule.START_STEP_MINUTES).orElse(1))
+                .stream()
                 .map(length -> rules.isEnabled(BookingRule.ONLY_FOR_NOW) ? Math.min(length, max) : length)
                 .anyMatch(length -> length >= min && length <= max && length % step == 0);
     }
@@ -189,7 +199,10 @@ public final class RuleConflicts {
     private static List<BookingRule> leadTimeConflict(BookingRules rules) {
         if (rules.allowsOnlyWalkIns()) { // this is intended, unless walk-ins are refused too
             return rules.isEnabled(BookingRule.RESERVATION_NEEDED)
-                    ? List.of(BookingRule.RESERVE_BEFORE_MINUTES, BookingRule.ONLY_FOR_NOW, BookingRule.RESERVATION_NEEDED)
+                    ? List.of(
+                            BookingRule.RESERVE_BEFORE_MINUTES,
+                            BookingRule.ONLY_FOR_NOW,
+                            BookingRule.RESERVATION_NEEDED)
                     : List.of();
         }
         int minutes = rules.value(BookingRule.RESERVE_BEFORE_MINUTES).orElse(0);
@@ -202,7 +215,9 @@ public final class RuleConflicts {
             return List.of(BookingRule.AHEAD_HOURS_MAX, BookingRule.RESERVE_BEFORE_MINUTES);
         } else if (hoursAhead.filter(max -> (days - 1) * 24 >= max).isPresent()) {
             return List.of(BookingRule.AHEAD_HOURS_MAX, BookingRule.RESERVE_BEFORE_DAYS);
-        } else if (daysAhead.filter(max -> minutes >= (max + 1) * MINUTES_PER_DAY).isPresent()) {
+        } else if (daysAhead
+                .filter(max -> minutes >= (max + 1) * MINUTES_PER_DAY)
+                .isPresent()) {
             return List.of(BookingRule.AHEAD_DAYS_MAX, BookingRule.RESERVE_BEFORE_MINUTES);
         } else if (daysAhead.filter(max -> days > max).isPresent()) {
             return List.of(BookingRule.AHEAD_DAYS_MAX, BookingRule.RESERVE_BEFORE_DAYS);

@@ -65,7 +65,10 @@ public final class PartialDecision {
 
     /** Returns the parts of the slot in which the seat has no new reservation. */
     public List<Slot> unreservedParts(SeatId seat, Slot slot) {
-        return slot.withoutAll(newReservations.stream().filter(each -> each.seat().equals(seat)).map(Reservation::slot).toList());
+        return slot.withoutAll(newReservations.stream()
+                .filter(each -> each.seat().equals(seat))
+                .map(Reservation::slot)
+                .toList());
     }
 
     /** Returns whether the seat has neither a new reservation nor an exclusive offer during the slot. */
@@ -75,7 +78,9 @@ public final class PartialDecision {
                                 each -> each.seat().equals(seat) && each.slot().overlaps(slot))
                 && Stream.concat(entriesWithOffers.stream(), state.offersOf(seat).stream())
                         .flatMap(entry -> entry.offer().stream())
-                        .noneMatch(offer -> !offer.isPassedOn() && offer.seat().equals(seat) && offer.slot().overlaps(slot));
+                        .noneMatch(offer -> !offer.isPassedOn()
+                                && offer.seat().equals(seat)
+                                && offer.slot().overlaps(slot));
     }
 
     public void markReported(SeatId seat) {

@@ -37,7 +37,9 @@ public final class Stays {
         Optional<Instant> lastArrival = old.isAway() ? old.details().stay().lastArrival() : Optional.empty();
         ReservationDetails details = ReservationDetails.movedFrom(old.isAway() ? old : old.withoutPenaltyWaiver())
                 .withSource(keepsCheckInExemption ? Optional.of(ImportSource.MOVED) : Optional.empty())
-                .withNoCheckIn(keepsCheckInExemption || keepsAutomaticCheckIn(context, old) || continuation.details().noCheckIn());
+                .withNoCheckIn(keepsCheckInExemption
+                        || keepsAutomaticCheckIn(context, old)
+                        || continuation.details().noCheckIn());
         return withStay(
                 context,
                 Interruptions.inherit(context, old, continuation.with(details)),

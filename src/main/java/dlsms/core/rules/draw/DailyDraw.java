@@ -1,7 +1,5 @@
 package dlsms.core.rules.draw;
 
-import dlsms.core.model.WaitlistEntry;
-import dlsms.core.rules.waitlist.UnsatisfiableWaitlistEntries;
 import dlsms.core.hours.Calendar;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.lot.SeededOrder;
@@ -12,12 +10,12 @@ import dlsms.core.model.DrawPriority;
 import dlsms.core.model.DrawResult;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
-import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatPreference;
 import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
@@ -33,6 +31,7 @@ import dlsms.core.rules.reservations.AnySeatRules;
 import dlsms.core.rules.seating.OpenTimes;
 import dlsms.core.rules.seating.SeatChooser;
 import dlsms.core.rules.seating.SeatPreferences;
+import dlsms.core.rules.waitlist.UnsatisfiableWaitlistEntries;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -202,7 +201,8 @@ public final class DailyDraw {
      * Returns the entry with erased guests removed, and with its period reduced to the part that can still be reserved.
      */
     private DrawEntry effectiveEntry(DrawEntry entry) {
-        DrawEntry effectiveEntry = entry.forDraw(DrawEntryRules.withoutErasedGuests(context, entry.criteria()), entry.area(), entry.day());
+        DrawEntry effectiveEntry =
+                entry.forDraw(DrawEntryRules.withoutErasedGuests(context, entry.criteria()), entry.area(), entry.day());
         if (!context.has(Behaviour.DISPLACED_REQUESTS)) {
             return effectiveEntry;
         }
@@ -264,9 +264,11 @@ public final class DailyDraw {
             applyWithFollowUps.accept(decision, eventSink);
         }
         if (decision.outcome() instanceof Outcome.WaitlistJoined(WaitlistEntry joined)) {
-state.waitlistEntry(joined.id()).flatMap(waiting -> UnsatisfiableWaitlistEntries.warnLoser(context, waiting)).ifPresent(eventSink);
-}
-setPriority(entry, priorityAfter(effectiveEntry, decision.outcome()));
+            state.waitlistEntry(joined.id())
+                    .flatMap(waiting -> UnsatisfiableWaitlistEntries.warnLoser(context, waiting))
+                    .ifPresent(eventSink);
+        }
+        setPriority(entry, priorityAfter(effectiveEntry, decision.outcome()));
         scheduleNextOccurrence(entry, effectiveEntry);
         OptionalInt won = choice.preference();
         totals = won.isPresent() ? totals.withWinner(won.getAsInt()) : totals.withLoser();

@@ -48,9 +48,11 @@ public final class DrawExclusions {
             return false;
         }
         var request = new SeatRequest(BookingPath.ENTER, entry.user(), context.remainingSlot(slot))
-                .with(DrawEntryRules.withoutErasedGuests(context, entry.criteria()).party());
+                .with(DrawEntryRules.withoutErasedGuests(context, entry.criteria())
+                        .party());
         // Like the draw, accept a shortened entry if the rules allow either the requested period or what is left of it.
-        Slot requestedSlot = entry.requestedSlot(state.calendars().at(entry.area()).zone());
+        Slot requestedSlot =
+                entry.requestedSlot(state.calendars().at(entry.area()).zone());
         return Stream.of(request.withRequestedSlot(requestedSlot), request)
                 .anyMatch(each -> Eligibility.checkAll(context, seat, each).isEmpty());
     }
@@ -60,7 +62,9 @@ public final class DrawExclusions {
         Instant due = state.draws().dueTime(entry.area(), entry.day());
         Slot slot = entry.criteria().slot();
         return state.draws()
-                .drawTime(Scope.of(seat), OpeningPeriods.lastOpeningDay(state.calendars().at(seat), slot))
+                .drawTime(
+                        Scope.of(seat),
+                        OpeningPeriods.lastOpeningDay(state.calendars().at(seat), slot))
                 .filter(time -> time.isAfter(due) && !time.isAfter(slot.start()))
                 .orElse(due);
     }

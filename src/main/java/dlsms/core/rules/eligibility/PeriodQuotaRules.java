@@ -207,7 +207,8 @@ public final class PeriodQuotaRules {
         if (!context.has(Behaviour.LIMITS_PER_PLACE)) {
             return PeriodUsage.unattributed(window.firstDay(), amount);
         }
-        PeriodUsage.Bucket bucket = LimitCoverage.bucketOf(context, completed.seat(), completed.slot().start());
+        PeriodUsage.Bucket bucket = LimitCoverage.bucketOf(
+                context, completed.seat(), completed.slot().start());
         return PeriodUsage.of(bucket, window.kind().orElseThrow(), window.firstDay(), amount);
     }
 
@@ -219,14 +220,18 @@ public final class PeriodQuotaRules {
     private static Optional<PeriodUsage> usageCorrectionForUndo(
             RuleContext context, Reservation checkedOut, QuotaWindow window) {
         QuotaPeriod kind = window.kind().orElseThrow();
-        PeriodUsage.Bucket bucket = LimitCoverage.bucketOf(context, checkedOut.seat(), checkedOut.slot().start());
+        PeriodUsage.Bucket bucket = LimitCoverage.bucketOf(
+                context, checkedOut.seat(), checkedOut.slot().start());
         return QuotaUsage.ofFinished(context, checkedOut, window, false)
                 .filter(counted -> counted.reservations() > 0)
                 .flatMap(counted -> context.state().user(checkedOut.user()))
                 .flatMap(user -> user.details().history().findUsage(kind, window.firstDay()))
                 // The check-out may have been counted before the upgrade to level 5.
                 .flatMap(usage -> Stream.of(bucket, PeriodUsage.Bucket.withoutWeekday(bucket.area()))
-                        .filter(each -> usage.buckets().getOrDefault(each, PeriodUsage.Amount.NONE).reservations() > 0)
+                        .filter(each -> usage.buckets()
+                                        .getOrDefault(each, PeriodUsage.Amount.NONE)
+                                        .reservations()
+                                > 0)
                         .findFirst())
                 .map(counted -> PeriodUsage.of(counted, kind, window.firstDay(), new PeriodUsage.Amount(0, -1)));
     }

@@ -62,7 +62,8 @@ public final class QuotaChargeRules {
                 .map(room ->
                         newCharge(context, room, room.slot(), true, room.slot().end()));
         return Stream.concat(storedCharges, meetings)
-                .filter(each -> LimitCoverage.of(attempt, limit).includes(each.seat(), each.slot().start()))
+                .filter(each -> LimitCoverage.of(attempt, limit)
+                        .includes(each.seat(), each.slot().start()))
                 .toList();
     }
 

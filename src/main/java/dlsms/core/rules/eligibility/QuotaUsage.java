@@ -285,7 +285,8 @@ final class QuotaUsage {
                                 && old.user().equals(attempt.user())
                                 && window.time().contains(old.slot().start())
                                 && LimitCoverage.of(attempt, window.reservationsRule())
-                                        .includes(attempt.seat().id(), old.slot().start())
+                                        .includes(
+                                                attempt.seat().id(), old.slot().start())
                                 && !Excuses.of(attempt.context(), old).waive(Consequence.QUOTA))
                         .isPresent();
     }

@@ -1,6 +1,5 @@
 package dlsms.core.rules.penalties;
 
-import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
 import dlsms.core.model.PlaceDetails;
@@ -8,6 +7,7 @@ import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.Scope;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.BookingAttempt;
 import dlsms.core.rules.context.Interruptions;
@@ -63,7 +63,8 @@ public final class Excuses {
     /** Returns the excuses for an offer that ends unanswered. An entry whose own time is over needs none. */
     public static Excuses ofExpiredOffer(RuleContext context, WaitlistEntry entry) {
         boolean isStillWanted = entry.end().or(entry::desired).stream().allMatch(context.now()::isBefore);
-        return new Excuses(context, excuse -> excuse == Excuse.OFFER_WITHOUT_DEADLINE && entry.isQueued() && isStillWanted);
+        return new Excuses(
+                context, excuse -> excuse == Excuse.OFFER_WITHOUT_DEADLINE && entry.isQueued() && isStillWanted);
     }
 
     /** Returns the reasons that waive the consequence, in the order of the table. */

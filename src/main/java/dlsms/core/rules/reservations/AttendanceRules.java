@@ -75,9 +75,13 @@ public final class AttendanceRules {
         }
         return LocalDayRules.breakLength(context, reservation, context.now())
                 .map(breakLength -> {
-                    Instant returnBy = BreakDeadlines.returnBy(context, reservation, context.now().plus(breakLength));
+                    Instant returnBy = BreakDeadlines.returnBy(
+                            context, reservation, context.now().plus(breakLength));
                     Reservation awayReservation = PartyPresence.withPresence(
-                                    context, CarriedCheckIns.afterOwnBreak(context, reservation), reservation.user(), false)
+                                    context,
+                                    CarriedCheckIns.afterOwnBreak(context, reservation),
+                                    reservation.user(),
+                                    false)
                             .withGuestLeftLast(false)
                             .withCheckInDeadline(Optional.of(returnBy));
                     return Decision.of(

@@ -101,8 +101,8 @@ public final class PresenceRules {
     private static Decision markReportedEmpty(RuleContext context, Reservation occupied) {
         Duration responseTime =
                 LocalDayRules.breakLength(context, occupied, context.now()).orElse(DEFAULT_RESPONSE_TIME);
-        Reservation reportedReservation = occupied.withCheckInDeadline(
-                        Optional.of(BreakDeadlines.returnBy(context, occupied, context.now().plus(responseTime))))
+        Reservation reportedReservation = occupied.withCheckInDeadline(Optional.of(
+                        BreakDeadlines.returnBy(context, occupied, context.now().plus(responseTime))))
                 .with(occupied.details().with(new ReservationDetails.EmptyReport(context.now(), true)));
         return Decision.of(
                 new Outcome.Changed(reportedReservation),

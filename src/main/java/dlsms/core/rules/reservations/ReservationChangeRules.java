@@ -124,7 +124,8 @@ public final class ReservationChangeRules {
                 return reschedule(context, found, command.seat(), command.time().get());
             }
             return found.seat().equals(command.seat())
-                    ? newEnd.map(end -> extend(context, found, end)).orElseGet(() -> Decision.of(new Outcome.Changed(found)))
+                    ? newEnd.map(end -> extend(context, found, end))
+                            .orElseGet(() -> Decision.of(new Outcome.Changed(found)))
                     : changeSeat(context, found, command, newEnd);
         });
     }
@@ -135,7 +136,8 @@ public final class ReservationChangeRules {
         Optional<Slot> newTime = result.isUpcoming() ? Optional.of(result.period()) : Optional.empty();
         Decision moveDecision = move(
                 context.forSlot(ownReservation.slot()),
-                new LibraryCommand.Move(ownReservation.id(), command.seat(), Optional.empty(), newTime), Optional.of(result.period().end()).filter(ownReservation.slot().end()::isBefore));
+                new LibraryCommand.Move(ownReservation.id(), command.seat(), Optional.empty(), newTime),
+                Optional.of(result.period().end()).filter(ownReservation.slot().end()::isBefore));
         if (!(moveDecision.outcome() instanceof Outcome.Changed(Reservation target))) {
             return moveDecision;
         }
@@ -167,18 +169,21 @@ public final class ReservationChangeRules {
                         Parties.applyRulesOfNewSeat(context, continueAtNewSeat(context, from, newReservation), true)));
     }
 
-    private Decision changeSeat(RuleContext context, Reservation from, LibraryCommand.Move command, Optional<Instant> newEnd) {
+    private Decision changeSeat(
+            RuleContext context, Reservation from, LibraryCommand.Move command, Optional<Instant> newEnd) {
         SeatId targetSeat = command.seat();
         Slot slot = context.remainingSlot(newEnd.map(from::withEnd).orElse(from).slot());
-var request = SeatRequest.replacing(BookingPath.MOVE, from, slot);
+        var request = SeatRequest.replacing(BookingPath.MOVE, from, slot);
         Optional<Outcome.Rejected> refusal = ReservationRules.check(context, targetSeat, request)
                 .or(() -> checkMoveDeadline(context, from, targetSeat))
                 .or(() -> NoShowRules.checkMove(context, from, targetSeat));
         if (refusal.isPresent()) {
             return Decision.of(refusal.get());
         }
-        Reservation moved = Parties.applyRulesOfNewSeat(context, continueAtNewSeat(context, from, NewReservations.build(context, targetSeat, request)), false);
-        Reservation target = newEnd.map(end -> ExtensionRules.extend(context, moved, end)).orElse(moved);
+        Reservation moved = Parties.applyRulesOfNewSeat(
+                context, continueAtNewSeat(context, from, NewReservations.build(context, targetSeat, request)), false);
+        Reservation target =
+                newEnd.map(end -> ExtensionRules.extend(context, moved, end)).orElse(moved);
         if (from.status() != Status.CHECKED_IN) {
             return completeMove(context, from, target);
         }

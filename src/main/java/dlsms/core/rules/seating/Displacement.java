@@ -128,7 +128,9 @@ public final class Displacement {
     /** Returns the parts of the slots in which the seat has neither a closure nor a loan. */
     static List<Slot> availableParts(Seat seat, List<Slot> slots) {
         List<Slot> unavailable = seat.details().unavailablePeriods().toList();
-        return slots.stream().flatMap(slot -> slot.withoutAll(unavailable).stream()).toList();
+        return slots.stream()
+                .flatMap(slot -> slot.withoutAll(unavailable).stream())
+                .toList();
     }
 
     /** Returns the events that shorten or cancel the affected reservations. */

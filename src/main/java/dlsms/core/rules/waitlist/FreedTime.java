@@ -88,7 +88,8 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
         private final Versioned<Timing> timingWithoutPeriod;
 
         Source(Versioned<Timing> timingWithoutPeriod) {
-            this.timingWithoutPeriod = timingWithoutPeriod; }
+            this.timingWithoutPeriod = timingWithoutPeriod;
+        }
 
         private static Versioned<Timing> afterwardsInsteadOf(Timing belowLevelFive) {
             return always(belowLevelFive).changedBy(Behaviour.ALL_FREED_TIME_OFFERED, Timing.AFTERWARDS);
@@ -184,7 +185,12 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
             var reported = new Slot(
                     context.now(),
                     before.details().report().orElseThrow().period().end());
-            return List.of(new FreedTime(Source.REPORT_ENDED, seat, reported.union(gapFrom(context, seat, context.now())), future, Optional.empty()));
+            return List.of(new FreedTime(
+                    Source.REPORT_ENDED,
+                    seat,
+                    reported.union(gapFrom(context, seat, context.now())),
+                    future,
+                    Optional.empty()));
         }
         boolean wasClosed = changed.cause() == Cause.CLOSURE_ENDED || before.isClosed(moment(context));
         if (wasClosed && !seat.isClosed(moment(context))) {
@@ -192,17 +198,24 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
             return List.of(new FreedTime(Source.SEAT_REOPENED, seat, gap, future, Optional.empty()));
         }
         return Stream.concat(
-                Stream.of(new FreedTime(Source.SEAT_CHANGED, seat, future, future, Optional.empty())),
-                reopenedPeriods(context, before, seat).map(slot -> new FreedTime(Source.CLOSURE_REMOVED, seat, slot, future, Optional.empty()))).toList();
+                        Stream.of(new FreedTime(Source.SEAT_CHANGED, seat, future, future, Optional.empty())),
+                        reopenedPeriods(context, before, seat)
+                                .map(slot ->
+                                        new FreedTime(Source.CLOSURE_REMOVED, seat, slot, future, Optional.empty())))
+                .toList();
     }
 
     /** Returns the future periods in which the seat is no longer closed or lent, each cut to its first day. */
     private static Stream<Slot> reopenedPeriods(RuleContext context, Seat before, Seat after) {
         List<Slot> stillUnavailable = after.details().unavailablePeriods().toList();
-        return before.details().unavailablePeriods()
+        return before.details()
+                .unavailablePeriods()
                 .filter(period -> period.end().isAfter(context.now()) && !stillUnavailable.contains(period))
                 .flatMap(period -> context.remainingSlot(period).withoutAll(stillUnavailable).stream())
-                .map(period -> new Slot(period.start(), period.start().plus(context.state().policy().reservationMax())).intersection(period));
+                .map(period -> new Slot(
+                                period.start(),
+                                period.start().plus(context.state().policy().reservationMax()))
+                        .intersection(period));
     }
 
     private static List<FreedTime> ofPlace(RuleContext context, Source source, PlaceRecord settings, Slot period) {

@@ -1,12 +1,12 @@
 package dlsms.core.rules.waitlist;
 
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
-import dlsms.core.model.value.Slot;
-import dlsms.core.model.Reservation;
-import dlsms.core.model.Seat;
-import dlsms.core.model.LibraryEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -53,7 +53,10 @@ public final class GapOffers {
                         seat.details().unavailablePeriods(),
                         context.state().waitlist().exclusivelyOfferedSlots(seat.id()))
                 .toList();
-        return OpeningPeriods.openParts(context.calendar(seat), slot).stream().flatMap(open -> open.withoutAll(unavailable).stream()).flatMap(gap -> unreservedParts(context, seat, gap)).toList();
+        return OpeningPeriods.openParts(context.calendar(seat), slot).stream()
+                .flatMap(open -> open.withoutAll(unavailable).stream())
+                .flatMap(gap -> unreservedParts(context, seat, gap))
+                .toList();
     }
 
     private static Stream<Slot> unreservedParts(RuleContext context, Seat seat, Slot slot) {

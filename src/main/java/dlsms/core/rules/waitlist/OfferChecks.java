@@ -1,14 +1,12 @@
 package dlsms.core.rules.waitlist;
 
 import dlsms.core.model.BookingRule;
-import dlsms.core.model.BookingRules;
 import dlsms.core.model.Offer;
 import dlsms.core.model.OfferResult;
 import dlsms.core.model.Party;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
-import dlsms.core.model.SeatRequirements;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Behaviour;
@@ -72,7 +70,8 @@ public final class OfferChecks {
         }
         RuleContext context = baseContext.asUser(entry.user());
         Slot requiredSlot = requiredSlot(context, seat, entry, freeSlot);
-        if (!SeatChooser.mayOffer(context, seat, entry, requiredSlot) || isTooShort(context, seat, entry, requiredSlot)
+        if (!SeatChooser.mayOffer(context, seat, entry, requiredSlot)
+                || isTooShort(context, seat, entry, requiredSlot)
                 || AvailabilityChecks.findEarlyOccupancy(context.state(), seat, requiredSlot, entry.user())
                         .isPresent()) {
             return new OfferResult.Unusable();
@@ -95,8 +94,11 @@ public final class OfferChecks {
 
     /** Returns whether a user who waits without a period couldn't have the seat even for the shortest reservation. */
     private static boolean isTooShort(RuleContext context, Seat seat, WaitlistEntry entry, Slot requiredSlot) {
-        return context.has(Behaviour.STANDING_OFFERS) && entry.getsStandingOffers() && entry.requestedPeriod().isEmpty()
-                && !(isFree(context, seat, requiredSlot) && context.calendar(seat).isOpen(requiredSlot.start(), requiredSlot.end()));
+        return context.has(Behaviour.STANDING_OFFERS)
+                && entry.getsStandingOffers()
+                && entry.requestedPeriod().isEmpty()
+                && !(isFree(context, seat, requiredSlot)
+                        && context.calendar(seat).isOpen(requiredSlot.start(), requiredSlot.end()));
     }
 
     /** Returns what a command to reserve gives. Only a user who comes alone to an offered seat can be moved. */
@@ -128,15 +130,17 @@ public final class OfferChecks {
         Seat seat = context.state().seat(offer.get().seat()).orElseThrow();
         Slot slot = requiredSlot(
                 context, seat, entry, context.remainingSlot(offer.get().slot()));
-        var party = new PartyRequest(
-                entry.people(), List.of());
+        var party = new PartyRequest(entry.people(), List.of());
         return switch (accept.apply(new LibraryCommand.Reserve(entry.user(), seat.id(), slot, false, party))) {
             case OfferResult.NewReservation _ -> entry.requestedPeriod();
             case OfferResult.Move move
             when move.isUpcoming() -> entry.requestedPeriod().map(move.period()::union);
             // Starts with the offer instead of now, so that the result doesn't change with each read.
             case OfferResult.Move move ->
-                Optional.of(move.reservation().slot().union(move.period()).from(entry.notified().orElseThrow()));
+                Optional.of(move.reservation()
+                        .slot()
+                        .union(move.period())
+                        .from(entry.notified().orElseThrow()));
             case OfferResult.Unusable _ -> Optional.empty();
         };
     }
@@ -162,7 +166,9 @@ public final class OfferChecks {
         return ownReservationDuring(context, request.user(), request.slot())
                 .<OfferResult>map(own -> isUpcoming(context, own)
                         ? new OfferResult.Move(own, request.slot().union(own.slot()), true)
-                        : moveOfRunning(context, seat, own, context.remainingSlot(request.slot()))).orElseGet(OfferResult.Unusable::new); }
+                        : moveOfRunning(context, seat, own, context.remainingSlot(request.slot())))
+                .orElseGet(OfferResult.Unusable::new);
+    }
 
     /** A running reservation can't start earlier, and can end later only if the rules allow that extension. */
     private static OfferResult moveOfRunning(RuleContext context, Seat seat, Reservation own, Slot requested) {
@@ -170,7 +176,8 @@ public final class OfferChecks {
         if (!context.has(Behaviour.MOVE_COVERS_OFFER)) {
             return new OfferResult.Move(own, remainder, false);
         }
-        var extension = SeatRequest.replacing(BookingPath.EXTEND, own, own.slot().union(requested));
+        var extension =
+                SeatRequest.replacing(BookingPath.EXTEND, own, own.slot().union(requested));
         boolean isPossible = !requested.start().isBefore(remainder.start())
                 && (!requested.end().isAfter(remainder.end()) || isWithinLimits(context, seat, extension));
         return isPossible ? new OfferResult.Move(own, remainder.union(requested), false) : new OfferResult.Unusable();
@@ -185,7 +192,8 @@ public final class OfferChecks {
         if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
             return true;
         }
-        return OfferRules.newOffer(context, seat, freeSlot, entry).isPresent() && entry.people() == 1
+        return OfferRules.newOffer(context, seat, freeSlot, entry).isPresent()
+                && entry.people() == 1
                 && timeBeyondOffer(context, move, freeSlot)
                         .allMatch(part -> AvailabilityChecks.checkNotHeld(context, entry.user(), seat, part)
                                 .isEmpty())
@@ -241,9 +249,9 @@ public final class OfferChecks {
     private static List<Reservation> otherOffersAsReservations(
             RuleContext context, WaitlistEntry entry, PartialDecision partial) {
         if (entry.offer().filter(Offer::isPassedOn).isPresent()) {
-return List.of();
-}
-List<Reservation> reservations = new ArrayList<>();
+            return List.of();
+        }
+        List<Reservation> reservations = new ArrayList<>();
         partial.offersTo(context.state(), entry.user())
                 .filter(other -> !other.id().equals(entry.id()))
                 .flatMap(other -> other.offer().stream())

@@ -59,7 +59,8 @@ public final class OfferRules {
      * Offers the time that an event of the current decision frees, except what the decision's new reservations take.
      */
     public static List<LibraryEvent> offerAtOnce(
-            RuleContext context, LibraryEvent.Changed event, PartialDecision partial) { if (context.has(Behaviour.ALL_FREED_TIME_OFFERED) || context.state().waitlistSize() == 0) {
+            RuleContext context, LibraryEvent.Changed event, PartialDecision partial) {
+        if (context.has(Behaviour.ALL_FREED_TIME_OFFERED) || context.state().waitlistSize() == 0) {
             return List.of();
         }
         if (event.record() instanceof WaitlistEntry entry) {
@@ -81,9 +82,7 @@ public final class OfferRules {
         // Somebody may have reserved a seat during its offer. A reservation that is given up is still in the state.
         boolean isTaken = freed.source() == FreedTime.Source.OFFER_ENDED
                 && context.state().findOverlapping(freed.seat().id(), slot).isPresent();
-        return isTaken
-                ? List.of()
-                : notifyNext(context, freed, freed.seat(), slot, partial);
+        return isTaken ? List.of() : notifyNext(context, freed, freed.seat(), slot, partial);
     }
 
     private static boolean hasGivenUp(RuleContext context, FreedTime freed, WaitlistEntry entry) {
@@ -98,7 +97,8 @@ public final class OfferRules {
      * @param eventSink applies an event to the state
      */
     public static void offerAfterwards(
-            RuleContext context, LibraryEvent.Changed event, Consumer<LibraryEvent> eventSink) { if (context.has(Behaviour.ALL_FREED_TIME_OFFERED) || context.state().waitlistSize() == 0) {
+            RuleContext context, LibraryEvent.Changed event, Consumer<LibraryEvent> eventSink) {
+        if (context.has(Behaviour.ALL_FREED_TIME_OFFERED) || context.state().waitlistSize() == 0) {
             return;
         }
         for (FreedTime freed : FreedTime.of(context, event)) {
@@ -106,8 +106,7 @@ public final class OfferRules {
                 Seat seat = context.state().seat(freed.seat().id()).orElseThrow();
                 for (Instant start : gapStarts(context, seat, context.remainingSlot(freed.slot()))) {
                     Slot gap = FreedTime.gapFrom(context, seat, start);
-                    notifyNext(context, freed, seat, gap, new PartialDecision())
-                            .forEach(eventSink);
+                    notifyNext(context, freed, seat, gap, new PartialDecision()).forEach(eventSink);
                 }
             }
         }
@@ -129,7 +128,8 @@ public final class OfferRules {
     public static List<LibraryEvent> passOn(RuleContext context, WaitlistEntry notified, PartialDecision partial) {
         Offer offer = notified.offer().orElseThrow();
         return offer.isStanding() && offer.slot().end().isAfter(context.now())
-                ? List.of(LibraryEvent.Changed.updated(Cause.OFFER_PASSED_ON, notified, notified.with(Optional.of(offer.asPassedOn()))))
+                ? List.of(LibraryEvent.Changed.updated(
+                        Cause.OFFER_PASSED_ON, notified, notified.with(Optional.of(offer.asPassedOn()))))
                 : expireOffer(context, notified, partial);
     }
 
@@ -180,14 +180,16 @@ public final class OfferRules {
     }
 
     /** Offers a part of the freed time to the next user who waits without a period. */
-static List<LibraryEvent> notifyNext(RuleContext context, FreedTime freed, Seat seat, Slot slot, PartialDecision partial) {
+    static List<LibraryEvent> notifyNext(
+            RuleContext context, FreedTime freed, Seat seat, Slot slot, PartialDecision partial) {
         if (!slot.end().isAfter(slot.start())
                 || seat.isClosed(slot)
                 || partial.isReported(seat.id())
                 || partial.isHeld(context.state(), seat.id(), slot)) {
             return List.of();
         }
-        Predicate<WaitlistEntry> next = Predicate.not(partial::isHandled).and(entry -> !hasGivenUp(context, freed, entry))
+        Predicate<WaitlistEntry> next = Predicate.not(partial::isHandled)
+                .and(entry -> !hasGivenUp(context, freed, entry))
                 .and(entry -> partial.user(context.state(), entry.user())
                         .filter(user -> UserRules.mayReserve(user, context.now()))
                         .isPresent())
@@ -279,12 +281,15 @@ static List<LibraryEvent> notifyNext(RuleContext context, FreedTime freed, Seat 
     static Optional<Offer> newOffer(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
         BookingRules rules = context.forSlot(slot).rules(seat, waiter.user());
         Optional<Integer> holdMinutes = rules.positiveValue(BookingRule.HOLD_MINUTES);
-        return holdMinutes.or(() -> rules.positiveValue(BookingRule.OFFER_MINUTES))
-                .map(minutes -> new Offer(seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holdMinutes.isPresent()))
+        return holdMinutes
+                .or(() -> rules.positiveValue(BookingRule.OFFER_MINUTES))
+                .map(minutes -> new Offer(
+                        seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holdMinutes.isPresent()))
                 .or(() -> standingOffer(context, rules, seat, slot, waiter));
     }
 
-    private static Optional<Offer> standingOffer(RuleContext context, BookingRules rules, Seat seat, Slot slot, WaitlistEntry waiter) {
+    private static Optional<Offer> standingOffer(
+            RuleContext context, BookingRules rules, Seat seat, Slot slot, WaitlistEntry waiter) {
         if (!context.has(Behaviour.STANDING_OFFERS) || !waiter.getsStandingOffers()) {
             return Optional.empty();
         }

@@ -76,8 +76,10 @@ public final class SpanOffers {
     /** Returns whether the event adds or changes an entry for which a seat may already be free. */
     private boolean isWaitingAnew(LibraryEvent.Changed changed, WaitlistEntry entry) {
         // An entry with requirements is added because a search for a seat has just failed.
-        boolean hasJustSearched =
-                changed.before().isEmpty() && entry.requirements().isPresent() && !entry.isDisplaced() && !hasBegun(entry);
+        boolean hasJustSearched = changed.before().isEmpty()
+                && entry.requirements().isPresent()
+                && !entry.isDisplaced()
+                && !hasBegun(entry);
         return changed.after().isPresent() && entry.notified().isEmpty() && !hasJustSearched;
     }
 
@@ -287,12 +289,16 @@ public final class SpanOffers {
     /** Returns whether the rules and the user's limits allow the seat for the rest of the entry's period. */
     static boolean isEligible(RuleContext context, Seat seat, WaitlistEntry entry) {
         Slot remainder = context.remainingSlot(entry.requestedPeriod().orElseThrow());
-        return entry.accepts(seat) && mayWait(context, seat, entry) && OfferChecks.canAcceptOffer(context, seat, entry, remainder, new PartialDecision()); }
+        return entry.accepts(seat)
+                && mayWait(context, seat, entry)
+                && OfferChecks.canAcceptOffer(context, seat, entry, remainder, new PartialDecision());
+    }
 
     /** Returns whether the seat's rules allow the rest of the entry's period, ignoring the user's reservations. */
     static boolean mayWait(RuleContext context, Seat seat, WaitlistEntry entry) {
         Slot remainder = context.remainingSlot(entry.requestedPeriod().orElseThrow());
         var request = new SeatRequest(BookingPath.WAIT, entry.user(), remainder);
-        return Eligibility.checkRules(context.asUser(entry.user()), seat, request).isEmpty();
+        return Eligibility.checkRules(context.asUser(entry.user()), seat, request)
+                .isEmpty();
     }
 }

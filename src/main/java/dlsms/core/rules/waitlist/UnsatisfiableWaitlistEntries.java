@@ -38,7 +38,7 @@ public final class UnsatisfiableWaitlistEntries {
     private final RuleContext context;
     private final Set<WaitlistId> entriesWithSeats = new TreeSet<>();
     private final Set<WaitlistId> satisfiableEntries = new TreeSet<>();
-private final Set<WaitlistId> joinableEntries = new TreeSet<>(); // only if the rules change
+    private final Set<WaitlistId> joinableEntries = new TreeSet<>(); // only if the rules change
 
     private UnsatisfiableWaitlistEntries(RuleContext context) {
         this.context = context;
@@ -49,17 +49,19 @@ private final Set<WaitlistId> joinableEntries = new TreeSet<>(); // only if the 
         var tracker = new UnsatisfiableWaitlistEntries(context);
         if (context.has(Behaviour.UNSATISFIABLE_WAIT_NOTICES)
                 && context.state().waitlistSize() > 0
-                && (changesRules(context, events) || events.stream().anyMatch(UnsatisfiableWaitlistEntries::mayAffectAvailability))) {
-boolean changesRules = changesRules(context, events);
+                && (changesRules(context, events)
+                        || events.stream().anyMatch(UnsatisfiableWaitlistEntries::mayAffectAvailability))) {
+            boolean changesRules = changesRules(context, events);
             var cache = new AvailabilityCache(context);
             for (WaitlistEntry entry : context.state().waitlist().all()) {
                 if (cache.hasMatchingSeat(entry)) {
                     tracker.entriesWithSeats.add(entry.id());
                 }
-                if (entry.isQueued() && cache.isSatisfiable(entry)) { tracker.satisfiableEntries.add(entry.id());
-if (changesRules && couldJoin(context, entry)) {
-tracker.joinableEntries.add(entry.id());
-}
+                if (entry.isQueued() && cache.isSatisfiable(entry)) {
+                    tracker.satisfiableEntries.add(entry.id());
+                    if (changesRules && couldJoin(context, entry)) {
+                        tracker.joinableEntries.add(entry.id());
+                    }
                 }
             }
         }
@@ -68,19 +70,25 @@ tracker.joinableEntries.add(entry.id());
 
     /** Returns whether the events change the rules, or which of them apply to a waiting user. From level 5 on. */
     private static boolean changesRules(RuleContext context, List<LibraryEvent> events) {
-        return context.has(Behaviour.WAITLIST_FOLLOWS_RULES) && events.stream()
-                .flatMap(event -> event.recordChange().stream())
-                .anyMatch(changed -> changed.record() instanceof BookingRules
-                        || changed.record() instanceof User user
-                                && !User.groupOf(changed.before().map(User.class::cast)).equals(User.groupOf(Optional.of(user)))
-                                && !context.state().waitlistOf(user.id()).isEmpty());
+        return context.has(Behaviour.WAITLIST_FOLLOWS_RULES)
+                && events.stream()
+                        .flatMap(event -> event.recordChange().stream())
+                        .anyMatch(changed -> changed.record() instanceof BookingRules
+                                || changed.record() instanceof User user
+                                        && !User.groupOf(changed.before().map(User.class::cast))
+                                                .equals(User.groupOf(Optional.of(user)))
+                                        && !context.state()
+                                                .waitlistOf(user.id())
+                                                .isEmpty());
     }
 
     /** Returns whether the user could make this entry now. Unlike the cached check, this includes their quotas. */
     private static boolean couldJoin(RuleContext context, WaitlistEntry entry) {
         return entry.requestedPeriod().stream()
                 .filter(span -> span.end().isAfter(context.now()))
-                .allMatch(span -> context.state().seatIndex().firstOfEachArea(SpanOffers.seatNumbers(context.state(), entry))
+                .allMatch(span -> context.state()
+                        .seatIndex()
+                        .firstOfEachArea(SpanOffers.seatNumbers(context.state(), entry))
                         .anyMatch(seat -> SpanOffers.mayWait(context, seat, entry)));
     }
 
@@ -132,16 +140,14 @@ tracker.joinableEntries.add(entry.id());
         var cache = new AvailabilityCache(context);
         var events = new ArrayList<LibraryEvent>();
         for (WaitlistId id : entriesWithSeats) {
-            context.state()
-                    .waitlistEntry(id)
-                    .filter(WaitlistEntry::isQueued)
-                    .ifPresent(entry -> {
-                        if (!cache.hasMatchingSeat(entry)) {
-                            events.add(LibraryEvent.Changed.removed(Cause.WAIT_HOPELESS, entry));
-                        } else if (satisfiableEntries.contains(id) && !cache.isSatisfiable(entry) || joinableEntries.contains(id) && !couldJoin(context, entry)) {
-                            events.add(LibraryEvent.Changed.updated(Cause.WAIT_HOPELESS, entry, entry));
-                        }
-                    });
+            context.state().waitlistEntry(id).filter(WaitlistEntry::isQueued).ifPresent(entry -> {
+                if (!cache.hasMatchingSeat(entry)) {
+                    events.add(LibraryEvent.Changed.removed(Cause.WAIT_HOPELESS, entry));
+                } else if (satisfiableEntries.contains(id) && !cache.isSatisfiable(entry)
+                        || joinableEntries.contains(id) && !couldJoin(context, entry)) {
+                    events.add(LibraryEvent.Changed.updated(Cause.WAIT_HOPELESS, entry, entry));
+                }
+            });
         }
         return events;
     }

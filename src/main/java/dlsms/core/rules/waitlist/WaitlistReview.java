@@ -141,7 +141,8 @@ public final class WaitlistReview {
         Seat seat = context.state().seat(offer.seat()).orElseThrow();
         Slot remainder = context.remainingSlot(offer.slot());
         return offer.slot().end().isAfter(context.now())
-                && (isNoLongerAvailable(entry, seat, remainder) || offer.isStanding() && isNoLongerAllowed(entry, seat, remainder)
+                && (isNoLongerAvailable(entry, seat, remainder)
+                        || offer.isStanding() && isNoLongerAllowed(entry, seat, remainder)
                         || !OfferChecks.canAcceptOffer(context, seat, entry, remainder, new PartialDecision()));
     }
 

@@ -48,7 +48,9 @@ public final class WaitlistRules {
                 context.now(),
                 Optional.empty(),
                 Optional.empty(),
-                command.seat().isPresent() || command.area().isEmpty() ? "" : context.resolveAreaName(command.area()), Optional.empty(), command.keepsPosition() ? WaitlistEntry.Kind.KEEPS_POSITION : WaitlistEntry.Kind.PLAIN);
+                command.seat().isPresent() || command.area().isEmpty() ? "" : context.resolveAreaName(command.area()),
+                Optional.empty(),
+                command.keepsPosition() ? WaitlistEntry.Kind.KEEPS_POSITION : WaitlistEntry.Kind.PLAIN);
         return checkJoin(context, command, seat)
                 .or(() -> checkAreaExists(context.state(), entry))
                 .or(() -> entry.requestedPeriod().flatMap(span -> checkRequestedPeriod(context, entry, span)))
@@ -166,9 +168,7 @@ public final class WaitlistRules {
         List<WaitlistEntry> entries = state.waitlistOf(user);
         boolean isFull = entries.size() >= policy.waitlistEntriesPerUserMax()
                 || state.waitlistSize() >= policy.waitlistEntriesMax();
-        return isFull
-                ? entries.stream().filter(entry -> !entry.isQueued()).findFirst()
-                : Optional.empty();
+        return isFull ? entries.stream().filter(entry -> !entry.isQueued()).findFirst() : Optional.empty();
     }
 
     public Decision leave(RuleContext context, LibraryCommand.LeaveWaitlist command) {

@@ -214,7 +214,8 @@ public final class MessageFactory {
         Reservation current = state.reservation(original.id()).orElseThrow();
         boolean isAutomatic =
                 current.details().noCheckIn() || LibraryRules.willCarryCheckInOver(state, current, reminder.time());
-        return Reminders.withReservation(reminder, original.with(original.details().withNoCheckIn(isAutomatic)));
+        return Reminders.withReservation(
+                reminder, original.with(original.details().withNoCheckIn(isAutomatic)));
     }
 
     /**
@@ -271,7 +272,8 @@ public final class MessageFactory {
             PersonalNotice notice, Function<WaitlistEntry, Optional<Slot>> periodOf) {
         SeatId seat = notice.seat().orElseThrow();
         return state.waitlistOf(notice.user()).stream()
-                .filter(entry -> entry.notified().isPresent() && notice.since().stream().allMatch(entry.created()::equals))
+                .filter(entry ->
+                        entry.notified().isPresent() && notice.since().stream().allMatch(entry.created()::equals))
                 .filter(entry -> entry.offer().map(Offer::seat).orElse(seat).equals(seat))
                 .filter(entry -> entry.requestedPeriod()
                         .flatMap(span -> state.findOverlapping(seat, span.from(notice.time())))
@@ -279,7 +281,8 @@ public final class MessageFactory {
                 .findFirst()
                 .map(entry -> {
                     PersonalNotice offered = entry.offer()
-                            .flatMap(Offer::deadline).map(notice::withUntil)
+                            .flatMap(Offer::deadline)
+                            .map(notice::withUntil)
                             .orElse(notice);
                     return periodOf.apply(entry).map(offered::withPeriod).orElse(offered);
                 });

@@ -56,7 +56,8 @@ public record MessageText(Language language, String subject, String advice, List
         }
         boolean stillCounts = notice.kind() == PersonalNotice.Kind.CANCELLED
                 && notice.reservation()
-                        .filter(stay -> stay.checkedIn().isPresent() && !stay.details().interrupted())
+                        .filter(stay ->
+                                stay.checkedIn().isPresent() && !stay.details().interrupted())
                         .isPresent();
         return stillCounts ? Optional.of("CANCELLED.advice-counted") : Optional.empty();
     }

@@ -28,8 +28,13 @@ class PinnedHashTest {
      * The expected hash at each level; release f5eb84e computes the first four. A released level's hash must never
      * change.
      */
-    private static final List<String> HASHES =
-            List.of("5cbee4f8f4e7b42f", "ea293e1271a861c4", "2aa4e746ecd54530", "f13f37c2a8bdab8e", "512b36992b1cf28e", "f2301d40b3c33fcd");
+    private static final List<String> HASHES = List.of(
+            "5cbee4f8f4e7b42f",
+            "ea293e1271a861c4",
+            "2aa4e746ecd54530",
+            "f13f37c2a8bdab8e",
+            "512b36992b1cf28e",
+            "f2301d40b3c33fcd");
 
     @ParameterizedTest
     @EnumSource

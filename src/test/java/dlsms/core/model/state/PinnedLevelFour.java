@@ -143,7 +143,8 @@ final class PinnedLevelFour {
         return new AccountHistory(
                 List.of(
                         PeriodUsage.unattributed(DAY, amount),
-                        PeriodUsage.of(PeriodUsage.Bucket.withoutWeekday(AREA), QuotaPeriod.WEEK, DAY.plusWeeks(1), amount)),
+                        PeriodUsage.of(
+                                PeriodUsage.Bucket.withoutWeekday(AREA), QuotaPeriod.WEEK, DAY.plusWeeks(1), amount)),
                 List.of(),
                 List.of(),
                 Optional.empty(),

@@ -116,10 +116,11 @@ public final class PinnedState {
         messages.restore(
                 new Announcement(1, 5, 6, time(3), "Paint", UserSet.of(new byte[] {6}), UserSet.of(new byte[] {2})));
         if (level.compareTo(Level.FOUR) >= 0) {
-            PinnedLevelFour.restoreInto(state); }
-if (level.compareTo(Level.FIVE) >= 0) {
-PinnedLevelFive.records().forEach(state::restore);
-}
+            PinnedLevelFour.restoreInto(state);
+        }
+        if (level.compareTo(Level.FIVE) >= 0) {
+            PinnedLevelFive.records().forEach(state::restore);
+        }
         return state;
     }
 
@@ -162,7 +163,11 @@ PinnedLevelFive.records().forEach(state::restore);
         var amount = new PeriodUsage.Amount(90, 2);
         var history = new AccountHistory(
                 Stream.of(QuotaPeriod.WEEK, QuotaPeriod.MONTH, QuotaPeriod.TERM)
-                        .map(period -> new PeriodUsage(period, DAY, amount, new TreeMap<>(Map.of(PeriodUsage.Bucket.withoutWeekday(AREA), amount))))
+                        .map(period -> new PeriodUsage(
+                                period,
+                                DAY,
+                                amount,
+                                new TreeMap<>(Map.of(PeriodUsage.Bucket.withoutWeekday(AREA), amount))))
                         .toList(),
                 List.of(slot(1)),
                 List.of(time(2)),

@@ -82,7 +82,8 @@ class ChangeNoticesTest {
     void noteOnAChangeOfRulesIsNotShownToEntrants() {
         entersDraw();
 
-        assertThat(noticesOf(RuleFiles.commands("{branch: 'Main', minutes_max: 60}").getFirst()))
+        assertThat(noticesOf(
+                        RuleFiles.commands("{branch: 'Main', minutes_max: 60}").getFirst()))
                 .extracting(PersonalNotice::reason)
                 .containsExactly("");
     }
@@ -145,7 +146,8 @@ class ChangeNoticesTest {
 
     private void entersDraw() {
         RuleFiles.commands(DRAW).forEach(library::does);
-        assertThat(new Student(library, ann.id()).entersDraw(tuesday, anyIn(""))).isInstanceOf(Outcome.Changed.class);
+        assertThat(new Student(library, ann.id()).entersDraw(tuesday, anyIn("")))
+                .isInstanceOf(Outcome.Changed.class);
     }
 
     private void reservesAccessibleDesk() {
@@ -193,6 +195,7 @@ class ChangeNoticesTest {
         assertThat(library.does(command)).isNotInstanceOf(Outcome.Rejected.class);
         List<LibraryEvent> events = List.copyOf(library.events.subList(before, library.events.size()));
         return PersonalNotices.of(
-                new OutboxEntry(new LogPosition(1, 1), library.now(), Library.STAFF.withReason("Note"), events), Optional.empty());
+                new OutboxEntry(new LogPosition(1, 1), library.now(), Library.STAFF.withReason("Note"), events),
+                Optional.empty());
     }
 }

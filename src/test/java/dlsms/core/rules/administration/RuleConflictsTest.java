@@ -81,7 +81,8 @@ class RuleConflictsTest {
     }
 
     private List<RuleConflicts.Conflict> conflictsAfter(String json) {
-        var changed = (Outcome.Changed) campus.library.does(RuleFiles.commands(json).getFirst());
+        var changed =
+                (Outcome.Changed) campus.library.does(RuleFiles.commands(json).getFirst());
         return RuleConflicts.find(campus.library.state, List.of((BookingRules) changed.record()), campus.library.now());
     }
 }

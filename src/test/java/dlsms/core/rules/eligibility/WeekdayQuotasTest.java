@@ -20,7 +20,17 @@ class WeekdayQuotasTest {
     private static final String WORKDAYS = "weekdays: ['MONDAY', 'TUESDAY', 'WEDNESDAY', 'THURSDAY', 'FRIDAY']";
 
     @ParameterizedTest
-    @CsvSource({"FOUR, week_minutes_max: 240, false", "FOUR, open_reservations_max: 1, false", "FIVE, week_minutes_max: 240, true", "FIVE, week_reservations_max: 1, true", "FIVE, month_minutes_max: 240, true", "FIVE, month_reservations_max: 1, true", "FIVE, term_minutes_max: 240, true", "FIVE, term_reservations_max: 1, true", "FIVE, open_reservations_max: 1, true"})
+    @CsvSource({
+        "FOUR, week_minutes_max: 240, false",
+        "FOUR, open_reservations_max: 1, false",
+        "FIVE, week_minutes_max: 240, true",
+        "FIVE, week_reservations_max: 1, true",
+        "FIVE, month_minutes_max: 240, true",
+        "FIVE, month_reservations_max: 1, true",
+        "FIVE, term_minutes_max: 240, true",
+        "FIVE, term_reservations_max: 1, true",
+        "FIVE, open_reservations_max: 1, true"
+    })
     void saturdayDoesNotCountInEitherOrder(Level level, String limit, boolean isAccepted) {
         var campus = new Campus(level);
         campus.sets("{" + WORKDAYS + ", " + limit + "}");
@@ -30,7 +40,8 @@ class WeekdayQuotasTest {
 
         Outcome outcome = campus.ann.reserves(DESK, campus.from("2026-03-03 08:00", "10:00"));
         assertThat(outcome instanceof Outcome.Reserved).isEqualTo(isAccepted);
-        assertThat(campus.ann.reserves(DESK, campus.from("2026-03-04 08:00", "11:00"))).isInstanceOf(Outcome.Rejected.class);
+        assertThat(campus.ann.reserves(DESK, campus.from("2026-03-04 08:00", "11:00")))
+                .isInstanceOf(Outcome.Rejected.class);
     }
 
     @ParameterizedTest

@@ -27,7 +27,17 @@ class StaffInterruptionsTest {
     private static final Actor WITH_REASON = Library.STAFF.withReason("The desk is needed for an exam");
 
     @ParameterizedTest
-    @CsvSource({"FOUR, cancel, Exam, false", "FIVE, cancel, Exam, true", "FIVE, cancel, ' ', false", "FOUR, end, Exam, false", "FIVE, end, Exam, true", "FIVE, end, ' ', false", "FOUR, shorten, Exam, false", "FIVE, shorten, Exam, true", "FIVE, shorten, ' ', false"})
+    @CsvSource({
+        "FOUR, cancel, Exam, false",
+        "FIVE, cancel, Exam, true",
+        "FIVE, cancel, ' ', false",
+        "FOUR, end, Exam, false",
+        "FIVE, end, Exam, true",
+        "FIVE, end, ' ', false",
+        "FOUR, shorten, Exam, false",
+        "FIVE, shorten, Exam, true",
+        "FIVE, shorten, ' ', false"
+    })
     void onlyACutWithAReasonCostsNoReservationAndNoGap(Level level, String action, String reason, boolean isAccepted) {
         var campus = new Campus(level);
         campus.sets("{day_reservations_max: 1, week_reservations_max: 1, gap_minutes: 120}");
@@ -65,9 +75,11 @@ class StaffInterruptionsTest {
     @Test
     void staffCannotExcuseTheirOwnStay() {
         var campus = new Campus();
-        var registered = (Outcome.Registered) campus.library.does(new LibraryCommand.Register("L1", "Lee", "hash", Role.STAFF));
+        var registered =
+                (Outcome.Registered) campus.library.does(new LibraryCommand.Register("L1", "Lee", "hash", Role.STAFF));
         Actor lee = Actor.of(registered.user()).withReason("Exam");
-        Reservation own = accepted(campus.library.does(lee, new LibraryCommand.SitDown(lee.user(), DESK, campus.at("12:00"))));
+        Reservation own =
+                accepted(campus.library.does(lee, new LibraryCommand.SitDown(lee.user(), DESK, campus.at("12:00"))));
         campus.waitsUntil("09:00");
 
         Reservation ended = accepted(campus.library.does(lee, new LibraryCommand.End(own.id())));

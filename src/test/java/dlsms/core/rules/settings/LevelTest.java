@@ -119,7 +119,8 @@ class LevelTest {
         for (BookingRule rule : BookingRule.values()) {
             var values = new TreeMap<BookingRule, Integer>();
             var texts = new TreeMap<BookingRule, String>();
-            rule.textFormat().ifPresentOrElse(any -> texts.put(rule, ""), () -> values.put(rule, Math.max(1, rule.min())));
+            rule.textFormat()
+                    .ifPresentOrElse(any -> texts.put(rule, ""), () -> values.put(rule, Math.max(1, rule.min())));
             var set = new LibraryCommand.SetBookingRules(Scope.ALL, values, new RuleTerms(texts, Optional.empty(), ""));
             Level since = rule.compareTo(BookingRule.SLOTS) < 0
                     ? Level.ONE
@@ -128,9 +129,10 @@ class LevelTest {
                             : rule.compareTo(BookingRule.ROOM_QUESTION) <= 0 ? Level.THREE : Level.FOUR;
             assertThat(set.requiredLevel()).as("%s", rule).isEqualTo(since);
         }
-        var neverPassedOn = new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.OFFER_MINUTES, 0)));
-assertThat(neverPassedOn.requiredLevel()).isEqualTo(Level.FIVE);
-assertThat(startsEvery(60).requiredLevel()).isEqualTo(Level.ONE);
+        var neverPassedOn =
+                new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.OFFER_MINUTES, 0)));
+        assertThat(neverPassedOn.requiredLevel()).isEqualTo(Level.FIVE);
+        assertThat(startsEvery(60).requiredLevel()).isEqualTo(Level.ONE);
         assertThat(startsEvery(61).requiredLevel()).isEqualTo(Level.TWO);
     }
 

@@ -1,30 +1,21 @@
 package dlsms.core.rules.waitlist;
 
 import static dlsms.core.rules.Campus.DESK;
-import static dlsms.core.rules.Campus.OTHER_DESK;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Cause;
 import dlsms.core.model.Offer;
-import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatDetails;
-import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.Level;
-import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
-import dlsms.core.rules.Library;
 import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
-import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a seat is offered when its closure ends. The clock starts at 08:00. */
 class ClosureEndTest {
@@ -36,11 +27,11 @@ class ClosureEndTest {
     void restOfThePeriodIsOffered() {
         closeDesk("08:00", "10:00");
         ann.waitsFor(DESK, campus.from("09:00", "12:00"));
-assertThat(campus.library.state.nextDeadline()).contains(campus.at("10:00"));
+        assertThat(campus.library.state.nextDeadline()).contains(campus.at("10:00"));
 
-campus.waitsUntil("10:00");
+        campus.waitsUntil("10:00");
 
-assertThat(offeredSlot()).contains(campus.from("10:00", "12:00"));
+        assertThat(offeredSlot()).contains(campus.from("10:00", "12:00"));
     }
 
     @Test
@@ -51,9 +42,9 @@ assertThat(offeredSlot()).contains(campus.from("10:00", "12:00"));
         waitsForAnyTime();
 
         campus.waitsUntil("09:00");
-campus.waitsUntil("10:00");
+        campus.waitsUntil("10:00");
 
-assertThat(offeredSlot()).contains(campus.from("10:00", "13:00"));
+        assertThat(offeredSlot()).contains(campus.from("10:00", "13:00"));
     }
 
     @Test
@@ -73,7 +64,8 @@ assertThat(offeredSlot()).contains(campus.from("10:00", "13:00"));
         closeDesk("12:00", "14:00");
         waitsForAnyTime();
 
-        campus.changes(DESK, SeatChange.builder().closing(SeatDetails.Closure.NONE).build());
+        campus.changes(
+                DESK, SeatChange.builder().closing(SeatDetails.Closure.NONE).build());
 
         assertThat(offeredSlot()).contains(campus.from("12:00", "14:00"));
     }
@@ -81,11 +73,19 @@ assertThat(offeredSlot()).contains(campus.from("10:00", "13:00"));
     @Test
     void reportAndClosureThatEndTogetherAreBothRemoved() {
         accepted(ann.reports(accepted(ann.sitsDown(DESK, campus.at("08:30")))));
-        var reported = campus.library.state.seat(DESK).orElseThrow().details().report().orElseThrow().period();
-        campus.library.does(new LibraryCommand.ChangeSeat(DESK, SeatChanges.closed(reported, ""), LibraryCommand.WhenReserved.CANCEL));
+        var reported = campus.library
+                .state
+                .seat(DESK)
+                .orElseThrow()
+                .details()
+                .report()
+                .orElseThrow()
+                .period();
+        campus.library.does(new LibraryCommand.ChangeSeat(
+                DESK, SeatChanges.closed(reported, ""), LibraryCommand.WhenReserved.CANCEL));
 
         campus.waitsUntil(reported.end());
-campus.library.tick();
+        campus.library.tick();
 
         assertThat(campus.library.state.seat(DESK).orElseThrow().details()).isEqualTo(SeatDetails.DEFAULT);
         assertThat(campus.causes()).containsOnlyOnce(Cause.SEAT_REPORT_ENDED, Cause.CLOSURE_ENDED);

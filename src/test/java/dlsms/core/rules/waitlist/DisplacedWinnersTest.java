@@ -6,9 +6,7 @@ import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Cause;
-import dlsms.core.model.Offer;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.SeatDetails;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
@@ -20,11 +18,8 @@ import dlsms.core.rules.Library;
 import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three students have entered the draw for the branch's only two open desks. */
 class DisplacedWinnersTest {
@@ -37,7 +32,9 @@ class DisplacedWinnersTest {
 
     @BeforeEach
     void twoOfThreeWin() {
-        List.copyOf(library.state.seats()).stream().skip(2).forEach(seat -> campus.changes(seat.id(), Library.maintenance(true)));
+        List.copyOf(library.state.seats()).stream()
+                .skip(2)
+                .forEach(seat -> campus.changes(seat.id(), Library.maintenance(true)));
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', hold_minutes: 30}");
         List.of(campus.ann, campus.ben, campus.cem).forEach(each -> each.entersDraw(tuesday, Campus.anyIn("")));
         campus.draws();
@@ -48,7 +45,9 @@ class DisplacedWinnersTest {
     @Test
     void winnerWhoseDeskIsClosedIsOfferedTheNextOne() {
         closeDesk(Library.maintenance(true));
-        assertThat(List.of(unlucky, loser)).map(each -> library.state.positionInQueue(entryOf(each), 10)).containsExactly(1, 2);
+        assertThat(List.of(unlucky, loser))
+                .map(each -> library.state.positionInQueue(entryOf(each), 10))
+                .containsExactly(1, 2);
 
         library.cancel(reservationAt(OTHER_DESK));
 
@@ -68,8 +67,11 @@ class DisplacedWinnersTest {
     @Test
     void loserIsWarnedIfAClosureHasLeftAPeriodThatNoOfferCanGive() {
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', length_step_minutes: 120}");
-        List.of(campus.ann, campus.ben, campus.cem).forEach(each -> each.entersDraw(campus.from("2026-03-04 09:00", "17:00"), Campus.anyIn("")));
-        List.copyOf(library.state.seats()).forEach(seat -> campus.changes(seat.id(), SeatChanges.closed(campus.from("2026-03-04 16:00", "18:00"), "")));
+        List.of(campus.ann, campus.ben, campus.cem)
+                .forEach(each -> each.entersDraw(campus.from("2026-03-04 09:00", "17:00"), Campus.anyIn("")));
+        List.copyOf(library.state.seats())
+                .forEach(seat ->
+                        campus.changes(seat.id(), SeatChanges.closed(campus.from("2026-03-04 16:00", "18:00"), "")));
 
         campus.draws();
 

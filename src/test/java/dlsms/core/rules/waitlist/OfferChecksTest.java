@@ -5,10 +5,9 @@ import static dlsms.core.rules.Campus.TABLE;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.model.value.Level;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.WaitlistEntry;
-import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.LibraryRules;

@@ -6,22 +6,14 @@ import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Cause;
-import dlsms.core.model.Offer;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.SeatDetails;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.Level;
-import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
-import dlsms.core.rules.Library;
-import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
-import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,7 +63,8 @@ class StandingOfferTest {
         bothWaitAndDeskBecomesFree(true);
 
         campus.waitsUntil("09:59");
-        assertThat(campus.library.notifiedEntries()).containsExactly(entryOf(ann).id());
+        assertThat(campus.library.notifiedEntries())
+                .containsExactly(entryOf(ann).id());
 
         accepted(campus.cem.reserves(DESK, period));
         assertThat(entryOf(ann).notified()).isEmpty();
@@ -159,7 +152,8 @@ class StandingOfferTest {
         campus.waitsUntil("09:00");
         accepted(campus.cem.reserves(DESK, period));
 
-        assertThat(campus.library.notifiedEntries()).containsExactly(entryOf(ann).id());
+        assertThat(campus.library.notifiedEntries())
+                .containsExactly(entryOf(ann).id());
         assertThat(entryOf(ann).isQueued()).isFalse();
     }
 
@@ -172,7 +166,14 @@ class StandingOfferTest {
     private void waits(Student student, boolean withPeriod) {
         var desk = campus.library.state.seat(DESK).orElseThrow();
         Optional<Slot> wanted = withPeriod ? Optional.of(period) : Optional.empty();
-        student.does(new LibraryCommand.JoinWaitlist(student.id(), Optional.empty(), desk.branch(), wanted.map(Slot::start), wanted.map(Slot::end), withPeriod ? desk.area() : "", !withPeriod));
+        student.does(new LibraryCommand.JoinWaitlist(
+                student.id(),
+                Optional.empty(),
+                desk.branch(),
+                wanted.map(Slot::start),
+                wanted.map(Slot::end),
+                withPeriod ? desk.area() : "",
+                !withPeriod));
     }
 
     private WaitlistEntry entryOf(Student student) {

@@ -69,7 +69,8 @@ class MessageTextTest {
             var notice = PersonalNotice.of(
                     new NoticeId(1, 1), stay.user(), PersonalNotice.Kind.CANCELLED, campus.library.now(), cancelled);
 
-            assertThat(MessageText.of(SampleMessages.of(notice, "en", SampleMessages.PLACE)).advice())
+            assertThat(MessageText.of(SampleMessages.of(notice, "en", SampleMessages.PLACE))
+                            .advice())
                     .contains(reason.isEmpty() ? "still counts" : "make a new reservation");
         }
     }
