@@ -256,7 +256,7 @@ final class Attendance {
                         ? building.hasDoor(due.seat())
                         : PresenceRequirement.of(pages.rules(due)) == PresenceRequirement.NONE)
                 && !before.isAway()
-                && !before.details().noCheckIn()
+                && (!before.details().noCheckIn() || before.id().equals(stayedSeatedFor))
                 && ended.status() != Reservation.Status.CANCELLED
                 && ended.slot().end().equals(due.slot().start())
                 && ended.user().equals(due.user())

@@ -88,12 +88,12 @@ class TermTest {
     @Tier.All
     @CsvSource({
         "DEAF_GATES, NO_UNFAIR_PENALTY, 1, 7",
-        "INTERRUPTED_STAYS_COUNT, LOSSES_COST_NOTHING, 14, 14",
+        "INTERRUPTED_STAYS_COUNT, LOSSES_COST_NOTHING, 3, 14",
         "UNCHECKED_EXTENSIONS, LIMITS_HOLD, 1, 7",
         "IGNORED_NEEDS, GIVEN_SEATS_ARE_USABLE, 1, 7",
         "NEEDLESS_WAITING, NO_SEAT_IS_WASTED, 1, 3",
         "VANISHING_ENTRIES, REQUESTS_ARE_ANSWERED, 1, 7",
-        "SILENT_CANCELLATIONS, MESSAGES_ARE_TRUE, 2, 7"
+        "SILENT_CANCELLATIONS, MESSAGES_ARE_TRUE, 1, 7"
     })
     void judgeFindsAPlantedDefect(Defect defect, Promise promise, long firstSeed, int days) {
         assertFound(defect, promise, firstSeed, days);
@@ -102,7 +102,7 @@ class TermTest {
     @Test
     @Tier.All
     void judgeFindsUnequalChancesInAWholeTerm() {
-        assertFound(Defect.FORGOTTEN_LOSSES, Promise.EQUAL_CHANCES, 1, TermSpec.WHOLE_TERM_DAYS);
+        assertFound(Defect.FORGOTTEN_LOSSES, Promise.EQUAL_CHANCES, 2, TermSpec.WHOLE_TERM_DAYS);
     }
 
     private static void assertFound(Defect defect, Promise promise, long firstSeed, int days) {
