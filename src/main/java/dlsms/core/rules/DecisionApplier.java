@@ -71,9 +71,11 @@ final class DecisionApplier {
     /** Offers freed time first to the entries without a period, and what is left to those with one. */
     private static List<LibraryEvent> notifyWaiters(
             RuleContext context, SpanOffers spanOffers, List<LibraryEvent> changes, Consumer<LibraryEvent> eventSink) {
-        List<LibraryEvent> notified = new ArrayList<>(GapOffers.notifyWaiters(context, changes, eventSink));
+        var gapOffers = new GapOffers(context, changes);
+        List<LibraryEvent> notified = new ArrayList<>(gapOffers.notifyWaiters(eventSink));
         notified.addAll(spanOffers.notifyWaiters(
                 Stream.concat(changes.stream(), notified.stream()).toList(), eventSink));
+        notified.addAll(gapOffers.notifyWaiters(eventSink)); // what the entries with priority have left
         return notified;
     }
 }

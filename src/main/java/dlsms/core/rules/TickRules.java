@@ -61,7 +61,7 @@ final class TickRules {
         return new Decision(new Outcome.Done(), List.copyOf(events));
     }
 
-    /** Removes past closures, so that their seats are offered. A seat that this tick has changed is left to the next. */
+    /** Removes past closures, so that their seats are offered. A seat that this tick changes waits for the next. */
     private List<LibraryEvent> endClosures(RuleContext context, List<LibraryEvent> earlierEvents) {
         if (!context.has(Behaviour.ALL_FREED_TIME_OFFERED)) {
             return List.of();

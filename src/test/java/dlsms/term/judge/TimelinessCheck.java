@@ -92,20 +92,9 @@ final class TimelinessCheck {
 
     private void checkLosersEntry(Step step, WaitlistEntry entry) {
         refusal(requestOf(entry))
-                .filter(why -> !step.notifies(entry.user(), PersonalNotice.Kind.CLOSED_THEN))
-                .filter(why -> !NEW_ENTRIES_ONLY.contains(why) && !observations.excuses(Exemption.OUTAGE, isLate(step)))
+                .filter(why -> !NEW_ENTRIES_ONLY.contains(why) && !step.notifies(entry.user(), PersonalNotice.Kind.CLOSED_THEN))
                 .ifPresent(why -> report(
                         "a loser of the draw waits for what is refused: " + why, entry.user(), "entry " + entry.id()));
-    }
-
-    private boolean isLate(Step draw) {
-        return draw.changes(DrawEntry.class).stream()
-                .flatMap(change -> change.before().stream())
-                .anyMatch(entry -> observations
-                        .state
-                        .draws()
-                        .dueTime(entry.area(), entry.day())
-                        .isBefore(draw.time()));
     }
 
     private Stream<Request> requests() {

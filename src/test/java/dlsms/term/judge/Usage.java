@@ -165,7 +165,7 @@ final class Usage {
                 || ending.time().isAfter(observations.settingsChangedAt())) {
             return false;
         }
-        boolean wasCounted = ending.settings().has(window.quota().rule)
+        boolean wasCounted = window.quota().period.get().isLimitedBy(ending.settings())
                 && window.quota()
                         .daysContaining(ending.day(), ending.settings())
                         .first()

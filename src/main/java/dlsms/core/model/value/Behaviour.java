@@ -366,6 +366,8 @@ public enum Behaviour {
     CHECK_IN_CARRIES_OVER(Level.FIVE),
     /** A stay that staff end or shorten for the library's reasons is interrupted. */
     STAFF_INTERRUPT_STAYS(Level.FIVE),
+    /** An interrupted stay that runs past midnight costs no reservation of the second day's quota either. */
+    INTERRUPTION_COVERS_ALL_DAYS(Level.FIVE),
     /** Giving up a reported seat has no penalty, like staying away from it. */
     REPORTED_SEAT_EXCUSES_CANCELLATION(Level.FIVE),
     /** A quota for some weekdays counts only the reservations on those days. */

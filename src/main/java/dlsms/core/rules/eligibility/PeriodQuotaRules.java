@@ -40,11 +40,14 @@ public final class PeriodQuotaRules {
 
     /** Refuses a request that exceeds a daily quota, as a whole or in its part on any opening day. */
     static Optional<Outcome.Rejected> checkDays(BookingAttempt attempt) {
-        return checkCalendarDays(attempt)
-                .or(() -> attempt.checkEachDay(day -> day == attempt ? Optional.empty() : checkCalendarDays(day)));
+        boolean excusesEachDay = attempt.context().has(Behaviour.INTERRUPTION_COVERS_ALL_DAYS);
+        return checkCalendarDays(attempt, attempt)
+                .or(() -> attempt.checkEachDay(day ->
+                        day == attempt ? Optional.empty() : checkCalendarDays(day, excusesEachDay ? attempt : day)));
     }
 
-    private static Optional<Outcome.Rejected> checkCalendarDays(BookingAttempt attempt) {
+    /** @param whole the request of which {@code attempt} is a part, and whose excuses it shares */
+    private static Optional<Outcome.Rejected> checkCalendarDays(BookingAttempt attempt, BookingAttempt whole) {
         if (!UsageLimits.hasDailyQuota(attempt.rules()) || !QuotaUsage.countsRequest(attempt)) {
             return Optional.empty();
         }
@@ -52,7 +55,8 @@ public final class PeriodQuotaRules {
         QuotaWindow day =
                 QuotaWindow.ofDay(calendar, calendar.day(attempt.slot().start()));
         while (day.time().start().isBefore(attempt.slot().end())) {
-            Optional<Outcome.Rejected> refusal = check(attempt, rulesOn(attempt, day.time()), day);
+            Optional<Outcome.Rejected> refusal =
+                    check(attempt, Excuses.ofRequest(whole), rulesOn(attempt, day.time()), day);
             if (refusal.isPresent() || !day.time().end().isBefore(attempt.slot().end())) {
                 return refusal;
             }
@@ -81,6 +85,7 @@ public final class PeriodQuotaRules {
             if (refusal.isEmpty() && kind.isLimitedBy(rules)) {
                 refusal = check(
                         attempt,
+                        Excuses.ofRequest(attempt),
                         rules,
                         QuotaWindow.of(
                                 kind, attempt.calendar(), rules, attempt.slot().start()));
@@ -89,7 +94,8 @@ public final class PeriodQuotaRules {
         return refusal;
     }
 
-    private static Optional<Outcome.Rejected> check(BookingAttempt attempt, BookingRules rules, QuotaWindow window) {
+    private static Optional<Outcome.Rejected> check(
+            BookingAttempt attempt, Excuses excuses, BookingRules rules, QuotaWindow window) {
         BookingRule minutesRule = window.minutesRule();
         if (rules.has(minutesRule)
                 && QuotaUsage.microsWithRequest(attempt, window) > Micros.ofMinutes(rules.get(minutesRule))) {
@@ -100,7 +106,7 @@ public final class PeriodQuotaRules {
         BookingRule countRule = window.reservationsRule();
         boolean hasEnough = rules.has(countRule)
                 && QuotaUsage.otherReservations(attempt, window) >= rules.get(countRule)
-                && !Excuses.ofRequest(attempt).waive(Consequence.QUOTA);
+                && !excuses.waive(Consequence.QUOTA);
         return hasEnough
                 ? Optional.of(window.tooManyReservations()
                         .rejected(rules.get(countRule))

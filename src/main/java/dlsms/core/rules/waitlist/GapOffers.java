@@ -18,48 +18,60 @@ import java.util.stream.Stream;
  */
 public final class GapOffers {
 
-    private GapOffers() {}
+    private final RuleContext context;
+    private final List<Gap> unofferedGaps = new ArrayList<>();
+
+    private record Gap(FreedTime freed, Slot slot) {}
+
+    /** @param changes the events that may have freed time, which have already been applied */
+    public GapOffers(RuleContext context, List<LibraryEvent> changes) {
+        this.context = context;
+        if (context.state().waitlist().hasEntriesWithoutPeriod()) {
+            changes.stream()
+                    .flatMap(event -> event.recordChange().stream())
+                    .flatMap(changed -> FreedTime.of(context, changed).stream())
+                    .filter(freed -> freed.isOffered(context, FreedTime.Timing.AFTERWARDS))
+                    .forEach(freed -> unofferedGaps.add(new Gap(freed, context.remainingSlot(freed.slot()))));
+        }
+    }
 
     /**
-     * Makes and applies the offers that follow from these changes.
+     * Offers each gap that has not been offered yet, unless an entry with a period has priority for a part of it.
      *
      * @param eventSink applies an event to the state
      * @return the events that were applied
      */
-    public static List<LibraryEvent> notifyWaiters(
-            RuleContext context, List<LibraryEvent> changes, Consumer<LibraryEvent> eventSink) {
-        if (!context.state().waitlist().hasEntriesWithoutPeriod()) {
-            return List.of();
-        }
-        List<FreedTime> freedTimes = changes.stream()
-                .flatMap(event -> event.recordChange().stream())
-                .flatMap(changed -> FreedTime.of(context, changed).stream())
-                .filter(freed -> freed.isOffered(context, FreedTime.Timing.AFTERWARDS))
-                .toList();
+    public List<LibraryEvent> notifyWaiters(Consumer<LibraryEvent> eventSink) {
+        List<Gap> gaps = List.copyOf(unofferedGaps);
+        unofferedGaps.clear();
         List<LibraryEvent> notified = new ArrayList<>();
-        var partial = new PartialDecision();
-        for (FreedTime freed : freedTimes) {
-            Seat seat = context.state().seat(freed.seat().id()).orElseThrow();
-            for (Slot gap : gapsIn(context, seat, context.remainingSlot(freed.slot()))) {
-                OfferRules.notifyNext(context, freed, seat, gap, partial).forEach(eventSink.andThen(notified::add));
+        for (Gap gap : gaps) {
+            Seat seat = context.state().seat(gap.freed().seat().id()).orElseThrow();
+            for (Slot part : freeParts(seat, gap.slot())) {
+                List<LibraryEvent> offer =
+                        OfferRules.notifyNext(context, gap.freed(), seat, part, new PartialDecision());
+                offer.forEach(eventSink.andThen(notified::add));
+                if (offer.isEmpty()) {
+                    unofferedGaps.add(new Gap(gap.freed(), part));
+                }
             }
         }
         return notified;
     }
 
     /** Returns the parts of the slot in which the seat is open, unreserved and not offered to only one user. */
-    private static List<Slot> gapsIn(RuleContext context, Seat seat, Slot slot) {
+    private List<Slot> freeParts(Seat seat, Slot slot) {
         List<Slot> unavailable = Stream.concat(
                         seat.details().unavailablePeriods(),
                         context.state().waitlist().exclusivelyOfferedSlots(seat.id()))
                 .toList();
         return OpeningPeriods.openParts(context.calendar(seat), slot).stream()
                 .flatMap(open -> open.withoutAll(unavailable).stream())
-                .flatMap(gap -> unreservedParts(context, seat, gap))
+                .flatMap(gap -> unreservedParts(seat, gap))
                 .toList();
     }
 
-    private static Stream<Slot> unreservedParts(RuleContext context, Seat seat, Slot slot) {
+    private Stream<Slot> unreservedParts(Seat seat, Slot slot) {
         List<Slot> parts = new ArrayList<>();
         Slot rest = slot;
         while (rest.start().isBefore(rest.end())) {

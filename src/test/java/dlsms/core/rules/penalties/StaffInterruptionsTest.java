@@ -15,6 +15,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Role;
+import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,21 @@ class StaffInterruptionsTest {
 
         Outcome outcome = campus.ann.reserves(OTHER_DESK, campus.from("09:30", "12:00"));
         assertThat(outcome instanceof Outcome.Reserved).isEqualTo(isAccepted);
+    }
+
+    @Test
+    void interruptedNightCanBeExtendedAlthoughTheNextDaysReservationIsUsed() {
+        var night = new Campus();
+        night.sets("{day_reservations_max: 1}");
+        night.sets("{weekdays: ['SUNDAY'], minutes_max: 60}");
+        Reservation stay =
+                accepted(night.ann.reserves(DESK, new Slot(night.at("22:00"), night.at("2026-03-03 04:00"))));
+        night.library.does(
+                Library.STAFF.withReason("Cleaning"),
+                new LibraryCommand.ChangeEnd(stay.id(), night.at("2026-03-03 01:00")));
+        accepted(night.ann.reserves(DESK, night.from("2026-03-03 10:00", "12:00")));
+
+        accepted(night.ann.changesEnd(stay, night.at("2026-03-03 02:00")));
     }
 
     @Test

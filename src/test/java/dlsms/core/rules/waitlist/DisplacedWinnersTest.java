@@ -79,6 +79,17 @@ class DisplacedWinnersTest {
     }
 
     @Test
+    void timeThatTheLoserDoesNotNeedGoesToAnEntryWithoutAPeriod() {
+        accepted(unlucky.changesEnd(reservationAt(DESK), campus.at("2026-03-03 20:00")));
+        campus.dana.waitsFor(DESK);
+
+        unlucky.cancels(reservationAt(DESK));
+
+        assertThat(loser.offeredSeats()).containsExactly(DESK);
+        assertThat(entryOf(campus.dana).offer().orElseThrow().slot().start()).isEqualTo(tuesday.end());
+    }
+
+    @Test
     void winnerWhoCancelsDoesNotWait() {
         unlucky.cancels(reservationAt(DESK));
 
