@@ -40,7 +40,7 @@ public record WaitlistEntry(
         PLAIN,
         /** Known not to come from the original system's API; see {@link #getsStandingOffers}. */
         KEEPS_POSITION,
-        /** Replaces a seat that was closed after the daily draw, and comes before all other entries. */
+        /** Replaces a seat that the library took after the daily draw, and comes before all other entries. */
         DISPLACED
     }
 

@@ -177,7 +177,8 @@ final class ChoiceCheck {
                 : entry.requirements().orElse(new SeatRequirements(List.of(), 1, true));
         // A user who has a seat then may have to move, and the other desk must be free for that whole stay.
         boolean couldSpare = !observations.hasSeatDuring(entry.user(), told.slot());
-        checkSeat("an offer gives", entry.user(), seat, told.slot(), needs, couldSpare);
+        checkSeat(
+                "an offer gives", entry.user(), seat, told.slot().from(entry.startIn(told.slot())), needs, couldSpare);
     }
 
     private void report(String what, UserId user, Object details) {

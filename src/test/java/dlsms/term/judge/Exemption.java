@@ -46,7 +46,7 @@ public enum Exemption {
     MAY_NOT_RESERVE(5, "the rules refuse the user this seat; a quota's refusal is checked against the judge's count"),
     HAS_ANOTHER_OFFER(5, "the user's other offers count towards their limits"),
     EXEMPT_DESK_STAFF(5, "the user may reserve beyond the rules as desk staff, but offers follow the rules"),
-    GAVE_SEAT_UP(5, "the user waits without a period, and gave up this seat or its offer"),
+    GAVE_SEAT_UP(5, "the user has just left this seat or its offer, so others come first"),
     ALREADY_FREE(5, "the user began to wait without a period while the page showed a free seat"),
     ENDED_ON_TIME(5, "the user waits without a period, and the reservation ended on time"),
 

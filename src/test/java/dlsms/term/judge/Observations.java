@@ -17,6 +17,7 @@ import dlsms.core.model.SeatPreference;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.value.ReservationId;
@@ -115,7 +116,8 @@ final class Observations {
     private static boolean isManualCheckIn(Step step) {
         return step.command() instanceof LibraryCommand.CheckIn
                 || step.command() instanceof LibraryCommand.SitDown
-                || step.command() instanceof LibraryCommand.Move;
+                || step.command() instanceof LibraryCommand.Move
+                || step.command() instanceof PresenceCommand.Arrive;
     }
 
     private Instant endOfReport(Reservation reservation) {

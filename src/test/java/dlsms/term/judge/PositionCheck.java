@@ -10,10 +10,13 @@ import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -41,7 +44,7 @@ final class PositionCheck {
                 checkDisplacedWinner(step, loss);
             }
         }
-        observations.notifications.latest().forEach(this::checkOrder);
+        observations.notifications.latest().forEach(told -> checkOrder(step, told));
     }
 
     /** An entry may end only through its user, or with its period. */
@@ -123,7 +126,7 @@ final class PositionCheck {
                         new PartyRequest(won.party().people(), List.of()));
     }
 
-    private void checkOrder(Notifications.Notification told) {
+    private void checkOrder(Step step, Notifications.Notification told) {
         Seat seat = observations.seat(told.seat());
         boolean needsThisDesk = told.entry()
                 .requirements()
@@ -147,10 +150,21 @@ final class PositionCheck {
                             !observations.mayHaveSeatLike(winner.user(), seat.id(), wanted, Waiting.party(winner)))
                     && !observations.excuses(
                             Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(winner.user()))
+                    && !observations.excuses(Exemption.GAVE_SEAT_UP, hasGivenUp(step, winner.user(), seat.id()))
                     && !observations.isExemptFromRules(winner.user())) {
                 report("a loser of the draw is served before a displaced winner", winner);
             }
         }
+    }
+
+    private static boolean hasGivenUp(Step step, UserId user, SeatId seat) {
+        return step.changes(Reservation.class).stream()
+                        .flatMap(change -> change.before().stream())
+                        .anyMatch(own -> own.user().equals(user) && own.seat().equals(seat))
+                || step.changes(WaitlistEntry.class).stream()
+                        .flatMap(change -> change.before().stream())
+                        .anyMatch(own -> own.user().equals(user)
+                                && own.offer().map(Offer::seat).equals(Optional.of(seat)));
     }
 
     private void report(String what, WaitlistEntry entry) {

@@ -5,6 +5,7 @@ import dlsms.core.model.DrawEntry;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Refusal;
+import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
@@ -27,6 +28,9 @@ final class TimelinessCheck {
             Refusal.DAY_NOT_OPEN_YET,
             Refusal.NOT_OPEN_YET,
             Refusal.LIMIT_REACHED);
+
+    private static final Set<Refusal> LENGTHS_AND_SLOTS = EnumSet.of(
+            Refusal.TOO_SHORT, Refusal.START_BETWEEN_STEPS, Refusal.LENGTH_BETWEEN_STEPS, Refusal.NOT_A_SLOT);
 
     private final Observations observations;
 
@@ -92,7 +96,8 @@ final class TimelinessCheck {
 
     private void checkLosersEntry(Step step, WaitlistEntry entry) {
         refusal(requestOf(entry))
-                .filter(why -> !NEW_ENTRIES_ONLY.contains(why) && !step.notifies(entry.user(), PersonalNotice.Kind.CLOSED_THEN))
+                .filter(why -> !NEW_ENTRIES_ONLY.contains(why)
+                        && !step.notifies(entry.user(), PersonalNotice.Kind.CLOSED_THEN))
                 .ifPresent(why -> report(
                         "a loser of the draw waits for what is refused: " + why, entry.user(), "entry " + entry.id()));
     }
@@ -121,12 +126,35 @@ final class TimelinessCheck {
 
     private void checkStillPossible(Step step, Request request) {
         refusal(request)
-                .filter(why -> !NEW_ENTRIES_ONLY.contains(why) && !step.notifies(request.user()))
+                .filter(why -> !NEW_ENTRIES_ONLY.contains(why)
+                        && !step.notifies(request.user())
+                        && !mayStillBeDrawn(request, why))
                 .ifPresent(why -> report(
                         step.command().getClass().getSimpleName() + " makes " + request.subject()
                                 + " impossible without a word",
                         request.user(),
                         why + " for " + request.command()));
+    }
+
+    /** A draw gives more than a new entry may ask for: a period that was cut, and the areas that are already drawn. */
+    private boolean mayStillBeDrawn(Request request, Refusal why) {
+        if (!(request.command() instanceof DrawCommand.EnterDraw enter)) {
+            return false;
+        }
+        SeatCriteria criteria = enter.criteria();
+        boolean wasCut = observations.state.draws().entriesOf(request.user()).stream()
+                .anyMatch(entry ->
+                        entry.criteria().equals(criteria) && entry.requested().isPresent());
+        return observations.excuses(Exemption.CUT_BY_CLOSURE, wasCut && LENGTHS_AND_SLOTS.contains(why))
+                || criteria.preferences().stream()
+                        .map(each -> new LibraryCommand.JoinWaitlist(
+                                request.user(),
+                                each.seat(),
+                                each.place().branch(),
+                                Optional.of(criteria.slot().start()),
+                                Optional.of(criteria.slot().end()),
+                                each.place().area()))
+                        .anyMatch(join -> observations.dryRun(request.user(), join) instanceof Outcome.WaitlistJoined);
     }
 
     private Optional<Refusal> refusal(Request request) {

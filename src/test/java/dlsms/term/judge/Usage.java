@@ -29,7 +29,7 @@ final class Usage {
     private final Map<ReservationId, Ending> endings = new HashMap<>();
 
     /** The day of a finished reservation and its rules, as they were when it ended. */
-    private record Ending(LocalDate day, BookingRules settings, Instant time) {}
+    private record Ending(LocalDate day, LocalDate openingDay, BookingRules settings, Instant time) {}
 
     /** One day, week, month or term of a user's quota, under the rules that apply at {@code moment}. */
     record Window(Quota quota, UserId user, Instant moment, BookingRules source, LocalDate firstDay, Slot time) {
@@ -71,7 +71,8 @@ final class Usage {
             if (each.status() == Reservation.Status.COMPLETED) {
                 LocalDate day =
                         observations.calendar(each.seat()).day(each.slot().start());
-                endings.putIfAbsent(each.id(), new Ending(day, observations.settings(each), step.time()));
+                endings.putIfAbsent(
+                        each.id(), new Ending(day, openingDay(each), observations.settings(each), step.time()));
             }
         }
     }
@@ -171,8 +172,15 @@ final class Usage {
                         .first()
                         .equals(window.firstDay());
         return wasCounted != window.includes(own.slot())
+                || wasCounted && !ending.openingDay().equals(openingDay(own))
                 || wasCounted
                         && window.source().since().get(window.quota().rule).isAfter(ending.time());
+    }
+
+    private LocalDate openingDay(Reservation reservation) {
+        return observations
+                .calendar(reservation.seat())
+                .openingDay(reservation.slot().start());
     }
 
     private Optional<Use> use(Window window, ReservationId stay, SeatId seat, Slot slot, boolean isChanged) {

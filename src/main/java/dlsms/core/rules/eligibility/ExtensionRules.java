@@ -53,13 +53,19 @@ public final class ExtensionRules {
         Seat seat = attempt.seat();
         Slot addedSlot = attempt.addedSlot();
         return context.state().waitlist().all().stream()
-                .filter(entry -> entry.notified().isEmpty() && !entry.user().equals(attempt.user()))
+                .filter(entry -> (entry.notified().isEmpty() || hasOfferOf(context, entry, seat))
+                        && !entry.user().equals(attempt.user()))
                 .filter(entry -> entry.seat().map(seat.id()::equals).orElseGet(() -> entry.isForPlaceOf(seat)))
                 .filter(entry -> !isBarred(context, entry, seat))
                 .anyMatch(entry -> entry.requestedPeriod()
                         .map(addedSlot::overlaps)
                         .orElseGet(
                                 () -> entry.desired().map(addedSlot::contains).orElse(true)));
+    }
+
+    private static boolean hasOfferOf(RuleContext context, WaitlistEntry entry, Seat seat) {
+        return context.has(Behaviour.STANDING_OFFERS)
+                && entry.offer().filter(offer -> offer.seat().equals(seat.id())).isPresent();
     }
 
     private static boolean isBarred(RuleContext context, WaitlistEntry entry, Seat seat) {

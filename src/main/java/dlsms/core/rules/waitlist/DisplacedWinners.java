@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Puts users at the front of the waitlist if their seat is closed on a day that was drawn, from level 5 on. The draw
+ * Puts users at the front of the waitlist if the library takes their seat on a drawn day, from level 5 on. The draw
  * has put all its losers on the waitlist, so a winner who joined now would come last. A user who got the seat after the
  * draw was also ahead of those who still wait, and is treated like a winner.
  */
@@ -30,6 +30,8 @@ public final class DisplacedWinners {
     /** The features without which another seat may be useless. Requiring others would let losers overtake. */
     private static final List<String> ESSENTIAL_FEATURES =
             List.of(SeatFeature.ACCESSIBLE.fieldName(), SeatFeature.GROUP_ROOM.fieldName());
+
+    private static final List<Cause> CAUSES_OF_LOSS = List.of(Cause.CANCELLED, Cause.SHORTENED, Cause.ENDED);
 
     private DisplacedWinners() {}
 
@@ -48,9 +50,9 @@ public final class DisplacedWinners {
         List<LibraryEvent> appliedEvents = new ArrayList<>();
         for (LibraryEvent event : events) {
             if (event instanceof LibraryEvent.Changed changed
-                    && (changed.cause() == Cause.CANCELLED || changed.cause() == Cause.SHORTENED)
+                    && CAUSES_OF_LOSS.contains(changed.cause())
                     && changed.before().orElse(null) instanceof Reservation before) {
-                for (Slot lost : periodsLostToClosure(context, before, (Reservation) changed.record())) {
+                for (Slot lost : periodsTakenAway(context, before, (Reservation) changed.record())) {
                     join(context, before, lost).forEach(eventSink.andThen(appliedEvents::add));
                 }
             }
@@ -58,10 +60,14 @@ public final class DisplacedWinners {
         return appliedEvents;
     }
 
-    private static List<Slot> periodsLostToClosure(RuleContext context, Reservation before, Reservation after) {
+    private static List<Slot> periodsTakenAway(RuleContext context, Reservation before, Reservation after) {
+        // Users can undo what they gave up themselves.
+        boolean isInterrupted = after.details().interrupted()
+                && !before.details().interrupted()
+                && after.details().stay().resumableUntil().isEmpty();
         Slot remainder = context.remainingSlot(before.slot());
         return (after.status().isOpen() ? remainder.without(after.slot()) : Stream.of(remainder))
-                .filter(context.seatOf(before)::isClosed)
+                .filter(lost -> isInterrupted || context.seatOf(before).isClosed(lost))
                 .toList();
     }
 

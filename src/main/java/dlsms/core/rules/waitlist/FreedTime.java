@@ -66,6 +66,8 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
     enum Source {
         /** A reservation was cancelled, missed, moved, shortened or checked out. */
         RESERVATION_GIVEN_UP(afterwardsInsteadOf(Timing.AT_ONCE)),
+        /** A closure has cut off the first part of a reservation, some of which may still be open. */
+        START_POSTPONED(afterwardsInsteadOf(Timing.NEVER)),
         /** A reservation has reached its end. */
         RESERVATION_OVER(always(Timing.NEVER)),
         /** A reservation that was checked in early has ended or become shorter before its start. */
@@ -99,7 +101,9 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
     /** Returns the time that an event frees. */
     static List<FreedTime> of(RuleContext context, LibraryEvent.Changed changed) {
         return switch (changed.record()) {
-            case Reservation _ -> ofReservation(context, changed);
+            case Reservation after ->
+                Stream.concat(ofReservation(context, changed).stream(), ofLaterStart(context, changed, after).stream())
+                        .toList();
             case WaitlistEntry _ -> ofOffer(context, changed);
             case Seat seat -> ofSeat(context, changed, seat);
             case OpeningHours hours ->
@@ -147,6 +151,20 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
                 : new FreedTime(Source.RESERVATION_OVER, seat, moment(context), moment(context), holder);
         return Stream.concat(Stream.of(freed), ofEarlyCheckIn(context, before).stream())
                 .toList();
+    }
+
+    private static Optional<FreedTime> ofLaterStart(
+            RuleContext context, LibraryEvent.Changed changed, Reservation after) {
+        if (changed.cause() != Cause.SHORTENED || !context.has(Behaviour.ALL_FREED_TIME_OFFERED)) {
+            return Optional.empty();
+        }
+        var cutOff = new Slot(
+                ((Reservation) changed.before().orElseThrow()).slot().start(),
+                after.slot().start());
+        return cutOff.length().isPositive()
+                ? Optional.of(new FreedTime(
+                        Source.START_POSTPONED, context.seatOf(after), cutOff, cutOff, Optional.of(after.user())))
+                : Optional.empty();
     }
 
     private static Optional<FreedTime> ofEarlyCheckIn(RuleContext context, Reservation ended) {

@@ -1,15 +1,25 @@
 package dlsms.core.rules.waitlist;
 
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Offer;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.seating.SeatChooser;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -20,18 +30,32 @@ public final class GapOffers {
 
     private final RuleContext context;
     private final List<Gap> unofferedGaps = new ArrayList<>();
+    private final SortedMap<WaitlistId, Offer> lostOffers = new TreeMap<>();
 
-    private record Gap(FreedTime freed, Slot slot) {}
+    private record Gap(Seat seat, Slot slot, Predicate<WaitlistEntry> recipients) {}
 
     /** @param changes the events that may have freed time, which have already been applied */
     public GapOffers(RuleContext context, List<LibraryEvent> changes) {
         this.context = context;
-        if (context.state().waitlist().hasEntriesWithoutPeriod()) {
-            changes.stream()
-                    .flatMap(event -> event.recordChange().stream())
-                    .flatMap(changed -> FreedTime.of(context, changed).stream())
-                    .filter(freed -> freed.isOffered(context, FreedTime.Timing.AFTERWARDS))
-                    .forEach(freed -> unofferedGaps.add(new Gap(freed, context.remainingSlot(freed.slot()))));
+        if (context.has(Behaviour.ALL_FREED_TIME_OFFERED)
+                && context.state().waitlist().hasEntriesWithoutPeriod()) {
+            changes.forEach(event -> event.recordChange().ifPresent(this::collect));
+        }
+    }
+
+    private void collect(LibraryEvent.Changed changed) {
+        for (FreedTime freed : FreedTime.of(context, changed)) {
+            if (freed.isOffered(context, FreedTime.Timing.AFTERWARDS)) {
+                unofferedGaps.add(
+                        new Gap(currentSeat(freed.seat().id()), freed.slot(), OfferRules.recipientsOf(context, freed)));
+            }
+        }
+        if (changed.before().orElse(null) instanceof WaitlistEntry before
+                && before.requestedPeriod().isEmpty()
+                && before.getsStandingOffers()) {
+            before.offer()
+                    .filter(offer -> offer.slot().end().isAfter(context.now()))
+                    .ifPresent(offer -> lostOffers.put(before.id(), offer));
         }
     }
 
@@ -42,21 +66,50 @@ public final class GapOffers {
      * @return the events that were applied
      */
     public List<LibraryEvent> notifyWaiters(Consumer<LibraryEvent> eventSink) {
+        List<LibraryEvent> notified = new ArrayList<>();
+        Consumer<LibraryEvent> recordingSink = eventSink.andThen(notified::add);
+        lostOffers.forEach((id, lost) -> context.state()
+                .waitlistEntry(id)
+                .filter(entry -> entry.notified().isEmpty())
+                .ifPresent(entry -> replaceOffer(entry, lost, recordingSink)));
         List<Gap> gaps = List.copyOf(unofferedGaps);
         unofferedGaps.clear();
-        List<LibraryEvent> notified = new ArrayList<>();
-        for (Gap gap : gaps) {
-            Seat seat = context.state().seat(gap.freed().seat().id()).orElseThrow();
-            for (Slot part : freeParts(seat, gap.slot())) {
-                List<LibraryEvent> offer =
-                        OfferRules.notifyNext(context, gap.freed(), seat, part, new PartialDecision());
-                offer.forEach(eventSink.andThen(notified::add));
-                if (offer.isEmpty()) {
-                    unofferedGaps.add(new Gap(gap.freed(), part));
-                }
-            }
-        }
+        gaps.forEach(gap -> unofferedGaps.addAll(offer(gap, recordingSink)));
         return notified;
+    }
+
+    /** Offers the lost time at another seat, which may have become free meanwhile, or else what is left of it. */
+    private void replaceOffer(WaitlistEntry entry, Offer lost, Consumer<LibraryEvent> eventSink) {
+        Seat lostSeat = currentSeat(lost.seat());
+        Slot required = OfferChecks.requiredSlot(context, lostSeat, entry, context.remainingSlot(lost.slot()));
+        Optional<Seat> other = SeatChooser.findForWaitlistEntry(
+                context,
+                entry,
+                required,
+                seat -> freeParts(seat, required).contains(required)
+                        && OfferChecks.canAcceptOffer(context, seat, entry, required, new PartialDecision()));
+        Stream.concat(other.stream(), Stream.of(lostSeat))
+                .forEach(seat -> offer(new Gap(seat, lost.slot(), entry::equals), eventSink));
+    }
+
+    /** Returns the free parts of the gap that nobody was offered. */
+    private List<Gap> offer(Gap gap, Consumer<LibraryEvent> eventSink) {
+        List<Gap> left = new ArrayList<>();
+        for (Slot part : freeParts(gap.seat(), context.remainingSlot(gap.slot()))) {
+            Optional<LibraryEvent.WaiterNotified> next;
+            do {
+                next = OfferRules.notifyNext(context, gap.seat(), part, gap.recipients(), new PartialDecision());
+                next.ifPresentOrElse(eventSink, () -> left.add(new Gap(gap.seat(), part, gap.recipients())));
+                // A user may get an ordinary desk instead of this accessible one, which is then left for the next.
+            } while (next.flatMap(told -> told.entry().offer())
+                    .filter(offer -> !offer.seat().equals(gap.seat().id()))
+                    .isPresent());
+        }
+        return left;
+    }
+
+    private Seat currentSeat(SeatId id) {
+        return context.state().seat(id).orElseThrow();
     }
 
     /** Returns the parts of the slot in which the seat is open, unreserved and not offered to only one user. */

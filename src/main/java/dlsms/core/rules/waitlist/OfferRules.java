@@ -12,6 +12,7 @@ import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.core.rules.accounts.UserRules;
 import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.PartialDecision;
@@ -70,24 +71,29 @@ public final class OfferRules {
         for (FreedTime freed : FreedTime.of(context, event)) {
             if (freed.isOffered(context, FreedTime.Timing.AT_ONCE)) {
                 for (Slot part : partial.unreservedParts(freed.seat().id(), freed.slot())) {
-                    offers.addAll(offerIfFree(context, freed, context.remainingSlot(part), partial));
+                    offerIfFree(context, freed, context.remainingSlot(part), partial)
+                            .ifPresent(offers::add);
                 }
             }
         }
         return offers;
     }
 
-    private static List<LibraryEvent> offerIfFree(
+    private static Optional<LibraryEvent.WaiterNotified> offerIfFree(
             RuleContext context, FreedTime freed, Slot slot, PartialDecision partial) {
         // Somebody may have reserved a seat during its offer. A reservation that is given up is still in the state.
         boolean isTaken = freed.source() == FreedTime.Source.OFFER_ENDED
                 && context.state().findOverlapping(freed.seat().id(), slot).isPresent();
-        return isTaken ? List.of() : notifyNext(context, freed, freed.seat(), slot, partial);
+        return isTaken
+                ? Optional.empty()
+                : notifyNext(context, freed.seat(), slot, recipientsOf(context, freed), partial);
     }
 
-    private static boolean hasGivenUp(RuleContext context, FreedTime freed, WaitlistEntry entry) {
-        return context.has(Behaviour.NO_OFFER_OF_OWN_SEAT)
-                && freed.previousHolder().equals(Optional.of(entry.user()));
+    /** Selects the entries of everybody but the user who has given the time up. */
+    static Predicate<WaitlistEntry> recipientsOf(RuleContext context, FreedTime freed) {
+        Optional<UserId> excluded =
+                context.has(Behaviour.NO_OFFER_OF_OWN_SEAT) ? freed.previousHolder() : Optional.empty();
+        return entry -> !excluded.equals(Optional.of(entry.user()));
     }
 
     /**
@@ -106,7 +112,8 @@ public final class OfferRules {
                 Seat seat = context.state().seat(freed.seat().id()).orElseThrow();
                 for (Instant start : gapStarts(context, seat, context.remainingSlot(freed.slot()))) {
                     Slot gap = FreedTime.gapFrom(context, seat, start);
-                    notifyNext(context, freed, seat, gap, new PartialDecision()).forEach(eventSink);
+                    notifyNext(context, seat, gap, recipientsOf(context, freed), new PartialDecision())
+                            .ifPresent(eventSink);
                 }
             }
         }
@@ -179,17 +186,17 @@ public final class OfferRules {
         return events;
     }
 
-    /** Offers a part of the freed time to the next user who waits without a period. */
-    static List<LibraryEvent> notifyNext(
-            RuleContext context, FreedTime freed, Seat seat, Slot slot, PartialDecision partial) {
+    /** Offers free time to the next of the recipients who waits without a period. */
+    static Optional<LibraryEvent.WaiterNotified> notifyNext(
+            RuleContext context, Seat seat, Slot slot, Predicate<WaitlistEntry> recipients, PartialDecision partial) {
         if (!slot.end().isAfter(slot.start())
                 || seat.isClosed(slot)
                 || partial.isReported(seat.id())
                 || partial.isHeld(context.state(), seat.id(), slot)) {
-            return List.of();
+            return Optional.empty();
         }
         Predicate<WaitlistEntry> next = Predicate.not(partial::isHandled)
-                .and(entry -> !hasGivenUp(context, freed, entry))
+                .and(recipients)
                 .and(entry -> partial.user(context.state(), entry.user())
                         .filter(user -> UserRules.mayReserve(user, context.now()))
                         .isPresent())
@@ -199,7 +206,7 @@ public final class OfferRules {
         Optional<WaitlistEntry> priorityEntry = findPriorityEntry(context, seat, slot, next);
         if (priorityEntry.isPresent()) {
             partial.markHandled(priorityEntry.get());
-            return List.of(); // SpanOffers makes that offer
+            return Optional.empty(); // SpanOffers makes that offer
         }
         Optional<LibraryEvent.WaiterNotified> notified = context.state()
                 .waitlist()
@@ -207,7 +214,7 @@ public final class OfferRules {
                 .map(waiter ->
                         notifyWaiter(context, preferNonAccessible(context, seat, slot, waiter, partial), slot, waiter));
         notified.ifPresent(event -> partial.markNotified(event.entry()));
-        return notified.<List<LibraryEvent>>map(List::of).orElse(List.of());
+        return notified;
     }
 
     /**

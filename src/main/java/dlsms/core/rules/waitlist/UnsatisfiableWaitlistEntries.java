@@ -59,21 +59,22 @@ public final class UnsatisfiableWaitlistEntries {
                 }
                 if (entry.isQueued() && cache.isSatisfiable(entry)) {
                     tracker.satisfiableEntries.add(entry.id());
-                    if (changesRules && couldJoin(context, entry)) {
-                        tracker.joinableEntries.add(entry.id());
-                    }
+                }
+                if (changesRules && entry.isQueued() && couldJoin(context, entry)) {
+                    tracker.joinableEntries.add(entry.id());
                 }
             }
         }
         return tracker;
     }
 
-    /** Returns whether the events change the rules, or which of them apply to a waiting user. From level 5 on. */
+    /** Returns whether the events change the rules, the opening hours or a waiting user's group. From level 5 on. */
     private static boolean changesRules(RuleContext context, List<LibraryEvent> events) {
         return context.has(Behaviour.WAITLIST_FOLLOWS_RULES)
                 && events.stream()
                         .flatMap(event -> event.recordChange().stream())
                         .anyMatch(changed -> changed.record() instanceof BookingRules
+                                || changed.record() instanceof OpeningHours
                                 || changed.record() instanceof User user
                                         && !User.groupOf(changed.before().map(User.class::cast))
                                                 .equals(User.groupOf(Optional.of(user)))

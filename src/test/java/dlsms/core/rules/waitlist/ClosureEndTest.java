@@ -92,6 +92,17 @@ class ClosureEndTest {
     }
 
     @Test
+    void openTimeThatAClosureCutsOffAReservationIsOffered() {
+        accepted(campus.ben.reserves(DESK, campus.from("10:00", "18:00")));
+        waitsForAnyTime();
+
+        campus.library.does(new LibraryCommand.ChangeSeat(
+                DESK, SeatChanges.closed(campus.from("11:00", "12:00"), ""), LibraryCommand.WhenReserved.CANCEL));
+
+        assertThat(offeredSlot()).contains(campus.from("10:00", "11:00"));
+    }
+
+    @Test
     void levelFourOffersNothing() {
         campus.library.state.restore(Level.FOUR);
         closeDesk("08:00", "10:00");

@@ -90,6 +90,15 @@ class DisplacedWinnersTest {
     }
 
     @Test
+    void winnerWhoseDeskStaffNeedWaitsFirst() {
+        library.does(
+                Library.STAFF.withReason("Exam"),
+                new LibraryCommand.Cancel(reservationAt(DESK).id()));
+
+        assertThat(entryOf(unlucky).isDisplaced()).isTrue();
+    }
+
+    @Test
     void winnerWhoCancelsDoesNotWait() {
         unlucky.cancels(reservationAt(DESK));
 

@@ -6,12 +6,15 @@ import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Cause;
+import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
+import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -55,6 +58,48 @@ class StandingOfferTest {
         assertThat(campus.library.notifiedEntries()).hasSize(2);
         accepted(ben.reserves(DESK, period));
         assertThat(campus.library.state.positionInQueue(entryOf(ann), 10)).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void seatThatBecameFreeDuringTheOfferReplacesIt(boolean withPeriod) {
+        waits(ann, withPeriod);
+        campus.dana.cancels(atDesk);
+        campus.eli.cancels(atOtherDesk);
+
+        accepted(campus.cem.reserves(DESK, period));
+
+        assertThat(ann.offeredSeats()).containsExactly(OTHER_DESK);
+    }
+
+    @Test
+    void userWithoutAPeriodKeepsWhatSomebodyElseLeavesOfTheOffer() {
+        bothWaitAndDeskBecomesFree(false);
+
+        accepted(campus.cem.reserves(DESK, campus.from("10:00", "10:30")));
+
+        assertThat(entryOf(ann).offer().orElseThrow().slot()).isEqualTo(campus.from("10:30", "14:00"));
+        assertThat(ben.offeredSeats()).isEmpty();
+    }
+
+    @Test
+    void accessibleDeskGoesToTheSecondUserIfTheFirstGetsAnOrdinaryOne() {
+        campus.changes(DESK, SeatChanges.equipped(SeatFeature.ACCESSIBLE, 1));
+        campus.eli.cancels(atOtherDesk);
+
+        bothWaitAndDeskBecomesFree(false);
+
+        assertThat(ann.offeredSeats()).containsExactly(OTHER_DESK);
+        assertThat(ben.offeredSeats()).containsExactly(DESK);
+    }
+
+    @Test
+    void extraMinutesDoNotTakeAnOfferedSeat() {
+        campus.sets("{minutes_max: 60, extra_minutes: 60}");
+        Reservation stay = accepted(ben.sitsDown(DESK, campus.at("09:00")));
+        ann.waitsFor(DESK, campus.from("09:00", "10:00"));
+
+        Campus.refused(Refusal.OTHERS_WAIT, ben.changesEnd(stay, campus.at("10:00")));
     }
 
     @Test
@@ -172,7 +217,7 @@ class StandingOfferTest {
                 desk.branch(),
                 wanted.map(Slot::start),
                 wanted.map(Slot::end),
-                withPeriod ? desk.area() : "",
+                desk.area(),
                 !withPeriod));
     }
 
