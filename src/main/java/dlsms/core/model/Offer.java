@@ -33,7 +33,7 @@ public record Offer(SeatId seat, Slot slot, Instant until, Kind kind) {
         return kind == Kind.HELD;
     }
 
-    /** Returns whether the offer has no deadline, and lasts until its seat is taken or its period is over. */
+    /** Returns whether the offer has no deadline, and lasts as long as it can be accepted. */
     public boolean isStanding() {
         return kind == Kind.STANDING || isPassedOn();
     }
@@ -49,9 +49,5 @@ public record Offer(SeatId seat, Slot slot, Instant until, Kind kind) {
 
     public Offer withUntil(Instant time) {
         return new Offer(seat, slot, time, kind);
-    }
-
-    public Offer asPassedOn() {
-        return new Offer(seat, slot, slot.end(), Kind.PASSED_ON);
     }
 }

@@ -75,7 +75,9 @@ final class DecisionApplier {
         List<LibraryEvent> notified = new ArrayList<>(gapOffers.notifyWaiters(eventSink));
         notified.addAll(spanOffers.notifyWaiters(
                 Stream.concat(changes.stream(), notified.stream()).toList(), eventSink));
-        notified.addAll(gapOffers.notifyWaiters(eventSink)); // what the entries with priority have left
+        if (!notified.isEmpty()) {
+            notified.addAll(gapOffers.notifyWaiters(eventSink)); // what the entries with priority have left
+        }
         return notified;
     }
 }

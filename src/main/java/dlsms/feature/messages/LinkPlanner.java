@@ -133,7 +133,7 @@ final class LinkPlanner {
     }
 
     /**
-     * Returns the slots to try, longest first. If the waitlist entry has an end time, the only slot ends at that time.
+     * Returns the slots to try, longest first. If the entry or its offer has an end time, the only slot ends then.
      * Otherwise the slots have various lengths, up to the default length of a stay.
      */
     private List<Slot> candidateSlots(WaitlistEntry entry) {
@@ -143,6 +143,7 @@ final class LinkPlanner {
                 .filter(now::isBefore)
                 .orElse(now);
         return entry.end()
+                .or(() -> LibraryRules.offeredPeriod(state, entry, now).map(Slot::end))
                 .map(Stream::of)
                 .orElseGet(() -> SeatActions.candidateEnds(
                         state, new SeatId(link.target()), link.user(), start, SeatActions.DEFAULT_STAY_LENGTH))

@@ -188,7 +188,7 @@ public final class RuleInvariants {
         }
     }
 
-    /** Checks that a freed seat is offered to a waiting user, unless it is already held for someone. */
+    /** Checks that a freed seat is offered to a waiting user, unless it is closed or offered to someone else. */
     static void freedSeatIsOfferedToAWaitingUser(List<Step> steps, Function<LibraryRules, Library.Rules> defect) {
         var library = libraryWith(Limits.forProperties(), defect);
         for (Step step : steps) {
@@ -234,9 +234,18 @@ public final class RuleInvariants {
 
     private static boolean isAvailable(Library library, Reservation given) {
         return library.state
-                .schedule(given.seat())
-                .filter(seat -> !seat.isTaken(given.slot()) && !seat.seat().isClosed(given.slot()))
-                .isPresent();
+                        .schedule(given.seat())
+                        .filter(seat ->
+                                !seat.isTaken(given.slot()) && !seat.seat().isClosed(given.slot()))
+                        .filter(seat -> library.state
+                                .calendars()
+                                .at(seat.seat())
+                                .isOpen(given.slot().start(), given.slot().end()))
+                        .isPresent()
+                && library.state
+                        .waitlist()
+                        .exclusivelyOfferedSlots(given.seat())
+                        .noneMatch(given.slot()::overlaps);
     }
 
     private static boolean wasOffered(List<LibraryEvent> events, SeatId seat) {

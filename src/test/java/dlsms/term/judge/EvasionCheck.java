@@ -41,7 +41,9 @@ final class EvasionCheck {
                             Exemption.LEAVING_IS_FREE,
                             room.details().interrupted()
                                     || room.details().noCheckIn()
-                                    || room.details().problem().isPresent())) {
+                                    || room.details().problem().isPresent()
+                                    || observations.seat(room.seat()).hasOpenReport(room.slot())
+                                    || observations.wereScreensOffline(room.seat(), room.slot()))) {
                 observations.report(
                         Promise.LIMITS_HOLD,
                         "no penalty for leaving a room whose guests never came",

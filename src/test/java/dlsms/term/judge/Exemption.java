@@ -32,7 +32,7 @@ public enum Exemption {
     STAY_CHANGED(3, "a stay that the library changed, or that went on under another quota, may count or not"),
     NO_FAIR_CHECK_IN(3, "a no-show is free after an interruption, a report, offline screens or a short window"),
     GUEST_MAY_HAVE_COME(3, "the stay changed while a gate had yet to report a guest"),
-    LEAVING_IS_FREE(3, "the room was interrupted or reported, or needed no check-in"),
+    LEAVING_IS_FREE(3, "the room was interrupted or reported, its screens were offline, or it needed no check-in"),
     MAY_BE_PRESENT(3, "a gate has yet to report the user who kept an empty seat, or they work at the desk"),
 
     SEAT_NAMED(4, "the user asked for this very seat, which the page shows with its report"),

@@ -214,11 +214,22 @@ final class LimitCheck {
             }
             for (Instant moment : quota.momentsOf(quota.period.isPresent() ? got.slot() : added)) {
                 usage.window(quota, got.user(), got.seat(), moment)
-                        .filter(window -> usage.exceeds(window, usage.uses(window), false)
+                        .filter(window -> usage.exceeds(window, usesUpTo(got, step, window), false)
                                 && !observations.excuses(Exemption.NO_TIME_GAINED, wasCounted(step, got, quota)))
                         .ifPresent(window -> report("more than " + quota.rule.field() + " allows", got));
             }
         }
+    }
+
+    /** Leaves out the step's later reservations, which are judged under their own rules. */
+    private List<Usage.Use> usesUpTo(Reservation got, Step step, Usage.Window window) {
+        List<ReservationId> later = step.added(Reservation.class).stream()
+                .map(Reservation::id)
+                .filter(id -> id.compareTo(got.id()) > 0)
+                .toList();
+        return observations.usage.uses(window).stream()
+                .filter(use -> !later.contains(use.stay()))
+                .toList();
     }
 
     /** Returns whether the quota counted all of this time before the stay was moved. */

@@ -73,9 +73,17 @@ final class OfferCheck {
                         told.seat(),
                         Waiting.wantedTime(observations, entry, told.seat(), told.slot())
                                 .intersection(told.slot()))
-                .filter(why -> entry.end().isPresent() || PERSONAL_REFUSALS.contains(why))
+                .filter(why -> entry.end().isPresent() || PERSONAL_REFUSALS.contains(why) && !canMoveTo(told))
                 .filter(why -> !observations.excuses(Exemption.STEP_LEFT_TO_USER, RECOVERABLE_REFUSALS.contains(why)))
                 .ifPresent(why -> report("an offer can't be taken: " + why, entry.user(), "seat " + told.seat()));
+    }
+
+    /** Returns whether the user can have the seat for the rest of a reservation of theirs, however short. */
+    private boolean canMoveTo(Notifications.Notification told) {
+        return observations.state.reservationsOf(told.entry().user()).stream()
+                .filter(own -> own.status().isOpen() && own.slot().overlaps(told.slot()))
+                .anyMatch(own -> refusal(told.entry(), told.seat(), own.slot().intersection(told.slot())).stream()
+                        .allMatch(RECOVERABLE_REFUSALS::contains));
     }
 
     private Set<SeatId> touchedSeats(Step step) {

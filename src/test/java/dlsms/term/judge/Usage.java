@@ -3,6 +3,7 @@ package dlsms.term.judge;
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
+import dlsms.core.model.OpeningHours;
 import dlsms.core.model.QuotaCharge;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.RuleTerms;
@@ -29,7 +30,8 @@ final class Usage {
     private final Map<ReservationId, Ending> endings = new HashMap<>();
 
     /** The day of a finished reservation and its rules, as they were when it ended. */
-    private record Ending(LocalDate day, LocalDate openingDay, BookingRules settings, Instant time) {}
+    private record Ending(
+            LocalDate day, LocalDate openingDay, BookingRules settings, Instant time, boolean byNewHours) {}
 
     /** One day, week, month or term of a user's quota, under the rules that apply at {@code moment}. */
     record Window(Quota quota, UserId user, Instant moment, BookingRules source, LocalDate firstDay, Slot time) {
@@ -72,7 +74,13 @@ final class Usage {
                 LocalDate day =
                         observations.calendar(each.seat()).day(each.slot().start());
                 endings.putIfAbsent(
-                        each.id(), new Ending(day, openingDay(each), observations.settings(each), step.time()));
+                        each.id(),
+                        new Ending(
+                                day,
+                                openingDay(each),
+                                observations.settings(each),
+                                step.time(),
+                                !step.changes(OpeningHours.class).isEmpty()));
             }
         }
     }
@@ -171,7 +179,8 @@ final class Usage {
                         .daysContaining(ending.day(), ending.settings())
                         .first()
                         .equals(window.firstDay());
-        return wasCounted != window.includes(own.slot())
+        return ending.byNewHours()
+                || wasCounted != window.includes(own.slot())
                 || wasCounted && !ending.openingDay().equals(openingDay(own))
                 || wasCounted
                         && window.source().since().get(window.quota().rule).isAfter(ending.time());

@@ -5,6 +5,7 @@ import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
 import dlsms.core.model.value.Behaviour;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -17,12 +18,14 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The booking rules of all scopes. For each rule, the value of the narrowest scope applies. Within one scope, rules for
@@ -45,6 +48,7 @@ public final class RuleBook {
     private final Set<BookingRule> rulesSetAnywhere = EnumSet.noneOf(BookingRule.class);
     private final Set<BookingRule> rulesSetForBranchOrArea = EnumSet.noneOf(BookingRule.class);
     private final Set<BookingRule> rulesSetForWeekdays = EnumSet.noneOf(BookingRule.class);
+    private final Set<Scope> placesWithRules = new TreeSet<>();
     private boolean hasWeekdayRules;
 
     // Caches the effective rules by firstEquivalentDay() and scope, because one command looks up the same rules many
@@ -86,6 +90,7 @@ public final class RuleBook {
 
     private void rebuildIndex() {
         byScope.clear();
+        placesWithRules.clear();
         dateRangeBoundaries.clear();
         rulesSetAnywhere.clear();
         rulesSetForBranchOrArea.clear();
@@ -99,6 +104,7 @@ public final class RuleBook {
                     .days()
                     .ifPresent(days -> dateRangeBoundaries.addAll(
                             List.of(days.first(), days.last().plusDays(1))));
+            placesWithRules.add(new Scope(each.scope().branch(), each.scope().area()));
             hasWeekdayRules |= !each.terms().weekdays().isEmpty();
             each.rules().forEach(rulesSetAnywhere::add);
             if (!each.terms().weekdays().isEmpty()) {
@@ -108,6 +114,17 @@ public final class RuleBook {
                 each.rules().forEach(rulesSetForBranchOrArea::add);
             }
         }
+    }
+
+    /** Keeps the first of each group of seats that have the same rules, opening hours and capacity. */
+    public Stream<Seat> withDistinctRules(Stream<Seat> seats) {
+        Set<List<Object>> seen = new LinkedHashSet<>();
+        return seats.filter(seat -> seen.add(List.of(
+                seat.branch(),
+                placesWithRules.contains(Scope.of(seat)) ? seat.area() : "",
+                state.calendars().at(seat),
+                seat.details().people(),
+                seat.isRoom())));
     }
 
     /** Returns all rule records, ordered by number. */

@@ -42,6 +42,13 @@ public final class Interruptions {
         return isForLibrary ? withMark(cut, true) : cut;
     }
 
+    /** Returns whether a change has set the mark, and its user didn't give the stay up themselves. */
+    public static boolean isNewByLibrary(Reservation before, Reservation after) {
+        return after.details().interrupted()
+                && !before.details().interrupted()
+                && after.details().stay().resumableUntil().isEmpty();
+    }
+
     /** Marks a reservation that was won in a draw too shortly before its start. */
     public static Reservation afterDrawAtShortNotice(Reservation won) {
         return withMark(won, true);

@@ -3,7 +3,6 @@ package dlsms.core.rules.draw;
 import dlsms.core.model.DrawEntry;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
-import dlsms.core.model.SeatPreference;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
@@ -14,8 +13,6 @@ import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.eligibility.Eligibility;
 import dlsms.core.rules.seating.SeatPreferences;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -34,11 +31,13 @@ public final class DrawExclusions {
         if (!state.has(Behaviour.DRAW_ENTRIES_FOLLOW_RULES)) {
             return false;
         }
-        List<Seat> seats = new ArrayList<>();
-        for (SeatPreference each : entry.criteria().preferences()) {
-            SeatPreferences.oneSeatPerArea(state, entry.criteria(), each).forEach(seats::add);
-        }
-        return !seats.isEmpty() && seats.stream().noneMatch(seat -> isAllowedAt(state, entry, seat));
+        return state.rules().withDistinctRules(seatsOf(state, entry)).noneMatch(seat -> isAllowedAt(state, entry, seat))
+                && seatsOf(state, entry).findAny().isPresent();
+    }
+
+    private static Stream<Seat> seatsOf(LibraryState state, DrawEntry entry) {
+        return entry.criteria().preferences().stream()
+                .flatMap(each -> SeatPreferences.oneSeatPerArea(state, entry.criteria(), each));
     }
 
     private static boolean isAllowedAt(LibraryState state, DrawEntry entry, Seat seat) {
@@ -54,6 +53,7 @@ public final class DrawExclusions {
         Slot requestedSlot =
                 entry.requestedSlot(state.calendars().at(entry.area()).zone());
         return Stream.of(request.withRequestedSlot(requestedSlot), request)
+                .distinct()
                 .anyMatch(each -> Eligibility.checkAll(context, seat, each).isEmpty());
     }
 

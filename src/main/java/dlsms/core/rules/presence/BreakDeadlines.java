@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Decides by when an absent user must be back, however the absence began. Somebody who came and left again has at least
@@ -21,16 +20,9 @@ public final class BreakDeadlines {
 
     /** Returns the later of a break's normal end and the reservation's regular check-in deadline. */
     public static Instant returnBy(RuleContext context, Reservation checkedIn, Instant breakEnd) {
-        return context.has(Behaviour.BREAKS_LAST_UNTIL_CHECK_IN_DEADLINE) && !isWalkIn(checkedIn)
+        return context.has(Behaviour.BREAKS_LAST_UNTIL_CHECK_IN_DEADLINE)
                 ? Collections.max(List.of(breakEnd, checkInDeadline(context, checkedIn)))
                 : breakEnd;
-    }
-
-    /** A stay that was checked in as it was made never had a deadline. */
-    private static boolean isWalkIn(Reservation reservation) {
-        Instant created = ReservationDetails.Origin.of(reservation).created();
-        return reservation.staySlot().start().equals(created)
-                && reservation.checkedIn().equals(Optional.of(reservation.created()));
     }
 
     /** Computes the deadline again, because the check-in has cleared it. A later move or undo doesn't renew it. */

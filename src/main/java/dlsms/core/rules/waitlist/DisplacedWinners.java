@@ -11,6 +11,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.WaitlistId;
+import dlsms.core.rules.context.Interruptions;
 import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.RuleContext;
 import java.time.LocalDate;
@@ -61,10 +62,7 @@ public final class DisplacedWinners {
     }
 
     private static List<Slot> periodsTakenAway(RuleContext context, Reservation before, Reservation after) {
-        // Users can undo what they gave up themselves.
-        boolean isInterrupted = after.details().interrupted()
-                && !before.details().interrupted()
-                && after.details().stay().resumableUntil().isEmpty();
+        boolean isInterrupted = Interruptions.isNewByLibrary(before, after);
         Slot remainder = context.remainingSlot(before.slot());
         return (after.status().isOpen() ? remainder.without(after.slot()) : Stream.of(remainder))
                 .filter(lost -> isInterrupted || context.seatOf(before).isClosed(lost))

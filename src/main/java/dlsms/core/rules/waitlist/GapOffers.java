@@ -3,8 +3,10 @@ package dlsms.core.rules.waitlist;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Offer;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.state.WaitlistIndex;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -15,6 +17,7 @@ import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.seating.SeatChooser;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,6 +34,8 @@ public final class GapOffers {
     private final RuleContext context;
     private final List<Gap> unofferedGaps = new ArrayList<>();
     private final SortedMap<WaitlistId, Offer> lostOffers = new TreeMap<>();
+
+    private final Map<Scope, Map<Slot, Boolean>> hasWaitersCache = new TreeMap<>();
 
     private record Gap(Seat seat, Slot slot, Predicate<WaitlistEntry> recipients) {}
 
@@ -96,6 +101,9 @@ public final class GapOffers {
     private List<Gap> offer(Gap gap, Consumer<LibraryEvent> eventSink) {
         List<Gap> left = new ArrayList<>();
         for (Slot part : freeParts(gap.seat(), context.remainingSlot(gap.slot()))) {
+            if (!hasWaiters(gap.seat(), part)) {
+                continue;
+            }
             Optional<LibraryEvent.WaiterNotified> next;
             do {
                 next = OfferRules.notifyNext(context, gap.seat(), part, gap.recipients(), new PartialDecision());
@@ -106,6 +114,22 @@ public final class GapOffers {
                     .isPresent());
         }
         return left;
+    }
+
+    /** Returns false if the seat's area admits none of its waiting users. Cached, as whole areas reopen at once. */
+    private boolean hasWaiters(Seat seat, Slot slot) {
+        WaitlistIndex waitlist = context.state().waitlist();
+        return waitlist.hasEntriesForSeat(seat.id())
+                || hasWaitersCache
+                        .computeIfAbsent(Scope.of(seat), area -> new TreeMap<>(Slot.ORDER))
+                        .computeIfAbsent(
+                                slot,
+                                time -> waitlist.oldestMatching(
+                                                seat,
+                                                time,
+                                                entry -> OfferRules.passesGroupAndAdvanceRules(
+                                                        context.asUser(entry.user()), seat, entry.startIn(time)))
+                                        .isPresent());
     }
 
     private Seat currentSeat(SeatId id) {

@@ -41,9 +41,6 @@ public final class OfferRules {
     /** The default message for a waiting user. */
     static final String DEFAULT_MESSAGE = "A seat has become available";
 
-    /** After how many minutes a standing offer is passed on. */
-    private static final int DEFAULT_OFFER_MINUTES = 15;
-
     /** An upper bound on the number of reservations per seat and day. */
     private static final int RESERVATIONS_SCANNED_MAX = 100;
 
@@ -133,11 +130,9 @@ public final class OfferRules {
 
     /** Lets the next user have a seat whose offer has not been accepted in time. A standing offer stays open. */
     public static List<LibraryEvent> passOn(RuleContext context, WaitlistEntry notified, PartialDecision partial) {
-        Offer offer = notified.offer().orElseThrow();
-        return offer.isStanding() && offer.slot().end().isAfter(context.now())
-                ? List.of(LibraryEvent.Changed.updated(
-                        Cause.OFFER_PASSED_ON, notified, notified.with(Optional.of(offer.asPassedOn()))))
-                : expireOffer(context, notified, partial);
+        return StandingOffers.passOn(context, notified)
+                .map(List::of)
+                .orElseGet(() -> expireOffer(context, notified, partial));
     }
 
     /** Ends an offer, and passes it to the next waiting user if the seat is still free. */
@@ -292,16 +287,6 @@ public final class OfferRules {
                 .or(() -> rules.positiveValue(BookingRule.OFFER_MINUTES))
                 .map(minutes -> new Offer(
                         seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holdMinutes.isPresent()))
-                .or(() -> standingOffer(context, rules, seat, slot, waiter));
-    }
-
-    private static Optional<Offer> standingOffer(
-            RuleContext context, BookingRules rules, Seat seat, Slot slot, WaitlistEntry waiter) {
-        if (!context.has(Behaviour.STANDING_OFFERS) || !waiter.getsStandingOffers()) {
-            return Optional.empty();
-        }
-        Instant passOnTime = context.now().plus(Duration.ofMinutes(DEFAULT_OFFER_MINUTES));
-        boolean isPassedOn = !rules.has(BookingRule.OFFER_MINUTES) && passOnTime.isBefore(slot.end());
-        return Optional.of(new Offer(seat.id(), slot, isPassedOn ? passOnTime : slot.end(), Offer.Kind.STANDING));
+                .or(() -> StandingOffers.create(context, rules, seat, slot, waiter));
     }
 }

@@ -88,8 +88,10 @@ public final class UnsatisfiableWaitlistEntries {
         return entry.requestedPeriod().stream()
                 .filter(span -> span.end().isAfter(context.now()))
                 .allMatch(span -> context.state()
-                        .seatIndex()
-                        .firstOfEachArea(SpanOffers.seatNumbers(context.state(), entry))
+                        .rules()
+                        .withDistinctRules(context.state()
+                                .seatIndex()
+                                .firstOfEachArea(SpanOffers.seatNumbers(context.state(), entry)))
                         .anyMatch(seat -> SpanOffers.mayWait(context, seat, entry)));
     }
 

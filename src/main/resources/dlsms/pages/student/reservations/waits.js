@@ -129,6 +129,9 @@ function requestedTime(entry) {
   if (entry.desired_end_time) {
     return { from, until: parseTime(entry.desired_end_time) };
   }
+  if (entry.offered_end_time) {
+    return { from, until: parseTime(entry.offered_end_time) }; // a longer period would ask for an extension
+  }
   const wish = requestedPeriod();
   const until = new Date(from.getTime() + wish.until.getTime() - wish.from.getTime());
   // The offered time ends with the period that is held for the user, or else where somebody else's begins.

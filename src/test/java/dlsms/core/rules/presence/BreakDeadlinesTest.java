@@ -64,34 +64,21 @@ class BreakDeadlinesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FOUR, 08:06", "FIVE, 08:15"})
+    @CsvSource({"FOUR, 08:05", "FIVE, 08:15"})
     void reportOfAnEmptySeatLeavesTimeUntilTheDeadline(Level level, String returnBy) {
         var campus = new Campus(level);
         campus.sets("{away_minutes: 5, presence: 'code'}");
-        Reservation desk = accepted(campus.ann.reserves(DESK, campus.from("08:00", "12:00")));
-        campus.waitsUntil("08:01");
-        campus.library.checkIn(desk);
+        campus.library.checkIn(accepted(campus.ann.reserves(DESK, campus.from("08:00", "12:00"))));
         accepted(campus.ben.does(new PresenceCommand.ReportEmpty(DESK, Optional.of(Proof.CODE))));
 
         assertThat(campus.open(campus.ann).getFirst().checkInDeadline()).contains(campus.at(returnBy));
     }
 
     @Test
-    void walkInGetsTheNormalBreak() {
-        var campus = new Campus();
-        campus.sets("{away_minutes: 5, check_in_late_minutes: 30}");
-        Reservation desk = accepted(campus.ann.sitsDown(DESK, campus.at("12:00")));
-
-        assertThat(accepted(campus.ann.stepsAway(desk)).checkInDeadline()).contains(campus.at("08:05"));
-    }
-
-    @Test
     void moveDoesNotRenewTheDeadline() {
         var campus = new Campus();
         campus.sets("{away_minutes: 5, check_in_late_minutes: 30}");
-        Reservation desk = accepted(campus.ann.reserves(DESK, campus.from("09:00", "12:00")));
-        campus.waitsUntil("09:00");
-        campus.ann.checksIn(desk);
+        Reservation desk = accepted(campus.ann.sitsDown(DESK, campus.at("12:00")));
         campus.waitsUntil("10:00");
         Reservation moved = accepted(campus.ann.moves(desk, OTHER_DESK));
 

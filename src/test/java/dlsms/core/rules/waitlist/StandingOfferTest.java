@@ -19,6 +19,7 @@ import dlsms.core.rules.Student;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the waitlist of a library that has no rule for offers. Both desks are taken, and the clock shows 08:00. */
@@ -100,6 +101,20 @@ class StandingOfferTest {
         ann.waitsFor(DESK, campus.from("09:00", "10:00"));
 
         Campus.refused(Refusal.OTHERS_WAIT, ben.changesEnd(stay, campus.at("10:00")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"minutes_min: 120, 12:00, 12:02", "reserve_before_minutes: 30, 09:29, 09:31"})
+    void offerEndsWhenItIsTooLateToAcceptIt(String rule, String inTime, String tooLate) {
+        campus.sets("{" + rule + "}");
+        bothWaitAndDeskBecomesFree(true);
+        campus.waitsUntil(inTime);
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+
+        campus.waitsUntil(tooLate);
+
+        assertThat(ann.offeredSeats()).isEmpty();
+        assertThat(ben.offeredSeats()).isEmpty();
     }
 
     @Test

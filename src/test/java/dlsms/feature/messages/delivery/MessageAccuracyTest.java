@@ -64,6 +64,27 @@ class MessageAccuracyTest extends MessageProducerFixture {
     }
 
     @Test
+    void offerOfARunningPeriodIsSentAndItsWithdrawalHasNoReasonMeantForAnother() {
+        Slot slot = new Slot(node.clock.instant(), inHours(3));
+        var stay = (Outcome.Reserved) does(student(ANN), new LibraryCommand.SitDown(ANN, SEAT, slot.end()));
+        does(
+                student(BEN),
+                new LibraryCommand.JoinWaitlist(
+                        BEN, Optional.of(SEAT), "", Optional.of(slot.start()), Optional.of(slot.end())));
+        node.clock.advance(Duration.ofMinutes(1));
+        switchOn();
+
+        does(student(ANN), new LibraryCommand.End(stay.reservation().id()));
+        assertThat(kindsFor(BEN)).containsExactly(PersonalNotice.Kind.SEAT_FREE);
+        does(Actor.SYSTEM.withReason("Her injury"), new LibraryCommand.Reserve(ANN, SEAT, slot.from(inHours(2))));
+
+        assertThat(kindsFor(BEN)).endsWith(PersonalNotice.Kind.WAITS_ON);
+        assertThat(mail.letters)
+                .filteredOn(letter -> letter.recipient().id().equals(BEN))
+                .noneMatch(letter -> letter.notice().reason().contains("injury"));
+    }
+
+    @Test
     void placeNamesAreInTheRecipientsLanguage() {
         Seat seat = MessageDispatcher.valueOrThrow(node.gateway
                 .read(
