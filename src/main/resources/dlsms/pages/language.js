@@ -40,12 +40,12 @@ export const textsAddress = languageOverride
 const texts = textsAddress && import(textsAddress).catch(() => import(linkedTextsAddress ?? ''));
 
 /**
- * Loads a section of the texts. The HTML of earlier releases has no link to the texts, so the section is then requested
- * separately.
+ * Loads a section of the texts. It is requested separately if the page's texts lack it, or if the HTML is that of an
+ * earlier release and has no link to them.
  * @param {string} name @returns {Promise<Section>}
  */
 export const loadSection = async (name) =>
-  texts ? (await texts).default[name] : (await import(`/texts/${preferredLanguages}/${name}.js`)).default;
+  (texts && (await texts).default[name]) || (await import(`/texts/${preferredLanguages}/${name}.js`)).default;
 
 /** The sections that every page needs, and those that the page names in `data-texts`. */
 export const pageSections = Promise.all(

@@ -14,13 +14,18 @@ import { createReader } from '../reads.js';
 /** @typedef {import('../../words.js').TextOf<'data'>} Text */
 /** @typedef {[string, string]} Row a heading, and a line in small type below it */
 
-const dataText = await loadTexts('data');
+/**
+ * Loaded with the data, because few visits need these texts.
+ * @type {Awaited<ReturnType<typeof loadTexts<'data'>>>}
+ */
+let dataText;
 
 /** The maximum number of entries shown per list. The rest are only in the downloaded file. */
 const rowsShownMax = 20;
 
 const readData = createReader(async () => {
   const data = await fetchPersonalData('me');
+  dataText = await loadTexts('data');
   [...(data.reservations ?? []), ...(data.invitations ?? [])].forEach(rememberSeatName);
   return data;
 });
