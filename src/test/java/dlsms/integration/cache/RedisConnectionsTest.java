@@ -9,6 +9,7 @@ import dlsms.process.FreePorts;
 import dlsms.servers.RealRedis;
 import dlsms.servers.TcpRelay;
 import dlsms.tier.Tier;
+import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisFuture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -40,10 +42,10 @@ class RedisConnectionsTest {
                 asked.add(commands.getrange("k", 0, 1));
             }
 
-            await("refusals").atMost(SOON).until(() -> failed(asked) >= RedisConnections.PENDING_COMMANDS_MAX - 10);
+            await("refusals").atMost(SOON).until(() -> refused(asked) >= RedisConnections.PENDING_COMMANDS_MAX - 10);
             relay.release();
             await("answers").atMost(SOON).until(() -> asked.stream().allMatch(RedisFuture::isDone));
-            assertThat(asked.size() - failed(asked)).isBetween(1L, (long) RedisConnections.PENDING_COMMANDS_MAX);
+            assertThat(asked.size() - refused(asked)).isBetween(1L, (long) RedisConnections.PENDING_COMMANDS_MAX);
         }
     }
 
@@ -121,9 +123,12 @@ class RedisConnectionsTest {
         return redis.command("CLIENT", "LIST").lines().count() - 1;
     }
 
-    private static long failed(List<RedisFuture<byte[]>> asked) {
+    /** Leaves out the commands that were accepted, and then timed out because the relay held their answers. */
+    private static long refused(List<RedisFuture<byte[]>> asked) {
         return asked.stream()
-                .filter(each -> each.toCompletableFuture().isCompletedExceptionally())
+                .map(RedisFuture::toCompletableFuture)
+                .filter(each -> each.state() == Future.State.FAILED
+                        && !(each.exceptionNow() instanceof RedisCommandTimeoutException))
                 .count();
     }
 
