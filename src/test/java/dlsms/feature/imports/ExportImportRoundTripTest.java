@@ -76,7 +76,7 @@ class ExportImportRoundTripTest {
                 .map(branch -> staff.get("/v1/branches/" + branch.get("id").getAsString() + running))
                 .flatMap(list -> AllocationFixture.objects(list, "reservations").stream())
                 .filter(each -> !each.has("check_in_time"))
-                .forEach(each -> staff.ok("POST /v1/reservations/" + each.get("id") + ":cancel", "{'reason':'Late'}"));
+                .forEach(each -> staff.ok("POST /v1/reservations/" + each.get("id") + ":cancel", "{}"));
     }
 
     private static void awaitDeadlines(WebNode node) {

@@ -166,7 +166,12 @@ class NameRetentionTest {
         // Use a request id, because the state stores the response to such a request.
         node.send(WebNode.post(node.by(zora.number(), hers + ":end").header("Idempotency-Key", "hers"), "{}"));
         String his = LaneLibrary.path(lane.sitDown(yuri.number(), seat));
-        lane.postAs(zora.number(), "/v1/waitlist", "{'seat_id':" + seat + "}");
+        // She names a time, because an entry for any time is kept while she waits.
+        lane.postAs(
+                zora.number(),
+                "/v1/waitlist",
+                "{'seat_id':%d,'desired_time':'%s'}"
+                        .formatted(seat, node.testNode.clock.now().plus(Duration.ofMinutes(40))));
         lane.advanceAndAwait(30, his, "CHECKED_IN");
         lane.postAs(yuri.number(), his + ":end", "{}");
         pass(Duration.ofDays(1));

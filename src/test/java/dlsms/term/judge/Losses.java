@@ -29,7 +29,7 @@ final class Losses {
         CLOSED,
         /** Staff ended or shortened the stay, and gave a reason. */
         ENDED_BY_STAFF,
-        /** The user gave back a seat that they had reported. */
+        /** The user gave back a seat that was reported. */
         UNUSABLE,
         /** The room wasn't approved, or nobody could check in. */
         NEVER_AVAILABLE
@@ -82,7 +82,12 @@ final class Losses {
         }
         Slot stay = before.staySlot();
         boolean isUnusable = cause != Cause.SHORTENED
-                && before.details().problem().isPresent()
+                && (before.details().problem().isPresent()
+                        || before.checkedIn().isPresent()
+                                && observations
+                                        .seat(before.seat())
+                                        .hasOpenReport(new Slot(
+                                                step.time(), before.slot().end())))
                 && !observations.excuses(
                         Exemption.GIVEN_BACK_LATE, 2 * step.remainder(stay).lengthMicros() < stay.lengthMicros());
         return isUnusable ? Optional.of(Kind.UNUSABLE) : Optional.empty();

@@ -169,16 +169,19 @@ final class Usage {
 
     private boolean hasEndedUnderOtherRules(Window window, Reservation own) {
         Ending ending = endings.get(own.id());
-        if (ending == null
-                || window.quota().period.isEmpty()
-                || ending.time().isAfter(observations.settingsChangedAt())) {
+        if (ending == null || window.quota().period.isEmpty()) {
             return false;
         }
-        boolean wasCounted = window.quota().period.get().isLimitedBy(ending.settings())
+        boolean wasLimited = window.quota().period.get().isLimitedBy(ending.settings());
+        boolean wasCounted = wasLimited
                 && window.quota()
                         .daysContaining(ending.day(), ending.settings())
                         .first()
                         .equals(window.firstDay());
+        if (ending.time().isAfter(observations.settingsChangedAt())) {
+            // Its place may begin weeks or terms on other days.
+            return wasLimited && !wasCounted && window.includes(own.slot());
+        }
         return ending.byNewHours()
                 || wasCounted != window.includes(own.slot())
                 || wasCounted && !ending.openingDay().equals(openingDay(own))

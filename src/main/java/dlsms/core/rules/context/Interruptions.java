@@ -59,13 +59,13 @@ public final class Interruptions {
         return withMark(released, true);
     }
 
-    /** Marks a stay that is given up after its user reported a problem with the seat, if half of it or more remains. */
+    /** Marks a stay that is given up because of a reported problem with the seat, if half of it or more remains. */
     static Reservation afterRelinquishing(RuleContext context, Reservation before, Reservation ended) {
         if (!context.has(Behaviour.SEAT_REPORTS)) {
             return ended;
         }
         Slot stay = before.staySlot();
-        boolean isUnusable = before.details().problem().isPresent()
+        boolean isUnusable = hadProblem(context, before, context.now())
                 && 2 * context.remainingSlot(stay).lengthMicros() >= stay.lengthMicros();
         return isUnusable ? withMark(ended, true) : ended;
     }
@@ -110,8 +110,19 @@ public final class Interruptions {
 
     private static boolean wasGivenUpAfterSeatReport(RuleContext context, Reservation old) {
         return context.has(Behaviour.SEAT_REPORTS)
-                && old.details().problem().isPresent()
-                && old.details().stay().relinquishedAt().isPresent();
+                && old.details()
+                        .stay()
+                        .relinquishedAt()
+                        .filter(time -> hadProblem(context, old, time))
+                        .isPresent();
+    }
+
+    /** Somebody else's report counts too. It outlasts only a check-in that wasn't made at the seat. */
+    private static boolean hadProblem(RuleContext context, Reservation reservation, Instant time) {
+        return reservation.details().problem().isPresent()
+                || context.has(Behaviour.REPORTED_SEAT_EXCUSES_CANCELLATION)
+                        && reservation.checkedIn().isPresent()
+                        && context.seatOf(reservation).hasOpenReport(new Slot(time, time.plusNanos(1)));
     }
 
     private static Reservation withMark(Reservation reservation, boolean isInterrupted) {

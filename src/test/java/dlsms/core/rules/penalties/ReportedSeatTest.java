@@ -44,6 +44,21 @@ class ReportedSeatTest {
         assertThat(campus.ann.cancels(next) instanceof Outcome.Cancelled).isEqualTo(isAccepted);
     }
 
+    @ParameterizedTest
+    @CsvSource({"FOUR, false", "FIVE, true"})
+    void cancellationAfterAGatesCheckInCostsNoReservationUnlessItIsUndone(Level level, boolean isFree) {
+        var campus = new Campus(level);
+        campus.sets("{day_reservations_max: 1}");
+        Reservation next = reserveDeskThatBreaks(campus);
+        campus.waitsUntil("10:05");
+        campus.passes(campus.ann, true, "10:01");
+
+        assertThat(accepted(campus.ann.cancels(next)).details().interrupted()).isEqualTo(isFree);
+
+        accepted(campus.ann.undoes(next));
+        refused(Refusal.DAY_HAS_ENOUGH, campus.ann.reserves(DESK, campus.from("14:00", "15:00")));
+    }
+
     @Test
     void reportThatEndsBeforeTheStartIsNoExcuse() {
         var campus = new Campus();
