@@ -118,13 +118,10 @@ final class ChoiceCheck {
                 && step.changes(Seat.class).stream()
                         .noneMatch(reported -> reported.cause() == Cause.SEAT_REPORTED
                                 && !reported.record().hasOpenReport(wanted));
-        checkSeat(
-                how,
-                given.user(),
-                observations.seat(given.seat()),
-                step.remainder(given.slot()),
-                new SeatRequirements(features, people(step, given), true),
-                couldSpare);
+        Seat seat = observations.seat(given.seat());
+        var needs = new SeatRequirements(features, people(step, given), true);
+        checkSeat(how, given.user(), seat, step.remainder(given.slot()), needs);
+        checkAccessibleIsSpared(how, given.user(), seat, step.remainder(given.slot()), needs, couldSpare);
         if (step.command() instanceof DrawCommand.ServeDraw
                 && given.slot().start().isBefore(step.time())) {
             report("the draw gives a seat whose start has passed", given.user(), given.id());
@@ -145,13 +142,17 @@ final class ChoiceCheck {
                 .orElse(stated);
     }
 
-    private void checkSeat(String how, UserId user, Seat seat, Slot slot, SeatRequirements needs, boolean couldSpare) {
+    private void checkSeat(String how, UserId user, Seat seat, Slot slot, SeatRequirements needs) {
         if (observations.isReported(seat, slot)) {
             report(how + " a seat that was reported as unusable", user, "seat " + seat.id());
         }
         if (!needs.areMetBy(seat)) {
             report(how + " a seat that lacks what was asked for", user, "seat " + seat.id());
         }
+    }
+
+    private void checkAccessibleIsSpared(
+            String how, UserId user, Seat seat, Slot slot, SeatRequirements needs, boolean couldSpare) {
         boolean isNeedless = seat.isAccessible()
                 && !needs.features().contains(ACCESSIBLE)
                 && observations.state.seats().stream()
@@ -177,8 +178,11 @@ final class ChoiceCheck {
                 : entry.requirements().orElse(new SeatRequirements(List.of(), 1, true));
         // A user who has a seat then may have to move, and the other desk must be free for that whole stay.
         boolean couldSpare = !observations.hasSeatDuring(entry.user(), told.slot());
-        checkSeat(
-                "an offer gives", entry.user(), seat, told.slot().from(entry.startIn(told.slot())), needs, couldSpare);
+        Slot slot = told.slot().from(entry.startIn(told.slot()));
+        checkSeat("an offer gives", entry.user(), seat, slot, needs);
+        // Another desk must also be free for the minimum length.
+        Slot needed = slot.union(Waiting.wantedTime(observations, entry, seat.id(), slot));
+        checkAccessibleIsSpared("an offer gives", entry.user(), seat, needed, needs, couldSpare);
     }
 
     private void report(String what, UserId user, Object details) {

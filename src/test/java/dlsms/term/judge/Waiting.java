@@ -22,7 +22,16 @@ final class Waiting {
 
     static boolean matches(WaitlistEntry entry, Seat seat) {
         return (entry.seat().isPresent() ? entry.seat().get().equals(seat.id()) : entry.isForPlaceOf(seat))
-                && entry.accepts(seat);
+                && entry.accepts(seat)
+                && !(seat.isRoom() && isForAnyDesk(entry));
+    }
+
+    /** Returns whether the entry names only a branch. Every branch of a term has desks. */
+    private static boolean isForAnyDesk(WaitlistEntry entry) {
+        return entry.seat().isEmpty()
+                && entry.area().isEmpty()
+                && entry.requirements().isEmpty()
+                && entry.getsStandingOffers();
     }
 
     /** Returns whether the entry's period or moment has passed. */

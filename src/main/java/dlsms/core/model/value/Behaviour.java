@@ -358,6 +358,15 @@ public enum Behaviour {
     MOVE_COVERS_OFFER(Level.FIVE),
     /** A seat is offered however it has become free, including by the end of a closure. */
     ALL_FREED_TIME_OFFERED(Level.FIVE),
+    /** The rest of a period for which the user waits satisfies the rules for lengths if the whole period does. */
+    REMAINDER_OF_AWAITED_PERIOD(Level.FIVE),
+    /** A user who waits for any seat of a branch with desks is not offered a group room. */
+    NO_ROOM_FOR_BRANCH_ENTRIES(Level.FIVE),
+    /**
+     * An offer ends when it is too late to accept it. An ordinary desk is offered instead of an accessible one exactly
+     * if the user can take it from their desired time on.
+     */
+    ONLY_USABLE_OFFERS(Level.FIVE),
     /** A winner of the daily draw who loses the seat to the library waits ahead of those who lost the draw. */
     DISPLACED_WINNERS_FIRST(Level.FIVE),
     /** No break ends before the reservation's check-in deadline. */

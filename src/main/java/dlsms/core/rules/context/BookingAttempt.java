@@ -96,10 +96,34 @@ public record BookingAttempt(
     }
 
     /**
+     * Runs a check of slots or lengths. The rest of a period for which the user waits passes if the whole period does,
+     * because the user doesn't choose when a seat becomes free.
+     */
+    public Optional<Outcome.Rejected> checkAsRequested(Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
+        Optional<Outcome.Rejected> refusal = check.apply(asRequested());
+        return refusal.isPresent() && asAwaited().map(check).anyMatch(Optional::isEmpty) ? Optional.empty() : refusal;
+    }
+
+    /** Returns an attempt for each period on the user's waitlist of which the request is the remainder. */
+    private Stream<BookingAttempt> asAwaited() {
+        if (!context.has(Behaviour.REMAINDER_OF_AWAITED_PERIOD)
+                || request.replaced().isPresent()
+                || slot().start().isAfter(now())) {
+            return Stream.empty();
+        }
+        return context.state().waitlistOf(user()).stream()
+                .flatMap(entry -> entry.requestedPeriod().stream())
+                .filter(period ->
+                        period.contains(slot().start()) && period.end().equals(slot().end()))
+                .map(period -> new BookingAttempt(
+                        context, seat, request.withSlot(period), rules, calendar, otherReservations));
+    }
+
+    /**
      * Returns the attempt to check against the slot and length rules. It uses the period that the user originally
      * requested (see {@link SeatRequest#requestedSlot}), and the rules of the day on which the stay began.
      */
-    public BookingAttempt asRequested() {
+    private BookingAttempt asRequested() {
         if (request.requestedSlot().isPresent()) {
             return of(context, seat, request.withSlot(request.requestedSlot().get()));
         }

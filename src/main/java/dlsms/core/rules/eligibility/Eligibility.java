@@ -104,11 +104,10 @@ public final class Eligibility {
             case STANDING -> UserRules.checkMayReserve(attempt.context(), attempt.user(), attempt.seat());
             case GROUP -> attempt.checkEachDay(day -> BookingRuleChecks.checkGroup(day.rules()));
             case NOTICE -> DeadlineRules.checkLeadTime(attempt);
-            case SLOTS -> SlotRules.check(attempt.asRequested());
+            case SLOTS -> attempt.checkAsRequested(SlotRules::check);
             case LENGTH ->
-                isExtension
-                        ? ExtensionRules.checkMaxLength(attempt.asRequested())
-                        : BookingRuleChecks.checkLengthAndStart(attempt.asRequested());
+                attempt.checkAsRequested(
+                        isExtension ? ExtensionRules::checkMaxLength : BookingRuleChecks::checkLengthAndStart);
             case HOURS_AHEAD ->
                 attempt.checkEachDay(day -> DeadlineRules.checkHoursAhead(
                         day.rules(), attempt.slot().start(), attempt.now()));

@@ -74,8 +74,12 @@ public final class SeatPreferences {
         boolean includesRooms = preference.seat().isPresent()
                 || criteria.party().people() > 1
                 || preference.features().contains(SeatFeature.GROUP_ROOM.fieldName())
-                || state.seatIndex().seatsIn(preference.place(), ANY_DESK).isEmpty();
+                || !hasDesks(state, preference.place());
         return new SeatRequirements(preference.features(), criteria.party().people(), includesRooms);
+    }
+
+    static boolean hasDesks(LibraryState state, Scope place) {
+        return !state.seatIndex().seatsIn(place, ANY_DESK).isEmpty();
     }
 
     /** Returns the seats that match a preference, whether they are free or not. */

@@ -3,6 +3,7 @@ package dlsms.core.rules.waitlist;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatRequirements;
@@ -73,7 +74,9 @@ public final class DisplacedWinners {
         LibraryState state = context.state();
         Seat seat = context.seatOf(reservation);
         LocalDate day = OpeningPeriods.lastOpeningDay(context.calendar(seat), reservation.slot());
-        if (state.draws().result(seat.branch(), day).entryCount() == 0) {
+        // The result remains if staff turn the draw off, but names another day after a change of the time zone.
+        if (state.draws().result(seat.branch(), day).entryCount() == 0
+                && state.draws().drawTime(Scope.of(seat), day).isEmpty()) {
             return List.of();
         }
         var requirements = new SeatRequirements(

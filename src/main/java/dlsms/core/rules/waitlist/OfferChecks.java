@@ -93,7 +93,7 @@ public final class OfferChecks {
     }
 
     /** Returns whether a user who waits without a period couldn't have the seat even for the shortest reservation. */
-    private static boolean isTooShort(RuleContext context, Seat seat, WaitlistEntry entry, Slot requiredSlot) {
+    static boolean isTooShort(RuleContext context, Seat seat, WaitlistEntry entry, Slot requiredSlot) {
         return context.has(Behaviour.STANDING_OFFERS)
                 && entry.getsStandingOffers()
                 && entry.requestedPeriod().isEmpty()
@@ -192,7 +192,7 @@ public final class OfferChecks {
         if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
             return true;
         }
-        return OfferRules.newOffer(context, seat, freeSlot, entry).isPresent()
+        return OfferDeadlines.givesOffer(context, seat, freeSlot, entry)
                 && entry.people() == 1
                 && timeBeyondOffer(context, move, freeSlot)
                         .allMatch(part -> AvailabilityChecks.checkNotHeld(context, entry.user(), seat, part)

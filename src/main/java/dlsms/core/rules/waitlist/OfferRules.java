@@ -4,7 +4,6 @@ import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
-import dlsms.core.model.Offer;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
@@ -23,7 +22,6 @@ import dlsms.core.rules.eligibility.LocalDayRules;
 import dlsms.core.rules.penalties.Consequence;
 import dlsms.core.rules.penalties.Excuses;
 import dlsms.core.rules.seating.SeatChooser;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,7 +128,7 @@ public final class OfferRules {
 
     /** Lets the next user have a seat whose offer has not been accepted in time. A standing offer stays open. */
     public static List<LibraryEvent> passOn(RuleContext context, WaitlistEntry notified, PartialDecision partial) {
-        return StandingOffers.passOn(context, notified)
+        return OfferDeadlines.passOn(context, notified)
                 .map(List::of)
                 .orElseGet(() -> expireOffer(context, notified, partial));
     }
@@ -206,21 +204,19 @@ public final class OfferRules {
         Optional<LibraryEvent.WaiterNotified> notified = context.state()
                 .waitlist()
                 .oldestMatching(seat, slot, next)
-                .map(waiter ->
-                        notifyWaiter(context, preferNonAccessible(context, seat, slot, waiter, partial), slot, waiter));
+                .map(waiter -> offerOrdinaryDesk(context, seat, slot, waiter, partial)
+                        .orElseGet(() -> notifyWaiter(context, seat, slot, waiter)));
         notified.ifPresent(event -> partial.markNotified(event.entry()));
         return notified;
     }
 
-    /**
-     * Returns the seat to offer. If {@code freed} is an accessible desk that the user didn't ask for, prefers a free
-     * non-accessible desk in the same area. Otherwise returns {@code freed}.
-     */
-    private static Seat preferNonAccessible(
-            RuleContext context, Seat freed, Slot slot, WaitlistEntry waiter, PartialDecision partial) {
+    /** If {@code freed} is an accessible desk that the user didn't ask for, offers a free desk of its area instead. */
+    private static Optional<LibraryEvent.WaiterNotified> offerOrdinaryDesk(
+            RuleContext context, Seat freed, Slot freedSlot, WaitlistEntry waiter, PartialDecision partial) {
         if (!freed.isAccessible() || !context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
-            return freed;
+            return Optional.empty();
         }
+        Slot slot = wantedPart(context, freedSlot, waiter);
         return SeatChooser.findForWaitlistEntry(
                         context,
                         waiter,
@@ -228,8 +224,19 @@ public final class OfferRules {
                         seat -> !seat.isAccessible()
                                 && seat.isRoom() == freed.isRoom()
                                 && Scope.of(seat).equals(Scope.of(freed))
-                                && partial.isUnclaimed(context.state(), seat.id(), slot))
-                .orElse(freed);
+                                && partial.isUnclaimed(context.state(), seat.id(), slot)
+                                && isUsableInstead(context, seat, slot, waiter, partial))
+                .map(seat -> notifyWaiter(context, seat, slot, waiter));
+    }
+
+    private static Slot wantedPart(RuleContext context, Slot freedSlot, WaitlistEntry waiter) {
+        return context.has(Behaviour.ONLY_USABLE_OFFERS) ? freedSlot.from(waiter.startIn(freedSlot)) : freedSlot;
+    }
+
+    private static boolean isUsableInstead(
+            RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter, PartialDecision partial) {
+        return !context.has(Behaviour.ONLY_USABLE_OFFERS)
+                || OfferChecks.canAcceptOffer(context, seat, waiter, slot, partial);
     }
 
     /**
@@ -275,18 +282,8 @@ public final class OfferRules {
     }
 
     static LibraryEvent.WaiterNotified notifyWaiter(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
-        WaitlistEntry notified = waiter.withNotifiedAt(context.now()).with(newOffer(context, seat, slot, waiter));
+        WaitlistEntry notified =
+                waiter.withNotifiedAt(context.now()).with(OfferDeadlines.newOffer(context, seat, slot, waiter));
         return LibraryEvent.WaiterNotified.of(waiter, notified, seat.id(), DEFAULT_MESSAGE);
-    }
-
-    /** Returns the offer that the rules provide for, or empty if the user only gets a notification. */
-    static Optional<Offer> newOffer(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
-        BookingRules rules = context.forSlot(slot).rules(seat, waiter.user());
-        Optional<Integer> holdMinutes = rules.positiveValue(BookingRule.HOLD_MINUTES);
-        return holdMinutes
-                .or(() -> rules.positiveValue(BookingRule.OFFER_MINUTES))
-                .map(minutes -> new Offer(
-                        seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holdMinutes.isPresent()))
-                .or(() -> StandingOffers.create(context, rules, seat, slot, waiter));
     }
 }

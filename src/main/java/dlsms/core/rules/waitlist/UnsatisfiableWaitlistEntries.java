@@ -47,11 +47,12 @@ public final class UnsatisfiableWaitlistEntries {
     /** Records which entries can be satisfied before the events are applied. Does nothing below level 2. */
     public static UnsatisfiableWaitlistEntries captureBefore(RuleContext context, List<LibraryEvent> events) {
         var tracker = new UnsatisfiableWaitlistEntries(context);
-        if (context.has(Behaviour.UNSATISFIABLE_WAIT_NOTICES)
-                && context.state().waitlistSize() > 0
-                && (changesRules(context, events)
-                        || events.stream().anyMatch(UnsatisfiableWaitlistEntries::mayAffectAvailability))) {
-            boolean changesRules = changesRules(context, events);
+        if (!context.has(Behaviour.UNSATISFIABLE_WAIT_NOTICES)
+                || context.state().waitlistSize() == 0) {
+            return tracker;
+        }
+        boolean changesRules = changesRules(context, events);
+        if (changesRules || events.stream().anyMatch(UnsatisfiableWaitlistEntries::mayAffectAvailability)) {
             var cache = new AvailabilityCache(context);
             for (WaitlistEntry entry : context.state().waitlist().all()) {
                 if (cache.hasMatchingSeat(entry)) {

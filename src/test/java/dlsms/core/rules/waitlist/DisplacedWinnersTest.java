@@ -106,7 +106,17 @@ class DisplacedWinnersTest {
     }
 
     @Test
+    void dayThatNobodyEnteredCountsAsDrawn() {
+        accepted(campus.dana.reserves(DESK, campus.from("19:00", "20:00")));
+
+        closeDesk(Library.maintenance(true));
+
+        assertThat(entryOf(campus.dana).isDisplaced()).isTrue();
+    }
+
+    @Test
     void closureOnADayWithoutADrawAddsNoEntry() {
+        campus.sets("{hold_minutes: 30}");
         accepted(campus.dana.reserves(DESK, campus.from("19:00", "20:00")));
 
         closeDesk(Library.maintenance(true));

@@ -6,6 +6,7 @@ import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Cause;
+import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatFeature;
@@ -95,6 +96,19 @@ class StandingOfferTest {
     }
 
     @Test
+    void ordinaryDeskNeedsToBeFreeOnlyFromTheDesiredMoment() {
+        campus.changes(DESK, SeatChanges.equipped(SeatFeature.ACCESSIBLE, 1));
+        accepted(campus.eli.changesEnd(atOtherDesk, campus.at("12:00")));
+        String branch = campus.library.state.seat(DESK).orElseThrow().branch();
+        ann.does(new LibraryCommand.JoinWaitlist(
+                ann.id(), Optional.empty(), branch, Optional.of(campus.at("12:00")), Optional.empty(), "", true));
+
+        campus.dana.cancels(atDesk);
+
+        assertThat(ann.offeredSeats()).containsExactly(OTHER_DESK);
+    }
+
+    @Test
     void extraMinutesDoNotTakeAnOfferedSeat() {
         campus.sets("{minutes_max: 60, extra_minutes: 60}");
         Reservation stay = accepted(ben.sitsDown(DESK, campus.at("09:00")));
@@ -104,10 +118,56 @@ class StandingOfferTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"minutes_min: 120, 12:00, 12:02", "reserve_before_minutes: 30, 09:29, 09:31"})
-    void offerEndsWhenItIsTooLateToAcceptIt(String rule, String inTime, String tooLate) {
-        campus.sets("{" + rule + "}");
-        bothWaitAndDeskBecomesFree(true);
+    @ValueSource(strings = {"minutes_min: 240", "length_step_minutes: 240", "minutes_min: 240, hold_minutes: 10"})
+    void restOfThePeriodIsOfferedAfterANoShowWhateverItsLength(String rules) {
+        campus.sets("{" + rules + "}");
+        waits(ann, true);
+
+        campus.waitsUntil("10:20");
+
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+        assertThat(ben.reserves(OTHER_DESK, campus.from("10:20", "14:00"))).isInstanceOf(Outcome.Rejected.class);
+        assertThat(ann.reserves(DESK, campus.from("10:20", "13:00"))).isInstanceOf(Outcome.Rejected.class);
+        accepted(ann.reserves(DESK, campus.from("10:20", "14:00")));
+    }
+
+    @Test
+    void userWhoWaitsForABranchIsNotOfferedAGroupRoom() {
+        campus.changes(DESK, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 4));
+        String branch = campus.library.state.seat(DESK).orElseThrow().branch();
+        ann.does(new LibraryCommand.JoinWaitlist(
+                ann.id(), Optional.empty(), branch, Optional.empty(), Optional.empty(), "", true));
+
+        campus.dana.cancels(atDesk);
+        campus.eli.cancels(atOtherDesk);
+
+        assertThat(ann.offeredSeats()).containsExactly(OTHER_DESK);
+    }
+
+    @Test
+    void accessibleDeskIsOfferedIfTheOrdinaryOneIsNotFreeForLongEnough() {
+        campus.changes(DESK, SeatChanges.equipped(SeatFeature.ACCESSIBLE, 1));
+        campus.eli.cancels(atOtherDesk);
+        accepted(campus.cem.reserves(OTHER_DESK, campus.from("14:00", "18:00")));
+        campus.sets("{minutes_min: 300}");
+
+        bothWaitAndDeskBecomesFree(false);
+
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "minutes_min: 120, false, 12:00, 12:02",
+        "reserve_before_minutes: 30, true, 09:29, 09:31",
+        "'reserve_before_minutes: 110, hold_minutes: 30', true, 08:09, 08:11"
+    })
+    void offerEndsWhenItIsTooLateToAcceptIt(String rules, boolean withPeriod, String inTime, String tooLate) {
+        campus.sets("{" + rules + "}");
+        accepted(campus.cem.reserves(DESK, campus.from("14:00", "18:00")));
+        campus.eli.cancels(atOtherDesk);
+        campus.changes(OTHER_DESK, SeatChanges.closed(campus.from("08:00", "18:00"), ""));
+        bothWaitAndDeskBecomesFree(withPeriod);
         campus.waitsUntil(inTime);
         assertThat(ann.offeredSeats()).containsExactly(DESK);
 

@@ -1,0 +1,104 @@
+package dlsms.core.rules.waitlist;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Seat;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.context.RuleContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides how long an offer lasts, and when one without a deadline is passed on. */
+final class OfferDeadlines {
+
+    private static final Duration PASS_ON_DELAY = Duration.ofMinutes(15);
+
+    /** How late an offer may end after it has become unusable. */
+    private static final Duration END_TOLERANCE = Duration.ofSeconds(30);
+
+    private OfferDeadlines() {}
+
+    /** Returns whether the user gets an offer, and not only a notification. */
+    static boolean givesOffer(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
+        return context.has(Behaviour.STANDING_OFFERS) && waiter.getsStandingOffers()
+                || minutesToAnswer(context.forSlot(slot).rules(seat, waiter.user()))
+                        .isPresent();
+    }
+
+    /** Returns the offer that the rules provide for. With {@code offer_minutes} 0, it is not passed on. */
+    static Optional<Offer> newOffer(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
+        if (!givesOffer(context, seat, slot, waiter)) {
+            return Optional.empty();
+        }
+        BookingRules rules = context.forSlot(slot).rules(seat, waiter.user());
+        Instant passOnTime = rules.has(BookingRule.OFFER_MINUTES)
+                ? slot.end()
+                : Collections.min(List.of(slot.end(), context.now().plus(PASS_ON_DELAY)));
+        Offer offer = minutesToAnswer(rules)
+                .map(minutes -> context.now().plus(Duration.ofMinutes(minutes)))
+                .map(deadline -> new Offer(seat.id(), slot, deadline, rules.isEnabled(BookingRule.HOLD_MINUTES)))
+                .orElseGet(() -> new Offer(seat.id(), slot, passOnTime, Offer.Kind.STANDING));
+        return Optional.of(whileUsable(context, waiter, offer));
+    }
+
+    private static Optional<Integer> minutesToAnswer(BookingRules rules) {
+        return rules.positiveValue(BookingRule.HOLD_MINUTES).or(() -> rules.positiveValue(BookingRule.OFFER_MINUTES));
+    }
+
+    /** Returns the event that passes the entry's offer on, or empty if the offer must end instead. */
+    static Optional<LibraryEvent> passOn(RuleContext context, WaitlistEntry entry) {
+        Offer offer = entry.offer().orElseThrow();
+        Instant end = offer.slot().end();
+        if (!offer.isStanding() || !end.isAfter(context.now()) || !isUsableAt(context, entry, offer, context.now())) {
+            return Optional.empty();
+        }
+        Offer passedOn = whileUsable(context, entry, new Offer(offer.seat(), offer.slot(), end, Offer.Kind.PASSED_ON));
+        return Optional.of(
+                LibraryEvent.Changed.updated(Cause.OFFER_PASSED_ON, entry, entry.with(Optional.of(passedOn))));
+    }
+
+    /**
+     * Returns the offer with an earlier deadline if the rules stop allowing the rest of its time before then. Several
+     * rules depend on the time, so a binary search asks them instead of restating each one.
+     */
+    private static Offer whileUsable(RuleContext context, WaitlistEntry entry, Offer offer) {
+        Instant usable = context.now();
+        Instant unusable = Collections.min(List.of(offer.until(), offer.slot().end()));
+        if (!context.has(Behaviour.ONLY_USABLE_OFFERS)
+                || isUsableAt(context, entry, offer, context.notBeforeNow(unusable.minus(END_TOLERANCE)))) {
+            return offer;
+        }
+        while (usable.plus(END_TOLERANCE).isBefore(unusable)) {
+            Instant middle =
+                    usable.plusSeconds(Duration.between(usable, unusable).toSeconds() / 2);
+            if (isUsableAt(context, entry, offer, middle)) {
+                usable = middle;
+            } else {
+                unusable = middle;
+            }
+        }
+        return new Offer(offer.seat(), offer.slot(), unusable, offer.kind());
+    }
+
+    /** A deadline uses up an entry without a period, which could still get other times, so it is never moved up. */
+    private static boolean isUsableAt(RuleContext context, WaitlistEntry entry, Offer offer, Instant time) {
+        var then = new RuleContext(context.state(), context.actor(), time);
+        Seat seat = context.state().seat(offer.seat()).orElseThrow();
+        return entry.requestedPeriod().isPresent()
+                ? SpanOffers.mayWait(then, seat, entry)
+                : !offer.isStanding()
+                        || !OfferChecks.isTooShort(
+                                then,
+                                seat,
+                                entry,
+                                OfferChecks.requiredSlot(then, seat, entry, then.remainingSlot(offer.slot())));
+    }
+}
