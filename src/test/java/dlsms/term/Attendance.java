@@ -56,6 +56,11 @@ final class Attendance {
         earliestArrivals.put(stay.stayId(), moment);
     }
 
+    /** Returns to a stay that the student had abandoned, because it now has another seat. */
+    void resume(Reservation stay) {
+        earliestArrivals.remove(stay.stayId(), Instant.MAX);
+    }
+
     /** Gets up from the old seat of a stay that staff have moved. */
     void leaveSeatOf(Reservation moved) {
         if (building.reservationOf(person.id())

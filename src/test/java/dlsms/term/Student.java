@@ -22,9 +22,13 @@ final class Student implements Participant {
         this.person = person;
         this.service = term.service;
         this.pages = new UserView(service, person);
-        this.waitlist = new WaitlistUse(pages);
+        this.waitlist = new WaitlistUse(pages, this::resume);
         this.requests = new SeatRequester(pages, waitlist);
         this.attendance = new Attendance(pages, term, requests);
+    }
+
+    private void resume(Reservation stay) {
+        attendance.resume(stay);
     }
 
     @Override

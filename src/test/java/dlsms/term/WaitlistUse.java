@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** How a student joins and leaves the waitlist, and takes, puts off or ignores its offers. */
 final class WaitlistUse {
@@ -26,9 +27,12 @@ final class WaitlistUse {
     private final UserView pages;
     private final Person person;
     private final SimulatedService service;
+    private final Consumer<Reservation> onTaken;
     private final Deque<PersonalNotice> postponedOffers = new ArrayDeque<>();
 
-    WaitlistUse(UserView pages) {
+    /** @param onTaken gets the reservation that an accepted offer has given */
+    WaitlistUse(UserView pages, Consumer<Reservation> onTaken) {
+        this.onTaken = onTaken;
         this.pages = pages;
         this.person = pages.person();
         this.service = pages.service();
@@ -98,6 +102,9 @@ final class WaitlistUse {
         }
         PartyRequest party = person.kind() == Person.Kind.HOST ? person.party() : PartyRequest.ALONE;
         if (!(send(new LibraryCommand.Reserve(person.id(), seat, slot, false, party)) instanceof Outcome.Rejected)) {
+            pages.agenda().stream()
+                    .filter(each -> each.seat().equals(seat) && each.slot().overlaps(slot))
+                    .forEach(onTaken);
             replaced.forEach(old -> pages.current(old)
                     .ifPresent(open -> send(
                             open.checkedIn().isPresent()

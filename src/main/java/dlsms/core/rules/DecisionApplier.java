@@ -3,6 +3,7 @@ package dlsms.core.rules;
 import dlsms.core.model.Actor;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.rules.administration.DisplacedRequests;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 
 /** Applies a decision, and runs the steps that follow from it in their fixed order. */
 final class DecisionApplier {
+
+    /** Ensures that a chain of offers which displace each other ends. */
+    private static final int REVIEW_PASSES_MAX = 20;
 
     private DecisionApplier() {}
 
@@ -57,13 +61,13 @@ final class DecisionApplier {
                 Stream.concat(decision.events().stream(), reviewEvents.stream()).toList(),
                 eventSink);
         allEvents.addAll(notified);
-        // Review the offers again. A user may have to move a reservation to accept an earlier offer, and a new offer to
-        // somebody else may now hold time that this move needs. Only one extra pass is made, so that the process
-        // terminates.
-        List<LibraryEvent> withdrawalEvents = WaitlistReview.apply(context, notified, eventSink);
-        if (!withdrawalEvents.isEmpty()) {
-            allEvents.addAll(withdrawalEvents);
-            allEvents.addAll(notifyWaiters(context, offers, withdrawalEvents, eventSink));
+        // A new offer may hold time that an earlier offer names, or that its user needs in order to move.
+        int passesMax = context.has(Behaviour.STANDING_OFFERS) ? REVIEW_PASSES_MAX : 1;
+        for (int pass = 0; pass < passesMax && !notified.isEmpty(); pass++) {
+            List<LibraryEvent> withdrawals = WaitlistReview.apply(context, notified, eventSink);
+            notified = withdrawals.isEmpty() ? List.of() : notifyWaiters(context, offers, withdrawals, eventSink);
+            allEvents.addAll(withdrawals);
+            allEvents.addAll(notified);
         }
         return new Decision(decision.outcome(), List.copyOf(allEvents));
     }

@@ -148,10 +148,18 @@ final class FollowUps {
         if (Excuses.ofEnded(context, reservation, cause).waive(Consequence.DRAW_PRIORITY)
                 && wasHardlyUsed(reservation)) {
             setPriority(user.get(), priority.refund(reservation.stayId(), mayResume));
-        } else if (cause != Cause.NO_SHOW
-                && (!mayResume || reservation.checkedIn().isPresent())) { // otherwise the stay may still resume
+        } else if (!mayBeRefundedLater(cause, reservation, mayResume)) {
             setPriority(user.get(), priority.withoutSpent(reservation.stayId()));
         }
+    }
+
+    /** Returns whether the stay may still resume, and then be interrupted within the refund period. */
+    private boolean mayBeRefundedLater(Cause cause, Reservation ended, boolean mayResume) {
+        return cause == Cause.NO_SHOW
+                || mayResume && ended.checkedIn().isEmpty()
+                || context.has(Behaviour.RESUMED_WINS_REFUNDED)
+                        && (mayResume || cause == Cause.STAYED_AWAY)
+                        && wasHardlyUsed(ended);
     }
 
     private void reversePriorityRefund(Reservation resumed, UserId member) {

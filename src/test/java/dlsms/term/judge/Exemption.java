@@ -16,6 +16,7 @@ public enum Exemption {
     STAY_RESUMED(2, "the user took the seat back, or moved the stay to another time"),
     WIN_USED(2, "the winner had used the seat for 30 minutes"),
     WINNER_MAY_NOT_WAIT(2, "the lost time is closed, too short, or against the rules or the winner's limits"),
+    WIN_ON_OTHER_DAY(2, "the win now ends on a day without a draw, after a change of its time or of the time zone"),
     OFFER_IGNORED(2, "the user let the deadline of an offer pass"),
     NOTIFIED_BY_STAFF(2, "staff notified the user by hand, which answers the entry"),
     ORIGINAL_API(2, "an entry of the original system's API is spent by one notification, which names no time"),
@@ -66,6 +67,7 @@ public enum Exemption {
     NEW_TIME_ZONE(7, "a new time zone moved the local time of a repeating entry"),
     OUTAGE(7, "the draw ran late, after an outage or because staff moved its time into the past"),
 
+    DRAW_POSTPONED(7, "a new release time or time zone moved the draw past the start of an existing entry"),
     IMPORTED(8, "imports send no messages");
 
     private final Promise promise;

@@ -19,7 +19,6 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -187,8 +186,9 @@ final class LimitCheck {
 
     private void checkOpenReservations(Step step, Reservation got, BookingRules settings) {
         long others = observations.state.reservationsOf(got.user()).stream()
-                .filter(each -> sourceOf(BookingRule.OPEN_RESERVATIONS_MAX, each)
-                        .equals(sourceOf(BookingRule.OPEN_RESERVATIONS_MAX, got)))
+                .filter(each -> observations
+                        .source(BookingRule.OPEN_RESERVATIONS_MAX, each)
+                        .equals(observations.source(BookingRule.OPEN_RESERVATIONS_MAX, got)))
                 .filter(each -> each.status().isOpen()
                         && each.slot().end().isAfter(step.time())
                         && each.id().compareTo(got.id()) < 0)
@@ -196,14 +196,6 @@ final class LimitCheck {
         if (others >= settings.upperLimit(BookingRule.OPEN_RESERVATIONS_MAX)) {
             report("too many open reservations", got);
         }
-    }
-
-    private Optional<BookingRules> sourceOf(BookingRule limit, Reservation reservation) {
-        return observations.source(
-                limit,
-                reservation.user(),
-                reservation.seat(),
-                reservation.slot().start());
     }
 
     private void checkQuotas(Step step, Reservation got, Slot added) {
@@ -241,7 +233,7 @@ final class LimitCheck {
                                 .without(observations.usage.countedPart(old))
                                 .findAny()
                                 .isEmpty()
-                        && sourceOf(quota.rule, old).equals(sourceOf(quota.rule, got)));
+                        && observations.source(quota.rule, old).equals(observations.source(quota.rule, got)));
     }
 
     private void checkGap(Reservation got, BookingRules settings) {

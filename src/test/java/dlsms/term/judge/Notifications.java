@@ -5,6 +5,8 @@ import dlsms.core.model.BookingRules;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Offer;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.SeatId;
@@ -77,9 +79,14 @@ final class Notifications {
                 .orElse(new Slot(step.time(), step.time().plus(DEFAULT_TURN)));
     }
 
-    /** Returns whether the seat has just been announced to an entry of the original API. */
-    boolean wentToOriginalApi(SeatId seat) {
-        return observations.now().equals(originalNotifications.get(seat));
+    /** Returns whether the seat, or an ordinary desk in its stead, has just gone to an entry of the original API. */
+    boolean wentToOriginalApi(SeatId id) {
+        Seat seat = observations.seat(id);
+        return originalNotifications.entrySet().stream()
+                .filter(each -> each.getValue().equals(observations.now()))
+                .map(each -> observations.seat(each.getKey()))
+                .anyMatch(told -> told.equals(seat)
+                        || seat.isAccessible() && Scope.of(told).equals(Scope.of(seat)));
     }
 
     /** Returns the notifications of the step that is being judged. */

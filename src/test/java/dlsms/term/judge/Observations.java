@@ -257,6 +257,11 @@ final class Observations {
                 reservation.user(), reservation.seat(), reservation.slot().start());
     }
 
+    Optional<BookingRules> source(BookingRule rule, Reservation reservation) {
+        return source(
+                rule, reservation.user(), reservation.seat(), reservation.slot().start());
+    }
+
     /** Returns the record that sets a rule for a user at a seat, on the opening day of a moment. */
     Optional<BookingRules> source(BookingRule rule, UserId user, SeatId seat, Instant moment) {
         if (!state.rules().isSet(rule)) {

@@ -4,6 +4,7 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.Offer;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.WaitlistEntry;
@@ -14,6 +15,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
+import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -108,6 +110,7 @@ final class PositionCheck {
         if (entries.isEmpty()
                 && !observations.excuses(
                         Exemption.WINNER_MAY_NOT_WAIT, lost.stream().noneMatch(part -> mayWait(won, part)))
+                && !observations.excuses(Exemption.WIN_ON_OTHER_DAY, isOnDayWithoutDraw(won))
                 && !observations.isExemptFromRules(won.user())) {
             observations.report(
                     Promise.LOSSES_COST_NOTHING,
@@ -115,6 +118,14 @@ final class PositionCheck {
                     won.user(),
                     "reservation " + won.id());
         }
+    }
+
+    private boolean isOnDayWithoutDraw(Reservation won) {
+        Seat seat = observations.seat(won.seat());
+        LocalDate day =
+                observations.calendar(seat.id()).openingDay(won.slot().end().minusMillis(1));
+        return observations.state.draws().result(seat.branch(), day).entryCount() == 0
+                && observations.state.draws().drawTime(Scope.of(seat), day).isEmpty();
     }
 
     private boolean mayWait(Reservation won, Slot lost) {

@@ -12,6 +12,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,9 @@ final class TimelinessCheck {
     /** The entries that were possible before the current command. */
     private List<Request> possible = List.of();
 
+    /** The numbers and days of the entries whose draw staff have moved past their start. */
+    private final Set<List<?>> postponed = new HashSet<>();
+
     /** An entry, with the command that would make it again. */
     private record Request(String subject, UserId user, LibraryCommand command) {}
 
@@ -47,11 +51,13 @@ final class TimelinessCheck {
     void prepareFor(LibraryCommand command) {
         boolean mayChangeSettings = command instanceof LibraryCommand.SetBookingRules
                 || command instanceof LibraryCommand.SetOpeningHours
-                || command instanceof LibraryCommand.ChangeUser;
+                || command instanceof LibraryCommand.ChangeUser
+                || command instanceof LibraryCommand.EraseUser;
         possible = mayChangeSettings
                 ? requests()
                         .filter(each -> !(command instanceof LibraryCommand.ChangeUser change)
                                 || change.user().equals(each.user()))
+                        .filter(each -> !command.equals(new LibraryCommand.EraseUser(each.user())))
                         .filter(each -> !observations.excuses(
                                 Exemption.ALREADY_IMPOSSIBLE, refusal(each).isPresent()))
                         .toList()
@@ -74,6 +80,9 @@ final class TimelinessCheck {
         }
         if (step.changesSettings()) {
             possible.forEach(request -> checkStillPossible(step, request));
+            observations.state.draws().entries().stream()
+                    .filter(this::isDueAfterItsStart)
+                    .forEach(entry -> postponed.add(List.of(entry.number(), entry.day())));
         }
     }
 
@@ -87,11 +96,20 @@ final class TimelinessCheck {
         if (!step.notifies(entry.user())) {
             report("a draw's result is not announced", entry.user(), entry.day());
         }
-        Instant due = observations.state.draws().dueTime(entry.area(), entry.day());
-        Instant start = entry.criteria().slot().start();
-        if (step.time().isAfter(start) && !observations.excuses(Exemption.OUTAGE, !due.isAfter(start))) {
+        if (step.time().isAfter(entry.criteria().slot().start())
+                && !observations.excuses(Exemption.OUTAGE, !isDueAfterItsStart(entry))
+                && !observations.excuses(
+                        Exemption.DRAW_POSTPONED, postponed.contains(List.of(entry.number(), entry.day())))) {
             report("a draw's result comes after the start", entry.user(), entry.day());
         }
+    }
+
+    private boolean isDueAfterItsStart(DrawEntry entry) {
+        return observations
+                .state
+                .draws()
+                .dueTime(entry.area(), entry.day())
+                .isAfter(entry.criteria().slot().start());
     }
 
     private void checkLosersEntry(Step step, WaitlistEntry entry) {

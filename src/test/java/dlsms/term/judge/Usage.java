@@ -16,18 +16,27 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The judge's own count of what each user has used of a quota, as docs/using/rules.md describes it. */
 final class Usage {
 
+    /** Gives a part of a stay a number that no other stay has. */
+    private static final int SEPARATE_STAY_OFFSET = 1 << 30;
+
     private final Observations observations;
     private final Map<ReservationId, Instant> exemptUntil = new HashMap<>();
     private final Map<ReservationId, Ending> endings = new HashMap<>();
+
+    /** For each quota, the reservations whose stay went on under another value of it, and may count twice. */
+    private final Map<Quota, Set<ReservationId>> leftQuota = new EnumMap<>(Quota.class);
 
     /** The day of a finished reservation and its rules, as they were when it ended. */
     private record Ending(
@@ -65,6 +74,7 @@ final class Usage {
 
     Usage(Observations observations) {
         this.observations = observations;
+        Quota.ALL.forEach(quota -> leftQuota.put(quota, new HashSet<>()));
     }
 
     void record(Step step) {
@@ -81,8 +91,18 @@ final class Usage {
                                 observations.settings(each),
                                 step.time(),
                                 !step.changes(OpeningHours.class).isEmpty()));
+                step.added(Reservation.class).stream()
+                        .filter(next -> next.stayId().equals(each.stayId()))
+                        .forEach(next -> recordContinuation(each, next));
             }
         }
+    }
+
+    private void recordContinuation(Reservation part, Reservation next) {
+        Quota.ALL.stream()
+                .filter(quota -> quota.period.isPresent() && !quota.limitsTime)
+                .filter(quota -> !observations.source(quota.rule, part).equals(observations.source(quota.rule, next)))
+                .forEach(quota -> leftQuota.get(quota).add(part.id()));
     }
 
     /** Notes until when the library may leave a reservation uncounted. */
@@ -150,11 +170,14 @@ final class Usage {
         if (own.details().uncounted() && counted.lengthMicros() == 0) {
             return Optional.empty();
         }
+        ReservationId stay = leftQuota.get(window.quota()).contains(own.id())
+                ? new ReservationId(SEPARATE_STAY_OFFSET + own.id().value())
+                : own.stayId();
         if (hasEndedUnderOtherRules(window, own)) {
-            return Optional.of(underOtherRules(own.stayId(), counted));
+            return Optional.of(underOtherRules(stay, counted));
         }
         return window.includes(own.slot())
-                ? use(window, own.stayId(), own.seat(), own.slot(), own.isContinued())
+                ? use(window, stay, own.seat(), own.slot(), own.isContinued())
                         .map(use -> new Use(use.stay(), counted, use.doubt()))
                 : Optional.empty();
     }

@@ -379,6 +379,10 @@ public enum Behaviour {
     INTERRUPTION_COVERS_ALL_DAYS(Level.FIVE),
     /** Giving up a reported seat has no penalty, like staying away from it. */
     REPORTED_SEAT_EXCUSES_CANCELLATION(Level.FIVE),
+    /** A withdrawn no-show is refunded to the quota even if no-shows no longer use it. */
+    REFUNDS_OUTLAST_THEIR_RULE(Level.FIVE),
+    /** The priority spent on a win can still be refunded after an early check-out has been undone. */
+    RESUMED_WINS_REFUNDED(Level.FIVE),
     /** A quota for some weekdays counts only the reservations on those days. */
     QUOTAS_COUNT_OWN_WEEKDAYS(Level.FIVE),
     /** A user is notified at once if a change of the rules makes their draw entry impossible. */

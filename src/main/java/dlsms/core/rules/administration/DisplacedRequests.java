@@ -17,6 +17,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.RuleContext;
@@ -36,8 +37,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -45,7 +48,7 @@ import java.util.function.Consumer;
  * 4 on. Like a reservation in {@link Displacement}, each entry is shortened to the part that is still open, and its
  * user is notified.
  *
- * <p>From level 5 on, users are also notified when a change of rules or of their group
+ * <p>From level 5 on, users are also notified when a change of rules, of their group or of their guests
  * {@linkplain DrawExclusions excludes} their draw entry or admits it again.
  */
 public final class DisplacedRequests {
@@ -94,6 +97,7 @@ public final class DisplacedRequests {
     private void findAffectedEntries(List<LibraryEvent> events) {
         Calendars calendars = oldCalendars;
         Map<SeatId, Seat> seats = new TreeMap<>();
+        recordExclusions(entriesWithErasedGuests(events), Scope.ALL);
         for (LibraryEvent event : events) {
             if (event instanceof LibraryEvent.Changed changed) {
                 if (changed.record() instanceof OpeningHours hours && changed.cause() == Cause.OPENING_HOURS_SET) {
@@ -125,6 +129,21 @@ public final class DisplacedRequests {
             context.state().draws().entries().forEach(entry -> addIfAffected(entry, before, after));
             context.state().waitlist().all().forEach(entry -> addIfAffected(entry, before, after));
         }
+    }
+
+    private List<DrawEntry> entriesWithErasedGuests(List<LibraryEvent> events) {
+        Set<UserId> erased = new TreeSet<>();
+        for (LibraryEvent event : events) {
+            if (event instanceof LibraryEvent.Changed changed && changed.cause() == Cause.USER_ERASED) {
+                erased.add(((User) changed.record()).id());
+            }
+        }
+        return erased.isEmpty()
+                ? List.of()
+                : context.state().draws().entries().stream()
+                        .filter(entry -> entry.criteria().party().guests().stream()
+                                .anyMatch(guest -> erased.contains(guest.user())))
+                        .toList();
     }
 
     private void recordExclusions(Collection<DrawEntry> entries, Scope place) {

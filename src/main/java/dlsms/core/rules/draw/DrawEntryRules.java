@@ -55,7 +55,10 @@ public final class DrawEntryRules {
     private DrawEntryRules() {}
 
     public static Decision enter(RuleContext context, DrawCommand.EnterDraw command) {
-        return SeatPreferences.resolve(context, command.criteria(), criteria -> {
+        SeatCriteria requested = context.has(Behaviour.DRAW_ENTRIES_FOLLOW_RULES)
+                ? withoutErasedGuests(context, command.criteria())
+                : command.criteria();
+        return SeatPreferences.resolve(context, requested, criteria -> {
             Scope place = criteria.preferences().getFirst().place();
             LocalDate day =
                     context.state().rules().effectiveDay(place, criteria.slot().start());

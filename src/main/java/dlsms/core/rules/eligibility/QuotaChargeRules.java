@@ -9,6 +9,7 @@ import dlsms.core.model.QuotaCharge;
 import dlsms.core.model.QuotaPeriod;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.User;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.BookingAttempt;
@@ -81,7 +82,7 @@ public final class QuotaChargeRules {
 
     /** Returns the decision with additional events that add or refund the resulting charges. */
     public static Decision withCharges(RuleContext context, Decision decision) {
-        if (!isEnabled(context)) {
+        if (!isEnabled(context) && !mayRefundOldCharge(context, decision)) {
             return decision;
         }
         List<LibraryEvent.Changed> changes = decision.events().stream()
@@ -103,8 +104,22 @@ public final class QuotaChargeRules {
         return new Decision(decision.outcome(), rules.events).precededBy(decision.events());
     }
 
+    /** A charge that stayed while its rule is off would count again when staff turn the rule back on. */
+    private static boolean mayRefundOldCharge(RuleContext context, Decision decision) {
+        for (LibraryEvent event : decision.events()) {
+            if (event instanceof LibraryEvent.Changed changed && refunds(changed.cause())) {
+                return context.has(Behaviour.REFUNDS_OUTLAST_THEIR_RULE);
+            }
+        }
+        return false;
+    }
+
+    private static boolean refunds(Cause cause) {
+        return cause == Cause.UNDONE || cause == Cause.NO_SHOW_WITHDRAWN;
+    }
+
     private void chargeOrRefund(Cause cause, Reservation before, Reservation after) {
-        if (cause == Cause.UNDONE || cause == Cause.NO_SHOW_WITHDRAWN) {
+        if (refunds(cause)) {
             updateCharges(
                     after.user(),
                     charges -> charges.stream()

@@ -8,13 +8,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.Cause;
+import dlsms.core.model.Guest;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.PersonalNotice.Kind;
+import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
+import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.Level;
@@ -76,6 +81,21 @@ class ChangeNoticesTest {
         assertThat(campus.causes()).endsWith(Cause.DRAW_SKIPPED);
         ann.joins("law");
         assertThat(campus.causes()).endsWith(Cause.DRAW_CHANGED);
+    }
+
+    @Test
+    void erasureOfANeededGuestExcludesAnEntry() {
+        campus.sets(DRAW);
+        setInMain("confirmations_min: 1");
+        var party = new PartyRequest(2, List.of(Guest.invited(campus.ben.id(), false)));
+        var entry =
+                new DrawCommand.EnterDraw(new SeatCriteria(ann.id(), tuesday, List.of(anyIn("")), party), List.of());
+        ann.does(entry);
+
+        library.does(new LibraryCommand.EraseUser(campus.ben.id()));
+
+        assertThat(campus.causes()).containsOnlyOnce(Cause.DRAW_SKIPPED);
+        Campus.refused(Refusal.TOO_FEW_GUESTS, ann.does(entry));
     }
 
     @Test

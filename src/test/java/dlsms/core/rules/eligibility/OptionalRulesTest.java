@@ -96,6 +96,17 @@ class OptionalRulesTest {
     }
 
     @Test
+    void withdrawnNoShowIsRefundedAfterTheRuleIsTurnedOff() {
+        campus.sets("{no_shows_use_quota: true, day_reservations_max: 1}");
+        Reservation missed = misses(DESK, "09:00", "11:00");
+        campus.sets("{day_reservations_max: 1}");
+
+        entered("09:05", missed);
+
+        assertThat(ann.details().history().charges()).isEmpty();
+    }
+
+    @Test
     void cancellationAfterTheStartUsesTheQuotaButCanBeUndone() {
         campus.sets("{no_shows_use_quota: true, day_reservations_max: 1}");
         Reservation made = accepted(ann.reserves(DESK, campus.from("08:00", "18:00")));

@@ -99,6 +99,23 @@ class DisplacedWinnersTest {
     }
 
     @Test
+    void priorityIsReturnedAlthoughACheckOutWasUndone() {
+        loser.entersDraw(campus.from("2026-03-04 09:00", "17:00"), Campus.anyIn(""));
+        campus.draws();
+        Reservation won = campus.open(loser).getFirst();
+        campus.waitsUntil("2026-03-04 09:00");
+        accepted(loser.does(new LibraryCommand.CheckIn(won.id())));
+        campus.waitsUntil("2026-03-04 09:10");
+        accepted(loser.does(new LibraryCommand.End(won.id())));
+        Reservation resumed = accepted(loser.undoes(won));
+        assertThat(loser.details().history().drawLosses()).isZero();
+
+        library.does(Library.STAFF.withReason("Exam"), new LibraryCommand.End(resumed.id()));
+
+        assertThat(loser.details().history().drawLosses()).isOne();
+    }
+
+    @Test
     void winnerWhoCancelsDoesNotWait() {
         unlucky.cancels(reservationAt(DESK));
 

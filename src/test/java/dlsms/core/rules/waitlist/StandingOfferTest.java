@@ -17,6 +17,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,20 @@ class StandingOfferTest {
         campus.dana.cancels(atDesk);
 
         assertThat(ann.offeredSeats()).containsExactly(OTHER_DESK);
+    }
+
+    @Test
+    void heldOffersDisplaceStandingOnesInAChain() {
+        bothWaitAndDeskBecomesFree(true);
+        campus.eli.cancels(atOtherDesk);
+        campus.waitsUntil("08:15");
+        campus.sets("{hold_minutes: 30}");
+
+        waits(campus.cem, true);
+
+        assertThat(List.of(DESK, OTHER_DESK))
+                .map(seat -> campus.library.state.offersOf(seat).size())
+                .containsExactly(1, 1);
     }
 
     @Test
