@@ -186,12 +186,21 @@ public final class DisplacedRequests {
                 || !reservablePart.equals(Optional.of(remainingSlot))
                         && !OpeningPeriods.openParts(oldCalendar, remainingSlot)
                                 .equals(OpeningPeriods.openParts(newCalendar, remainingSlot))
-                || hasZoneChanged;
+                || hasZoneChanged
+                || changesOpeningDays(oldCalendar, newCalendar, entry.criteria().slot());
         if (isChanged && entry.isActive()) {
             drawEntrySlots.put(entry.number(), reservablePart);
         } else if (hasZoneChanged) {
             entriesToRemove.add(entry);
         }
+    }
+
+    /** New hours can assign the time after midnight to another day, which has its own draw and rules. */
+    private boolean changesOpeningDays(Calendar before, Calendar after, Slot slot) {
+        return context.has(Behaviour.DRAW_ENTRIES_FOLLOW_RULES)
+                && !(before.openingDay(slot.start()).equals(after.openingDay(slot.start()))
+                        && OpeningPeriods.lastOpeningDay(before, slot)
+                                .equals(OpeningPeriods.lastOpeningDay(after, slot)));
     }
 
     private void addIfAffected(WaitlistEntry entry, OpenTimes before, OpenTimes after) {

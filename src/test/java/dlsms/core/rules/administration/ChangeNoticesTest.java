@@ -7,6 +7,7 @@ import static dlsms.core.rules.Campus.anyIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.OutboxEntry;
+import dlsms.core.hours.OpenSpan;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Guest;
 import dlsms.core.model.LibraryEvent;
@@ -16,6 +17,7 @@ import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
@@ -32,10 +34,12 @@ import dlsms.core.rules.Student;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.engine.raft.LogPosition;
 import dlsms.feature.settings.RuleFiles;
+import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +100,21 @@ class ChangeNoticesTest {
 
         assertThat(campus.causes()).containsOnlyOnce(Cause.DRAW_SKIPPED);
         Campus.refused(Refusal.TOO_FEW_GUESTS, ann.does(entry));
+    }
+
+    @Test
+    void entryPastMidnightFollowsItsOpeningDay() {
+        campus.sets(DRAW);
+        ann.entersDraw(new Slot(campus.at("2026-03-03 23:00"), campus.at("2026-03-04 01:00")), anyIn(""));
+        var week = new TreeMap<DayOfWeek, List<OpenSpan>>();
+        List.of(DayOfWeek.values()).forEach(day -> week.put(day, List.of(OpenSpan.of(420, 120))));
+        var hours = new LibraryCommand.UsualHours(Optional.empty(), week);
+
+        assertThat(noticesOf(new LibraryCommand.SetOpeningHours(
+                        Scope.ALL, Optional.of(hours), new TreeMap<>(), new TreeSet<>(), true)))
+                .extracting(PersonalNotice::kind)
+                .containsExactly(Kind.DRAW_CHANGED);
+        assertThat(library.state.draws().entriesOf(ann.id()).getFirst().day()).isEqualTo("2026-03-03");
     }
 
     @Test
