@@ -32,6 +32,7 @@ public enum Exemption {
     USED_UNDER_OTHER_RULES(3, "use that ended under other rules, or on a date with other rules, may count or not"),
     STAY_CHANGED(3, "a stay that the library changed, or that went on under another quota, may count or not"),
     NO_FAIR_CHECK_IN(3, "a no-show is free after an interruption, a report, offline screens or a short window"),
+    SAME_START(3, "a no-show with the same start was counted earlier, under a higher limit"),
     GUEST_MAY_HAVE_COME(3, "the stay changed while a gate had yet to report a guest"),
     LEAVING_IS_FREE(3, "the room was interrupted or reported, its screens were offline, or it needed no check-in"),
     MAY_BE_PRESENT(3, "a gate has yet to report the user who kept an empty seat, or they work at the desk"),

@@ -46,7 +46,13 @@ final class SuspensionCheck {
                 .min(Integer::compare);
         if (count.map(number -> number >= settings.get(BookingRule.NO_SHOWS_MAX))
                         .orElse(true)
-                && !observations.excuses(Exemption.NO_FAIR_CHECK_IN, hadNoFairCheckIn(step, missed))) {
+                && !observations.excuses(Exemption.NO_FAIR_CHECK_IN, hadNoFairCheckIn(step, missed))
+                && !observations.excuses(
+                        Exemption.SAME_START,
+                        count.isPresent()
+                                && step.changes(User.class).stream()
+                                        .noneMatch(change -> change.cause() == Cause.NO_SHOW_COUNTED
+                                                && change.record().id().equals(missed.user())))) {
             observations.report(
                     Promise.LIMITS_HOLD,
                     count.isEmpty() ? "a no-show doesn't count" : "too many no-shows lead to no suspension",

@@ -163,7 +163,15 @@ final class TimelinessCheck {
         boolean wasCut = observations.state.draws().entriesOf(request.user()).stream()
                 .anyMatch(entry ->
                         entry.criteria().equals(criteria) && entry.requested().isPresent());
-        return observations.excuses(Exemption.CUT_BY_CLOSURE, wasCut && LENGTHS_AND_SLOTS.contains(why))
+        boolean isDrawnNow = observations.state.draws().entriesOf(request.user()).stream()
+                .anyMatch(entry -> entry.criteria().equals(criteria)
+                        && !observations
+                                .state
+                                .draws()
+                                .dueTime(entry.area(), entry.day())
+                                .isAfter(observations.now()));
+        return isDrawnNow
+                || observations.excuses(Exemption.CUT_BY_CLOSURE, wasCut && LENGTHS_AND_SLOTS.contains(why))
                 || criteria.preferences().stream()
                         .map(each -> new LibraryCommand.JoinWaitlist(
                                 request.user(),
