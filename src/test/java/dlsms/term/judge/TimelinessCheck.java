@@ -11,6 +11,8 @@ import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -41,8 +43,8 @@ final class TimelinessCheck {
     /** The numbers and days of the entries whose draw staff have moved past their start. */
     private final Set<List<?>> postponed = new HashSet<>();
 
-    /** An entry, with the command that would make it again. */
-    private record Request(String subject, UserId user, LibraryCommand command) {}
+    /** An entry, which is possible if any of these commands to make it again is accepted. */
+    private record Request(String subject, UserId user, List<? extends LibraryCommand> commands) {}
 
     TimelinessCheck(Observations observations) {
         this.observations = observations;
@@ -125,7 +127,9 @@ final class TimelinessCheck {
                 observations.state.draws().entries().stream()
                         .filter(DrawEntry::isActive)
                         .map(entry -> new Request(
-                                "a draw entry", entry.user(), new DrawCommand.EnterDraw(entry.criteria(), List.of()))),
+                                "a draw entry",
+                                entry.user(),
+                                List.of(new DrawCommand.EnterDraw(entry.criteria(), List.of())))),
                 observations.state.waitlist().all().stream()
                         .filter(entry -> entry.notified().isEmpty()
                                 && entry.end()
@@ -137,9 +141,12 @@ final class TimelinessCheck {
     private Request requestOf(WaitlistEntry entry) {
         Optional<Instant> start = entry.requestedPeriod()
                 .map(period -> period.from(observations.now()).start());
-        var join = new LibraryCommand.JoinWaitlist(
-                entry.user(), entry.seat(), entry.branch(), start, entry.end(), entry.area());
-        return new Request("a waitlist entry", entry.user(), join);
+        var joins = observations.state.seats().stream()
+                .filter(seat -> Waiting.matches(entry, seat))
+                .map(seat -> new LibraryCommand.JoinWaitlist(
+                        entry.user(), Optional.of(seat.id()), entry.branch(), start, entry.end(), ""))
+                .toList();
+        return new Request("a waitlist entry", entry.user(), joins);
     }
 
     private void checkStillPossible(Step step, Request request) {
@@ -151,12 +158,12 @@ final class TimelinessCheck {
                         step.command().getClass().getSimpleName() + " makes " + request.subject()
                                 + " impossible without a word",
                         request.user(),
-                        why + " for " + request.command()));
+                        why + " for " + request.commands().getFirst()));
     }
 
     /** A draw gives more than a new entry may ask for: a period that was cut, and the areas that are already drawn. */
     private boolean mayStillBeDrawn(Request request, Refusal why) {
-        if (!(request.command() instanceof DrawCommand.EnterDraw enter)) {
+        if (!(request.commands().getFirst() instanceof DrawCommand.EnterDraw enter)) {
             return false;
         }
         SeatCriteria criteria = enter.criteria();
@@ -184,9 +191,14 @@ final class TimelinessCheck {
     }
 
     private Optional<Refusal> refusal(Request request) {
-        return observations.dryRun(request.user(), request.command()) instanceof Outcome.Rejected why
-                ? Optional.of(why.refusal())
-                : Optional.empty();
+        List<Refusal> refusals = new ArrayList<>();
+        for (LibraryCommand command : request.commands()) {
+            if (!(observations.dryRun(request.user(), command) instanceof Outcome.Rejected why)) {
+                return Optional.empty();
+            }
+            refusals.add(why.refusal());
+        }
+        return refusals.stream().max(Comparator.comparing(NEW_ENTRIES_ONLY::contains));
     }
 
     private void report(String what, UserId user, Object details) {

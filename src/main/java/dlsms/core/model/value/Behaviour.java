@@ -360,8 +360,11 @@ public enum Behaviour {
     ALL_FREED_TIME_OFFERED(Level.FIVE),
     /** The rest of a period for which the user waits satisfies the rules for lengths if the whole period does. */
     REMAINDER_OF_AWAITED_PERIOD(Level.FIVE),
-    /** A user who waits for any seat of a branch with desks is not offered a group room. */
-    NO_ROOM_FOR_BRANCH_ENTRIES(Level.FIVE),
+    /**
+     * A user who waits for any seat of a branch with desks is not offered a group room. Whether an entry is possible
+     * depends only on the seats that it can be offered.
+     */
+    WAITING_FOR_WANTED_SEATS(Level.FIVE),
     /**
      * An offer ends when it is too late to accept it. An ordinary desk is offered instead of an accessible one exactly
      * if the user can take it from their desired time on.

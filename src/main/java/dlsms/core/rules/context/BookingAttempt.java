@@ -112,6 +112,7 @@ public record BookingAttempt(
             return Stream.empty();
         }
         return context.state().waitlistOf(user()).stream()
+                .filter(entry -> entry.isForPlaceOf(seat))
                 .flatMap(entry -> entry.requestedPeriod().stream())
                 .filter(period ->
                         period.contains(slot().start()) && period.end().equals(slot().end()))

@@ -148,17 +148,12 @@ public final class SeatChooser {
                 .orElse(namesSeatOrArea ? seat.details().people() : 1);
         var request = new SeatRequest(BookingPath.OFFER, entry.user(), slot);
         return !seat.hasOpenReport(slot)
-                && (namesSeatOrArea || !isUnwantedRoom(context, seat, entry))
+                && (!seat.isRoom()
+                        || SeatPreferences.requirements(context.state(), entry)
+                                .map(SeatRequirements::acceptsRooms)
+                                .orElse(true))
                 && BookingAttempt.of(context.asUser(entry.user()), seat, request).splitByDay().stream()
                         .allMatch(day -> partySize >= partySizeMin(day.rules()));
-    }
-
-    private static boolean isUnwantedRoom(RuleContext context, Seat seat, WaitlistEntry branchEntry) {
-        return context.has(Behaviour.NO_ROOM_FOR_BRANCH_ENTRIES)
-                && seat.isRoom()
-                && branchEntry.requirements().isEmpty()
-                && branchEntry.getsStandingOffers()
-                && SeatPreferences.hasDesks(context.state(), new Scope(seat.branch(), ""));
     }
 
     private static int partySizeMin(BookingRules rules) {

@@ -7,8 +7,10 @@ import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatPreference;
 import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.SeatIndex;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
@@ -78,7 +80,20 @@ public final class SeatPreferences {
         return new SeatRequirements(preference.features(), criteria.party().people(), includesRooms);
     }
 
-    static boolean hasDesks(LibraryState state, Scope place) {
+    /** Returns what a waiting user wants, from level 5 on. Waiting for a branch with desks means waiting for a desk. */
+    public static Optional<SeatRequirements> requirements(LibraryState state, WaitlistEntry entry) {
+        if (!state.has(Behaviour.WAITING_FOR_WANTED_SEATS)) {
+            return Optional.empty();
+        }
+        boolean wantsAnyDesk = entry.requirements().isEmpty()
+                && entry.seat().isEmpty()
+                && entry.area().isEmpty()
+                && entry.getsStandingOffers()
+                && hasDesks(state, new Scope(entry.branch(), ""));
+        return wantsAnyDesk ? Optional.of(ANY_DESK) : entry.requirements();
+    }
+
+    private static boolean hasDesks(LibraryState state, Scope place) {
         return !state.seatIndex().seatsIn(place, ANY_DESK).isEmpty();
     }
 

@@ -19,6 +19,7 @@ import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.eligibility.Eligibility;
 import dlsms.core.rules.seating.SeatChooser;
+import dlsms.core.rules.seating.SeatPreferences;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -243,16 +244,25 @@ public final class SpanOffers {
                 });
     }
 
-    /** Returns the seat that the entry names, or all seats of its area or branch. */
+    /**
+     * Returns the seat that the entry names, or the seats of its area or branch. From level 5 on, seats that the user
+     * doesn't want are left out, unless there are no others.
+     */
     static Stream<Seat> requestedSeats(LibraryState state, WaitlistEntry entry) {
         return state.seatIndex().seats(seatNumbers(state, entry));
     }
 
     /** Returns the numbers of the entry's {@link #requestedSeats}. */
     public static BitSet seatNumbers(LibraryState state, WaitlistEntry entry) {
-        return entry.seat()
-                .map(SeatIndex::singleton)
-                .orElseGet(() -> state.seatIndex().seatsIn(new Scope(entry.branch(), entry.area())));
+        return entry.seat().map(SeatIndex::singleton).orElseGet(() -> wantedSeatsOfPlace(state, entry));
+    }
+
+    private static BitSet wantedSeatsOfPlace(LibraryState state, WaitlistEntry entry) {
+        var place = new Scope(entry.branch(), entry.area());
+        return SeatPreferences.requirements(state, entry)
+                .map(requirements -> state.seatIndex().seatsIn(place, requirements))
+                .filter(seats -> !seats.isEmpty())
+                .orElseGet(() -> state.seatIndex().seatsIn(place));
     }
 
     /** Returns the first free seat that the entry's user may have. */

@@ -213,7 +213,8 @@ public final class UnsatisfiableWaitlistEntries {
         }
 
         private static String placeKey(WaitlistEntry entry) {
-            return entry.seat() + "\n" + entry.branch() + "\n" + entry.area();
+            return entry.seat() + "\n" + entry.branch() + "\n" + entry.area() + "\n" + entry.requirements()
+                    + entry.getsStandingOffers();
         }
 
         /**

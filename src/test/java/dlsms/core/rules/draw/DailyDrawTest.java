@@ -24,6 +24,7 @@ import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.state.DrawBook;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Passage;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
@@ -182,6 +183,7 @@ class DailyDrawTest {
 
     @Test
     void loserWhoseRemainingTimeIsTooShortBlocksNoOffer() {
+        library.state.restore(Level.FOUR); // from level 5 on, the loser is offered the remainder
         campus.sets("{branch: 'Main', hold_minutes: 10, minutes_min: 240}");
         Stream.of(ann, ben).forEach(each -> each.entersDraw(tuesday, SeatPreference.of(DESK)));
         WaitlistEntry other = campus.dana.waitsFor(DESK);

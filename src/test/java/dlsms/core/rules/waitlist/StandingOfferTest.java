@@ -124,6 +124,19 @@ class StandingOfferTest {
     }
 
     @Test
+    void roomDoesNotMakeAnEntryForTheBranchPossible() {
+        campus.sets("{branch: 'Main', area: 'Rooms', minutes_max: 600}");
+        var join = new LibraryCommand.JoinWaitlist(
+                ann.id(), Optional.empty(), "Main", Optional.of(period.start()), Optional.of(period.end()), "");
+        ann.does(join);
+
+        campus.sets("{minutes_max: 60}");
+
+        assertThat(campus.causes()).containsOnlyOnce(Cause.WAIT_HOPELESS);
+        Campus.refused(Refusal.LONGER_THAN_ALLOWED, ann.does(join));
+    }
+
+    @Test
     void extraMinutesDoNotTakeAnOfferedSeat() {
         campus.sets("{minutes_max: 60, extra_minutes: 60}");
         Reservation stay = accepted(ben.sitsDown(DESK, campus.at("09:00")));
@@ -143,6 +156,8 @@ class StandingOfferTest {
         assertThat(ann.offeredSeats()).containsExactly(DESK);
         assertThat(ben.reserves(OTHER_DESK, campus.from("10:20", "14:00"))).isInstanceOf(Outcome.Rejected.class);
         assertThat(ann.reserves(DESK, campus.from("10:20", "13:00"))).isInstanceOf(Outcome.Rejected.class);
+        assertThat(ann.reserves(Campus.ANNEX_DESK, campus.from("10:20", "14:00")))
+                .isInstanceOf(Outcome.Rejected.class);
         accepted(ann.reserves(DESK, campus.from("10:20", "14:00")));
     }
 
