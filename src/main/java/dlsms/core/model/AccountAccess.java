@@ -37,6 +37,11 @@ public record AccountAccess(
 
     private static final Instant RENEWALS_EPOCH = Instant.parse("2025-01-01T00:00:00Z");
 
+    public AccountAccess {
+        assignment = Defaults.shared(assignment, Assignment.NONE);
+        endedSessions = Defaults.shared(endedSessions, EndedSessions.NONE);
+    }
+
     /** Creates an instance whose security state is {@link AccountSecurity#NONE}. */
     public AccountAccess(
             Assignment assignment,

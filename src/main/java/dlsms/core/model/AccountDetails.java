@@ -50,6 +50,8 @@ public record AccountDetails(
             List.of());
 
     public AccountDetails {
+        access = Defaults.shared(access, AccountAccess.NONE);
+        history = Defaults.shared(history, AccountHistory.NONE);
         flags = List.copyOf(flags);
         noShows = List.copyOf(noShows);
         identities = List.copyOf(identities);

@@ -66,6 +66,7 @@ public record AccountHistory(
     public record MissedMeeting(ReservationId id, Instant end) {}
 
     public AccountHistory {
+        drawPriority = Defaults.shared(drawPriority, DrawPriority.NONE);
         uses = List.copyOf(uses);
         pauses = List.copyOf(pauses);
         suspensionCauses = List.copyOf(suspensionCauses);

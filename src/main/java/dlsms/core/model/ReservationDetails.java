@@ -61,6 +61,10 @@ public record ReservationDetails(
             "",
             Optional.empty());
 
+    public ReservationDetails {
+        stay = Defaults.shared(stay, Stay.SINGLE_RESERVATION);
+    }
+
     /** Creates details without {@code countedFrom}. */
     public ReservationDetails(
             Optional<Origin> origin,

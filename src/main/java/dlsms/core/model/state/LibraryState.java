@@ -639,7 +639,7 @@ public final class LibraryState {
         UserId user = user(live.user()).map(User::id).orElse(live.user());
         SeatId seat = seat(live.seat()).map(Seat::id).orElse(live.seat());
         reservations.add(
-                new LiveReservation(live, user, seat, gateEntryTime(live).isPresent()));
+                new LiveReservation(live, user, seat, gateEntryTime(live).isPresent(), reservations::share));
         lastIds = lastIds.atLeast(new LastIds(0, 0, live.id().value(), 0));
     }
 

@@ -1,5 +1,6 @@
 package dlsms.core.model.state;
 
+import dlsms.core.model.ImportSource;
 import dlsms.core.model.Party;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
@@ -11,6 +12,7 @@ import dlsms.core.model.value.StableHash;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The compact in-memory form of a {@link Reservation}, less than half its size. Times are in microseconds. Immutable,
@@ -21,6 +23,8 @@ public final class LiveReservation {
     /** The placeholder for an absent time. */
     private static final long NO_TIME = Long.MIN_VALUE;
 
+    private static final Reservation.Status[] STATUSES = Reservation.Status.values();
+
     final int id;
     final UserId user;
     final SeatId seat;
@@ -29,8 +33,13 @@ public final class LiveReservation {
     private final long createdMicros;
     private final long checkedInMicros;
     private final long checkInDeadline;
-    private final Reservation.Status status;
+    private final byte status; // an ordinal, because a reference would make the object 8 bytes larger
+
+    /** The details without what {@link #sourceId} replaces. Many reservations share one instance. */
     private final ReservationDetails details;
+
+    /** The id in the other system if the reservation was imported and still has its original end, or else null. */
+    private final String sourceId;
 
     /**
      * Whether the latest gate passages show that the user or a confirmed guest is in the building. If so, the
@@ -38,8 +47,17 @@ public final class LiveReservation {
      */
     final boolean isUserInside;
 
-    /** The user and seat ids are passed separately, so that reservations can share these objects. */
-    LiveReservation(Reservation reservation, UserId user, SeatId seat, boolean isUserInside) {
+    /**
+     * The user and seat ids are passed separately, so that reservations can share these objects.
+     *
+     * @param share returns equal details that other reservations have, if there are any
+     */
+    LiveReservation(
+            Reservation reservation,
+            UserId user,
+            SeatId seat,
+            boolean isUserInside,
+            UnaryOperator<ReservationDetails> share) {
         this.id = reservation.id().value();
         this.user = user;
         this.seat = seat;
@@ -47,17 +65,22 @@ public final class LiveReservation {
         this.start = Micros.of(reservation.slot().start());
         this.end = Micros.of(reservation.slot().end());
         this.createdMicros = Micros.of(reservation.created());
-        this.status = reservation.status();
-        this.details = reservation.details().equals(ReservationDetails.DEFAULT)
-                ? ReservationDetails.DEFAULT
-                : reservation.details();
+        this.status = (byte) reservation.status().ordinal();
+        ReservationDetails all = reservation.details();
+        this.sourceId = all.source()
+                .filter(source -> source.originalEnd()
+                        .equals(Optional.of(reservation.slot().end())))
+                .map(ImportSource::id)
+                .orElse(null);
+        this.details = share.apply(sourceId == null ? all : all.withSource(Optional.empty()));
         this.checkedInMicros = reservation.checkedIn().map(Micros::of).orElse(NO_TIME);
         this.checkInDeadline = reservation.checkInDeadline().map(Micros::of).orElse(NO_TIME);
     }
 
     /** Converts a reservation that is not in the state yet to the compact form. */
     public static LiveReservation of(Reservation reservation) {
-        return new LiveReservation(reservation, reservation.user(), reservation.seat(), false);
+        return new LiveReservation(
+                reservation, reservation.user(), reservation.seat(), false, UnaryOperator.identity());
     }
 
     public boolean hasId(ReservationId other) {
@@ -89,7 +112,7 @@ public final class LiveReservation {
     }
 
     boolean isCheckedInEarly() {
-        return status == Reservation.Status.CHECKED_IN && checkedInMicros != NO_TIME && checkedInMicros < start;
+        return status() == Reservation.Status.CHECKED_IN && checkedInMicros != NO_TIME && checkedInMicros < start;
     }
 
     /** Returns whether the daily, weekly, monthly and term limits ignore this reservation. */
@@ -98,7 +121,7 @@ public final class LiveReservation {
     }
 
     public Reservation.Status status() {
-        return status;
+        return STATUSES[status];
     }
 
     Party party() {
@@ -116,11 +139,17 @@ public final class LiveReservation {
                 user,
                 seat,
                 slot,
-                status,
+                status(),
                 Micros.toInstant(createdMicros),
                 toOptionalInstant(checkedInMicros),
                 toOptionalInstant(checkInDeadline),
-                details);
+                allDetails());
+    }
+
+    private ReservationDetails allDetails() {
+        return sourceId == null
+                ? details
+                : details.withSource(Optional.of(new ImportSource(sourceId, toOptionalInstant(end))));
     }
 
     private static Optional<Instant> toOptionalInstant(long moment) {
@@ -136,7 +165,7 @@ public final class LiveReservation {
      * awaited.
      */
     long actionNeededSince(long graceMicros) {
-        if (status != Reservation.Status.CONFIRMED) {
+        if (status() != Reservation.Status.CONFIRMED) {
             return 0;
         }
         Optional<Instant> pendingUntil = party().deadline();
@@ -145,19 +174,19 @@ public final class LiveReservation {
 
     /** Returns whether the user has yet to check in or to return from a break. */
     boolean isAwaitingUser() {
-        return status == Reservation.Status.CONFIRMED
-                || status == Reservation.Status.CHECKED_IN && checkInDeadline != NO_TIME;
+        return status() == Reservation.Status.CONFIRMED
+                || status() == Reservation.Status.CHECKED_IN && checkInDeadline != NO_TIME;
     }
 
     /** Returns the reservation's next deadline, in microseconds. */
     long nextDeadline(long graceMicros) {
         if (isUserInside
                 || details.noCheckIn()
-                        && status == Reservation.Status.CONFIRMED
+                        && status() == Reservation.Status.CONFIRMED
                         && party().deadline().isEmpty()) {
             return start;
         }
-        if (status == Reservation.Status.CHECKED_IN) {
+        if (status() == Reservation.Status.CHECKED_IN) {
             return checkInDeadline == NO_TIME ? end : Math.min(checkInDeadline, end);
         }
         long releaseTime = checkInDeadline == NO_TIME ? start + graceMicros : checkInDeadline;
@@ -173,12 +202,12 @@ public final class LiveReservation {
                 .add(end)
                 .add(createdMicros)
                 .add(checkedInMicros);
-        hash.add(status.name());
+        hash.add(status().name());
         // Hash the check-in deadline only if it is set, so that the hash matches that of the oldest release, which
         // lacks this field.
         if (checkInDeadline != NO_TIME) {
             hash.add(checkInDeadline);
         }
-        details.hashInto(hash);
+        allDetails().hashInto(hash);
     }
 }

@@ -2,6 +2,7 @@ package dlsms.core.model.state;
 
 import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
@@ -17,6 +18,8 @@ import java.util.Optional;
  */
 final class LiveReservations {
 
+    private static final int RECENT_DETAILS_MAX = 251;
+
     private final long noShowGraceMicros;
     private final long retentionMicros;
     private final NumberMap<LiveReservation> byId = new NumberMap<>();
@@ -27,10 +30,23 @@ final class LiveReservations {
     private final NumberMap<LiveReservation> awaitingUser = new NumberMap<>();
     private final NumberMap<LiveReservation> earlyCheckInsBySeat = new NumberMap<>();
     private final PartyIndex parties = new PartyIndex();
+    private final ReservationDetails[] recentDetails = new ReservationDetails[RECENT_DETAILS_MAX]; // by hash code
 
     LiveReservations(Policy policy) {
         this.noShowGraceMicros = policy.noShowGrace().toNanos() / 1_000;
         this.retentionMicros = policy.reservationMax().toNanos() / 1_000;
+    }
+
+    /** Returns an equal instance that a recent reservation has, or else the given one. */
+    ReservationDetails share(ReservationDetails details) {
+        if (details.equals(ReservationDetails.DEFAULT)) {
+            return ReservationDetails.DEFAULT;
+        }
+        int index = Math.floorMod(details.hashCode(), RECENT_DETAILS_MAX);
+        if (!details.equals(recentDetails[index])) {
+            recentDetails[index] = details;
+        }
+        return recentDetails[index];
     }
 
     void add(LiveReservation live) {
