@@ -41,6 +41,9 @@ public final class SearchText {
     public static String normalize(String text) {
         // Clean the text first, to handle full-width letters and invisible characters.
         String lowerCase = TypedText.clean(text).toLowerCase(Locale.ROOT);
+        if (lowerCase.chars().allMatch(letter -> letter <= '~')) {
+            return lowerCase;
+        }
         String withoutAccents = COMBINING_MARKS
                 .matcher(Normalizer.normalize(lowerCase, Normalizer.Form.NFKD))
                 .replaceAll("");

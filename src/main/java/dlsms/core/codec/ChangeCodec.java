@@ -12,7 +12,6 @@ import dlsms.core.model.User;
 import dlsms.wire.command.AnyRecord;
 import dlsms.wire.command.Event;
 import dlsms.wire.command.RecordChange;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Locale;
@@ -95,10 +94,11 @@ public final class ChangeCodec {
     }
 
     private static Cause parseCause(String name) {
-        return Arrays.stream(Cause.values())
-                .filter(cause -> cause.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new CorruptDataException("an event in the outbox has the unknown cause " + name));
+        try {
+            return Cause.valueOf(name);
+        } catch (IllegalArgumentException e) {
+            throw new CorruptDataException("an event in the outbox has the unknown cause " + name, e);
+        }
     }
 
     /**

@@ -25,7 +25,8 @@ final class AccountSearch {
 
         static IndexedUser of(User user) {
             String name = SearchText.normalize(user.name());
-            String transliterated = SearchText.normalizeExpandingUmlauts(user.name());
+            String transliterated =
+                    name.equalsIgnoreCase(user.name()) ? name : SearchText.normalizeExpandingUmlauts(user.name());
             return new IndexedUser(
                     user,
                     SearchText.normalize(user.studentId()) + "\n" + name + "\n"

@@ -34,6 +34,7 @@ final class ReservationMatcher {
     private final Map<String, ReservationRow> rowsBySourceId = new HashMap<>();
     private final Set<String> duplicateSourceIds = new HashSet<>(); // a series, or one booking of several rooms
     private final List<StoredReservation> unmatchedReservations = new ArrayList<>();
+    private int firstPending; // an index into entries, so that each batch need not skip all earlier ones
 
     // The fields below are keyed by row number.
     private final Map<Integer, StoredReservation> previousVersions = new HashMap<>();
@@ -282,9 +283,16 @@ final class ReservationMatcher {
 
     /** Returns the rows that have yet to be imported, ordered by start. */
     Stream<ReservationRow> pendingRows() {
-        return entries.stream()
-                .filter(entry -> isUndecided(entry) && !submittedRows.get(entry.row()))
+        while (firstPending < entries.size() && !isPending(entries.get(firstPending))) {
+            firstPending += 1;
+        }
+        return entries.subList(firstPending, entries.size()).stream()
+                .filter(this::isPending)
                 .map(this::withKnownPartySize);
+    }
+
+    private boolean isPending(ReservationRow entry) {
+        return isUndecided(entry) && !submittedRows.get(entry.row());
     }
 
     /** Copies the party size from the replaced reservation if the row sets none of the {@link Extras}. */
