@@ -59,7 +59,7 @@ x-node-environment: &node-environment
   DLSMS_BIND: 0.0.0.0
   # docs/running/install.md lists the services that share a node's networks and can thus reach its peer port.
   DLSMS_PEER_BIND: 0.0.0.0
-  DLSMS_HEAP: ${DLSMS_HEAP:-384m}
+  DLSMS_HEAP: ${DLSMS_HEAP:-}
   DLSMS_LOG_LEVEL: ${DLSMS_LOG_LEVEL:-INFO}
   DLSMS_SAMPLE_DATA: ${DLSMS_SAMPLE_DATA:-false}
   DLSMS_ALLOW_UNAUTHENTICATED: ${DLSMS_ALLOW_UNAUTHENTICATED:-false}

@@ -15,13 +15,57 @@ ask_for_huge_pages() {
   [[ $given == *'[never]'* ]] || jvm_options+=(-XX:+UseTransparentHugePages)
 }
 
+# Sets memory_mib to the memory of the machine, or to the lowest limit of this process's control groups. It is 0 if
+# unknown. Usage: find_memory ROOT, where ROOT is the folder that has proc/ and sys/, and is empty except in tests.
+find_memory() {
+  local root=$1 kib=0 controllers group file limit
+  local files=(memory.max memory/memory.limit_in_bytes)
+  IFS=' ' read -r _ kib _ 2>/dev/null <"$root/proc/meminfo" || true
+  memory_mib=$((kib / 1024))
+  [[ -r $root/proc/self/cgroup ]] || return 0
+  while IFS=: read -r _ controllers group; do
+    while [[ $group == /?* && ${controllers:-memory} == memory ]]; do
+      files+=("$group/memory.max" "memory$group/memory.limit_in_bytes")
+      group=${group%/*}
+    done
+  done <"$root/proc/self/cgroup"
+  for file in "${files[@]}"; do
+    # Without a limit, the file contains "max" or a huge number.
+    if read -r limit 2>/dev/null <"$root/sys/fs/cgroup/$file" && [[ $limit =~ ^[0-9]{1,15}$ ]]; then
+      limit=$((limit >> 20))
+      memory_mib=$((memory_mib == 0 || limit < memory_mib ? limit : memory_mib))
+    fi
+  done
+}
+
+# Sets heap to the maximum size for a process that holds the whole state. The default of two fifths leaves room for
+# RocksDB, nginx and the trial restore of a backup. Only what the state needs is used. Usage: choose_heap ROOT
+choose_heap() {
+  find_memory "$1"
+  local mib=$((memory_mib * 2 / 5))
+  heap=${DLSMS_HEAP:-$((mib < 256 ? 256 : mib > 4096 ? 4096 : mib))m}
+}
+
+# Sets heap_mib from heap, or to 0 if that is not a size, which the JVM will then report.
+convert_heap() {
+  heap_mib=0
+  [[ $heap =~ ^([0-9]{1,15})([kKmMgG]?)$ ]] || return 0
+  local number=$((10#${BASH_REMATCH[1]}))
+  case ${BASH_REMATCH[2]} in
+    [gG]) heap_mib=$((number << 10)) ;;
+    [mM]) heap_mib=$number ;;
+    [kK]) heap_mib=$((number >> 10)) ;;
+    *) heap_mib=$((number >> 20)) ;;
+  esac
+}
+
 # Adds the options of a garbage collector. All collectors share one AOT cache. Usage: choose_collector NAME
 choose_collector() {
   case $1 in
     serial)
       # Several nodes may share two cores, and this collector needs no threads or memory for concurrent work.
-      # The young generation is fixed at 40 MB; the old generation grows as needed.
-      jvm_options+=(-XX:+UseSerialGC -Xmn40m)
+      # The young generation is fixed at 40 MB, or less in a small heap; the old generation grows as needed.
+      jvm_options+=(-XX:+UseSerialGC "-Xmn$((heap_mib > 0 && heap_mib < 120 ? 20 : 40))m")
       ;;
     g1)
       jvm_options+=(
@@ -51,12 +95,13 @@ set_jvm_options() {
   local archive=$3/dlsms.aot collector=serial
   case $1 in
     node | recover) # both apply the log to the whole state
-      heap=${DLSMS_HEAP:-256m}
+      choose_heap ""
       collector=${DLSMS_COLLECTOR:-serial}
       ask_for_huge_pages
       ;;
     training) heap=256m ;;
-    backup | restore | verify) ;;
+    restore | verify) choose_heap "" ;;
+    backup) ;;
     *)
       # Most commands finish before the C2 compiler would help. Using only C1 saves a third of the CPU time.
       archive=$3/tool.aot
@@ -68,6 +113,7 @@ set_jvm_options() {
   if [[ -f $archive ]]; then
     jvm_options+=("-XX:AOTCache=$archive")
   fi
+  convert_heap
   choose_collector "$collector"
   jvm_options+=(
     # Saves a tenth of the heap. The AOT cache requires this option.
@@ -75,6 +121,8 @@ set_jvm_options() {
     "-Xmx$heap" -Xms48m
     # An object that survives one collection is usually long-lived, so promote it instead of copying it again.
     -XX:MaxTenuringThreshold=1
+    # A full collection leaves no garbage behind, so that it measures the live data.
+    -XX:MarkSweepDeadRatio=0
     # Initial allocation buffer per thread. By default, each of the many startup threads would get 0.6 MB.
     -XX:TLABSize=64k
     # Limits inlining. Otherwise C2 recompiles the long call chains of Netty and gRPC for each of their methods, and

@@ -153,6 +153,20 @@ groups:
         annotations:
           summary: "{{ $labels.node }}'s disk is full or sick"
           runbook: docs/runbook.md#a-disk-is-full
+      - alert: HeapFillsUp
+        expr: dlsms_heap_live_bytes / dlsms_heap_capacity_bytes > 0.6
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }}'s heap is {{ $value | humanizePercentage }} full"
+          runbook: docs/runbook.md#heap-full
+      - alert: HeapFull
+        expr: dlsms_heap_live_bytes / dlsms_heap_capacity_bytes > 0.9
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.node }}'s heap is full, so new reservations are refused"
+          runbook: docs/runbook.md#heap-full
       - alert: DiskFillsUp
         expr: dlsms_disk_free_bytes < 2 * 1024 * 1024 * 1024
         for: 5m

@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -147,7 +148,7 @@ final class RequestBodies {
     }
 
     /** A body that is being received. */
-    private static final class BodyReader {
+    private final class BodyReader {
 
         private static final int CHUNK_BYTES = 64 << 10;
 
@@ -157,7 +158,9 @@ final class RequestBodies {
         private final boolean isUpload;
         private final boolean isCompressed;
         private final int bytesMax;
+        private final LongFunction<Optional<Failure.HeapFull>> heapCheck;
         private final Deque<Buffer> chunks = new ArrayDeque<>();
+        private final long announcedSize;
         private long size;
         private volatile boolean isRefused;
 
@@ -165,13 +168,15 @@ final class RequestBodies {
             this.context = context;
             this.eventLoop = eventLoop;
             this.permit = permit;
+            this.announcedSize = contentLength(context.request());
             this.isUpload = isUpload;
+            this.heapCheck = isUpload ? calls.heapGuard().beginUpload() : _ -> Optional.empty();
             this.isCompressed = GZIP_ENCODINGS.contains(encoding(context.request()));
             this.bytesMax = isUpload ? UPLOAD_BYTES_MAX : HttpPort.REQUEST_BYTES_MAX;
         }
 
         void begin() {
-            if (contentLength(context.request()) > bytesMax) {
+            if (announcedSize > bytesMax) {
                 refuseAsTooLarge();
                 return;
             }
@@ -195,8 +200,9 @@ final class RequestBodies {
                 refuseAsTooLarge();
             } else {
                 permit.exceededByteLimit()
-                        .ifPresent(limit ->
-                                refuse(() -> Responses.sendProblem(context, Problem.of(Failure.Busy.of(limit)))));
+                        .<Failure>map(Failure.Busy::of)
+                        .or(() -> heapCheck.apply(Math.max(size, announcedSize)))
+                        .ifPresent(failure -> refuse(() -> Responses.sendProblem(context, Problem.of(failure))));
             }
         }
 

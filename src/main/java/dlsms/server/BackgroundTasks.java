@@ -45,7 +45,6 @@ final class BackgroundTasks {
                 new StateComparison(gateway, replica.links()::reports, replica.divergenceFuture())::compareStates,
                 levelRaiser::raiseIfPossible,
                 new TimeZones(gateway)::renewIfDue,
-                new HeapGrowthLimiter()::collectIfDue,
                 new ScreenMonitor(gateway)::checkScreens,
                 new ErasureRepeater(gateway, config.dataDir())::repeatErasures));
         checks.addAll(CapacityMetrics.register(registry, gateway));

@@ -41,6 +41,9 @@ public final class DoctorSetup {
         var checks = new ArrayList<HealthCheck>();
         checks.add(HealthCheck.local(CheckTopic.NODES, () -> checkTokenSecrets(tokenKeys.mismatchedNodes())));
         checks.add(HealthCheck.local(CheckTopic.DISK, () -> checkDisk(gateway, config.dataDir())));
+        checks.add(HealthCheck.local(
+                CheckTopic.MEMORY,
+                () -> List.of(NodeFindings.heap(gateway.heapGuard().localUsage()))));
         checks.add(HealthCheck.local(CheckTopic.CLOCKS, () -> checkClock(gateway)));
         checks.add(HealthCheck.local(
                 CheckTopic.CERTIFICATES,

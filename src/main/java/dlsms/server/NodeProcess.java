@@ -18,10 +18,13 @@ public final class NodeProcess {
     /** The timeout for a graceful shutdown. When it expires the process halts, which doesn't endanger durable data. */
     static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
+    private static final String HEAP_ERROR_PREFIX = "Java heap space";
+
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
 
     private static final NodeProcess INSTANCE = new NodeProcess();
 
+    private final HeapExhaustion heapExhaustion = new HeapExhaustion();
     private volatile Optional<Server> server = Optional.empty();
     private volatile int exitCode = ExitCode.OK.number();
 
@@ -36,6 +39,7 @@ public final class NodeProcess {
         Thread mainThread = Thread.currentThread();
         Thread.setDefaultUncaughtExceptionHandler((thread, error) ->
                 handleUncaught(thread, error, thread == mainThread || error instanceof OutOfMemoryError));
+        INSTANCE.heapExhaustion.startWatching();
     }
 
     // An OutOfMemoryError can kill any thread, including those needed for a clean shutdown. The process would then stay
@@ -44,6 +48,7 @@ public final class NodeProcess {
         try {
             LOG.error("event=thread-failed thread={} fatal={}", thread.getName(), isFatal, error);
         } finally {
+            haltIfHeapIsExhausted(error);
             if (isFatal) {
                 Runtime.getRuntime().halt(ExitCode.UNEXPECTED.number());
             }
@@ -59,9 +64,21 @@ public final class NodeProcess {
         try {
             start(config).stopped().join();
         } catch (RuntimeException | Error e) {
+            haltIfHeapIsExhausted(e);
             throw FailureExplainer.explain(e);
         }
         return ExitCode.OK;
+    }
+
+    /** The JVM throws the same error when it lacks threads or native memory, for which a larger heap doesn't help. */
+    private static void haltIfHeapIsExhausted(Throwable error) {
+        for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+            if (cause instanceof OutOfMemoryError
+                    && cause.getMessage() instanceof String text
+                    && text.startsWith(HEAP_ERROR_PREFIX)) {
+                INSTANCE.heapExhaustion.halt();
+            }
+        }
     }
 
     /**
@@ -73,6 +90,7 @@ public final class NodeProcess {
         config.externalServices().outgoingProxy().ifPresent(OutgoingProxy::install);
         var newServer = new Server(config);
         INSTANCE.server = Optional.of(newServer);
+        INSTANCE.heapExhaustion.onStateLoaded();
         Optional<Readiness.NotReadyReason> unmetCondition = newServer.awaitReady();
         if (!newServer.stopped().isDone()) {
             System.out.println(newServer.readyLine() + formatUnmetCondition(unmetCondition));

@@ -3,6 +3,7 @@ package dlsms.server;
 import dlsms.core.storage.Outbox;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksSnapshots;
+import dlsms.engine.node.HeapUsage;
 import dlsms.engine.node.Node;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.transport.IoLoop;
@@ -21,9 +22,12 @@ import dlsms.server.folder.NodeStorage;
 import dlsms.server.metrics.NodeMetrics;
 import dlsms.server.metrics.StateTimeCheck;
 import dlsms.server.metrics.TimedLogStore;
+import dlsms.service.HeapGuard;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +46,7 @@ final class Replica {
     private final PeerLinks links;
     private final Node node;
     private final MemberAddressUpdater addressUpdater;
+    private final HeapGuard heapGuard;
     private final CompletableFuture<Void> divergenceFuture = new CompletableFuture<>();
     private final CompletableFuture<?> stopFuture;
 
@@ -64,6 +69,7 @@ final class Replica {
                 Tuning.nodeSettings(config, database.disk(), membersAtStart),
                 store.createNodePorts(links, io, log -> new TimedLogStore(log, metrics.logWriteTimer()))));
         addressUpdater = new MemberAddressUpdater(config, node, links);
+        heapGuard = new HeapGuard(config.id().value(), new HeapMonitor(), this::peerHeaps);
         stopFuture = CompletableFuture.anyOf(
                 node.stopped(),
                 watchForClusterMismatch(database),
@@ -92,15 +98,28 @@ final class Replica {
         metrics.register(store.machine().presenceTracker());
         metrics.register(node);
         metrics.register(diskSpace);
+        metrics.registerHeap(node::heapUsage);
         metrics.register(timeCheck);
         List<Runnable> checks = List.of(
                 diskSpace::checkFreeSpace,
+                () -> node.reportHeapUsage(heapGuard.localUsage()),
+                heapGuard::refresh,
                 new MembershipLogger(node)::logIfChanged,
                 timeCheck::compareWithClock,
                 addressUpdater::recordMovedMember,
                 new MembersFile(config, node, store.database()::clusterId)::writeIfChanged,
                 new TokenKeyCheck(config.id().value(), tokenKeys)::compareSecrets);
         closeables.register(new PeriodicChecks(checks)).start();
+    }
+
+    private Map<String, HeapUsage> peerHeaps() {
+        var heaps = new TreeMap<String, HeapUsage>();
+        links.reports().forEach((peer, report) -> heaps.put(peer, report.heap()));
+        return heaps;
+    }
+
+    HeapGuard heapGuard() {
+        return heapGuard;
     }
 
     /** Opens the peer port and returns its address. Returns empty if the cluster has never had more than one node. */

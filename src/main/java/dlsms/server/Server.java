@@ -80,7 +80,7 @@ public final class Server implements AutoCloseable {
 
             replica = new Replica(config, store, io, tokens.fingerprints(), metrics, closeables);
             tls.ifPresent(each -> each.setMembershipSource(replica::members));
-            var gateway = closeables.register(new Gateway(replica.node(), store.machine()));
+            var gateway = closeables.register(new Gateway(replica.node(), store.machine(), replica.heapGuard()));
             openedGateway = Optional.of(gateway);
             var passwords = closeables.register(new Passwords(Tuning.PASSWORD_THREADS));
             var tasks = new BackgroundTasks(config, gateway, passwords, closeables);

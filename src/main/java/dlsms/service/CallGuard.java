@@ -89,6 +89,10 @@ public final class CallGuard {
         }
     }
 
+    public HeapGuard heapGuard() {
+        return gateway.heapGuard();
+    }
+
     /**
      * Returns a failure if the node is too busy for another call. Call this before any other check, so that refusing a
      * call stays cheap.

@@ -1,6 +1,7 @@
 package dlsms.service;
 
 import dlsms.core.model.Outcome;
+import dlsms.engine.node.HeapUsage;
 import dlsms.integration.auth.AccountProblem;
 import dlsms.net.gate.Limit;
 import java.util.OptionalLong;
@@ -87,6 +88,13 @@ public sealed interface Failure {
             this(limit, DEFAULT_RETRY_MILLIS);
         }
     }
+
+    /**
+     * A member has too little memory for the request.
+     *
+     * @param usage how full its heap would be
+     */
+    record HeapFull(String node, HeapUsage usage) implements Failure {}
 
     /** Too many passwords are waiting to be checked. */
     Failure PASSWORD_QUEUE_FULL = new Busy("passwordsWaitingMax");

@@ -50,10 +50,16 @@ public final class Gateway implements AutoCloseable {
     private final LibraryMachine machine;
     private final IoThread io;
     private final Readiness readiness;
+    private final HeapGuard heapGuard;
     private final CurrentTranslations translations = new CurrentTranslations();
     private final ExecutorService blockingExecutor = Executors.newVirtualThreadPerTaskExecutor();
 
     public Gateway(Node node, LibraryMachine machine) {
+        this(node, machine, HeapGuard.withoutLimit());
+    }
+
+    public Gateway(Node node, LibraryMachine machine, HeapGuard heapGuard) {
+        this.heapGuard = heapGuard;
         this.node = node;
         this.machine = machine;
         this.io = node.io();
@@ -84,13 +90,32 @@ public final class Gateway implements AutoCloseable {
                         Inputs.text(TextRule.REASON, reason),
                         reason.isEmpty() ? Optional.empty() : checkLevel(Behaviour.CHANGE_REASONS),
                         checkLevel(command.requiredLevel()))
-                .then(valid -> {
-                    String inputHash = has(Behaviour.DEDUPLICATION_BY_INPUT_HASH) ? call.inputHash() : "";
-                    byte[] bytes = CommandCodec.encode(new Request(
-                            call.requestId(), call.actor(), command.restrictToLevel(machine.level()), inputHash));
-                    boolean repeatable = !call.requestId().isEmpty();
-                    return submitAttempt(new Attempt<>(bytes, mapper, repeatable, false, call.deadline(node.clock())));
-                });
+                .then(valid -> heapGuard
+                        .check(command)
+                        .map(refusal -> checkAcceptsOffer(call, command, refusal)
+                                .thenCompose(offered -> offered.then(_ -> submit(call, command, mapper))))
+                        .orElseGet(() -> submit(call, command, mapper)));
+    }
+
+    /** An offer can be accepted despite a full heap, because its deadline would cost the waitlist position. */
+    private CompletableFuture<Result<Boolean>> checkAcceptsOffer(Call call, LibraryCommand command, Failure refusal) {
+        if (!(command instanceof LibraryCommand.Reserve reserve)) {
+            return CompletableFuture.completedFuture(Result.failed(refusal));
+        }
+        return read(
+                        call,
+                        state -> state.offersOf(reserve.seat()).stream()
+                                .anyMatch(entry -> entry.user().equals(reserve.user())))
+                .thenApply(result -> result.flatMap(isOffered -> isOffered ? result : Result.failed(refusal)));
+    }
+
+    private <R> CompletableFuture<Result<R>> submit(
+            Call call, LibraryCommand command, Function<CommandAnswer, R> mapper) {
+        String inputHash = has(Behaviour.DEDUPLICATION_BY_INPUT_HASH) ? call.inputHash() : "";
+        byte[] bytes = CommandCodec.encode(
+                new Request(call.requestId(), call.actor(), command.restrictToLevel(machine.level()), inputHash));
+        boolean repeatable = !call.requestId().isEmpty();
+        return submitAttempt(new Attempt<>(bytes, mapper, repeatable, false, call.deadline(node.clock())));
     }
 
     /**
@@ -237,6 +262,10 @@ public final class Gateway implements AutoCloseable {
     /** Returns the index of the last log entry that this node has applied. */
     public long appliedIndex() {
         return machine.appliedIndex();
+    }
+
+    public HeapGuard heapGuard() {
+        return heapGuard;
     }
 
     public Readiness readiness() {

@@ -68,6 +68,7 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
             case Failure.Busy(String limit, long retryMillis) ->
                 new Problem(
                         Kind.EXHAUSTED, "BUSY", "Busy: " + limit + " is reached", Map.of("limit", limit), retryMillis);
+            case Failure.HeapFull full -> heapFull(full);
             case Failure.Unavailable(Failure.Reason reason, String why) ->
                 of(Kind.UNAVAILABLE, reason.name(), messageFor(reason) + ": " + why);
             case Failure.NoMajority(Voters voters, boolean mayBeApplied) -> noMajority(voters, mayBeApplied);
@@ -122,6 +123,14 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
             case PERMISSION -> Kind.PERMISSION;
             case EXHAUSTED -> Kind.EXHAUSTED;
         };
+    }
+
+    private static Problem heapFull(Failure.HeapFull full) {
+        String setting = full.usage().recommendedSetting();
+        String text = "Node " + full.node() + " has too little memory for this: restart it with DLSMS_HEAP=" + setting
+                + " or more";
+        return of(Kind.EXHAUSTED, "BUSY", text)
+                .withDetails(Map.of("limit", "DLSMS_HEAP", "node", full.node(), "setting", setting));
     }
 
     private static Problem invalid(Failure.Invalid invalid) {

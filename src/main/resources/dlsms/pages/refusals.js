@@ -33,6 +33,7 @@ const limitKeySuffixes = {
   testNotificationsMax: 'tests',
   'disk-reserve': 'fault',
   clocksApartMax: 'fault',
+  DLSMS_HEAP: 'memory',
   unknownGuestsMax: 'guests',
   guestsMax: 'guests',
   wishesMax: 'wishes',

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Runs a node with half of the default heap. A node whose heap is full exits. */
+/** Runs a node with a small heap. */
 @Tier.All
 class SmallHeapIT {
 

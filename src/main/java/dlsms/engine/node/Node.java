@@ -30,6 +30,7 @@ public final class Node implements AutoCloseable {
     private final NodeSettings settings;
     private final NodePorts ports;
     private final NodeLoop loop;
+    private volatile HeapUsage heapUsage = HeapUsage.UNKNOWN;
     private final Watchdog watchdog;
     private final Thread thread;
     private final CompletableFuture<Void> termination = new CompletableFuture<>();
@@ -192,7 +193,16 @@ public final class Node implements AutoCloseable {
 
     /** Returns this node's state report for its peers. */
     public StateReport stateReport() {
-        return ports.machine().report();
+        return ports.machine().report().with(heapUsage);
+    }
+
+    /** Sets what this node tells its peers about its heap. */
+    public void reportHeapUsage(HeapUsage usage) {
+        heapUsage = usage;
+    }
+
+    public HeapUsage heapUsage() {
+        return heapUsage;
     }
 
     /** Receives a peer's state report. */

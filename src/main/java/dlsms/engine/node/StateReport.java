@@ -14,12 +14,20 @@ import java.util.TreeMap;
  *     compared
  */
 public record StateReport(
-        int levelKnown, int level, long appliedIndex, long upgradeHold, SortedMap<Long, Long> hashes) {
+        int levelKnown, int level, long appliedIndex, long upgradeHold, SortedMap<Long, Long> hashes, HeapUsage heap) {
 
     /** The empty report, used for a node that reports nothing. */
     public static final StateReport NONE = new StateReport(0, 0, 0, 0, new TreeMap<>());
 
     public StateReport {
         hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
+    }
+
+    public StateReport(int levelKnown, int level, long appliedIndex, long upgradeHold, SortedMap<Long, Long> hashes) {
+        this(levelKnown, level, appliedIndex, upgradeHold, hashes, HeapUsage.UNKNOWN);
+    }
+
+    StateReport with(HeapUsage usage) {
+        return new StateReport(levelKnown, level, appliedIndex, upgradeHold, hashes, usage);
     }
 }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dlsms.engine.node.Answer;
 import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.node.HeapUsage;
 import dlsms.engine.node.Peers;
 import dlsms.engine.node.ProposalOutcome;
 import dlsms.engine.raft.LogEntry;
@@ -267,7 +268,9 @@ final class WireMessages {
                 .setLevelKnown(report.levelKnown())
                 .setLevel(report.level())
                 .setAppliedIndex(report.appliedIndex())
-                .setUpgradeHold(report.upgradeHold());
+                .setUpgradeHold(report.upgradeHold())
+                .setHeapLiveBytes(report.heap().liveBytes())
+                .setHeapCapacityBytes(report.heap().capacityBytes());
         report.hashes()
                 .forEach((index, hash) ->
                         wire.addHashes(EventsHash.newBuilder().setIndex(index).setHash(hash)));
@@ -278,7 +281,12 @@ final class WireMessages {
         SortedMap<Long, Long> hashes = new TreeMap<>();
         wire.getHashesList().forEach(each -> hashes.put(each.getIndex(), each.getHash()));
         return new dlsms.engine.node.StateReport(
-                wire.getLevelKnown(), wire.getLevel(), wire.getAppliedIndex(), wire.getUpgradeHold(), hashes);
+                wire.getLevelKnown(),
+                wire.getLevel(),
+                wire.getAppliedIndex(),
+                wire.getUpgradeHold(),
+                hashes,
+                new HeapUsage(wire.getHeapLiveBytes(), wire.getHeapCapacityBytes()));
     }
 
     private static EntryKind convertKind(LogEntry.Kind kind) {

@@ -4,6 +4,7 @@ package dlsms.feature.doctor;
 public enum CheckTopic {
     NODES("runbook.md#one-or-two-nodes-are-down"),
     DISK("runbook.md#disk-full"),
+    MEMORY("runbook.md#heap-full"),
     CLOCKS("runbook.md#clock-skew"),
     CERTIFICATES("runbook.md#certificate-expiry"),
     KEYS("runbook.md#key-expiry"),

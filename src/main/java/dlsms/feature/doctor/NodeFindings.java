@@ -1,5 +1,6 @@
 package dlsms.feature.doctor;
 
+import dlsms.engine.node.HeapUsage;
 import dlsms.engine.node.NodeView;
 import dlsms.integration.projection.ProjectionStatus;
 import java.nio.file.Path;
@@ -42,6 +43,20 @@ public final class NodeFindings {
         return freeBytes < FREE_BYTES_MIN
                 ? CheckTopic.DISK.problem("Only " + (freeBytes >> 20) + " MiB are free. Free up space.")
                 : CheckTopic.DISK.ok(freeBytes / GIBIBYTE + " GiB are free.");
+    }
+
+    public static Finding heap(HeapUsage heap) {
+        String advice = ": " + (heap.liveBytes() >> 20) + " of " + (heap.capacityBytes() >> 20)
+                + " MiB are in use. Restart the node with DLSMS_HEAP=" + heap.recommendedSetting() + " or more.";
+        if (heap.exceeds(HeapUsage.Threshold.FULL)) {
+            return CheckTopic.MEMORY.problem("The heap is full, so new reservations and accounts are refused" + advice);
+        }
+        if (heap.exceeds(HeapUsage.Threshold.NO_IMPORTS)) {
+            return CheckTopic.MEMORY.problem("The heap is nearly full, so large imports are refused" + advice);
+        }
+        return heap.exceeds(HeapUsage.Threshold.WARNING)
+                ? CheckTopic.MEMORY.warning("The heap is filling up" + advice)
+                : CheckTopic.MEMORY.ok("The heap has enough room.");
     }
 
     public static Finding clock(NodeView.ClockView clock, long stateAheadMillis) {

@@ -18,7 +18,8 @@ public enum ExitCode {
     NODE_TOO_OLD(13),
     STATE_DIFFERS(14),
     NO_MAJORITY(15),
-    LEFT_BEHIND(16);
+    LEFT_BEHIND(16),
+    HEAP_TOO_SMALL(17);
 
     private final int number;
 

@@ -2,6 +2,7 @@ package dlsms.server.metrics;
 
 import dlsms.core.statemachine.PresenceTracker;
 import dlsms.core.storage.Outbox;
+import dlsms.engine.node.HeapUsage;
 import dlsms.engine.node.Node;
 import dlsms.engine.node.NodeCounters;
 import dlsms.engine.node.NodeCounters.Maintenance;
@@ -23,6 +24,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** A node's Prometheus metrics; see {@link MetricDescriptions}. */
@@ -147,6 +149,12 @@ public final class NodeMetrics implements AutoCloseable {
 
     public void register(DiskSpace space) {
         Gauge.builder("dlsms.disk.free.bytes", space, DiskSpace::usableBytes).register(registry);
+    }
+
+    public void registerHeap(Supplier<HeapUsage> heap) {
+        Gauge.builder("dlsms.heap.live.bytes", () -> heap.get().liveBytes()).register(registry);
+        Gauge.builder("dlsms.heap.capacity.bytes", () -> heap.get().capacityBytes())
+                .register(registry);
     }
 
     public void register(StateTimeCheck time) {

@@ -6,6 +6,7 @@ import dlsms.net.gate.Gate;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
 import dlsms.service.CallTimeouts;
+import dlsms.service.HeapGuard;
 import dlsms.service.Problem;
 import dlsms.service.Result;
 import dlsms.service.Sessions;
@@ -210,6 +211,10 @@ public final class DirectCalls {
             throw e;
         }
         return call;
+    }
+
+    public HeapGuard heapGuard() {
+        return guard.heapGuard();
     }
 
     private static Optional<Duration> timeoutFor(MethodRule.Time time) {

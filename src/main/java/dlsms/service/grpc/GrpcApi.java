@@ -54,7 +54,7 @@ public final class GrpcApi implements AutoCloseable {
             BindableService probeService) {
         this.callGuard = callGuard;
         this.gate = gate;
-        streamLimiter = new StreamLimiter(gate, METHOD_RULES);
+        streamLimiter = new StreamLimiter(gate, METHOD_RULES, gateway.heapGuard());
         var callInterceptor = new CallInterceptor(callGuard, gateway, METHOD_RULES);
         var ageLimiter = new StreamAgeLimiter(METHOD_RULES, CallTimeouts.STREAM_AGE_MAX, streamLimiter.timer());
         directServices = services.stream()

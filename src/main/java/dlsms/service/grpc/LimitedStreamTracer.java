@@ -11,12 +11,14 @@ import io.grpc.Status;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
 
 /** Counts one stream of the public port against the limits. Called from several threads. */
 final class LimitedStreamTracer extends ServerStreamTracer {
 
     private final StreamInfo info;
     private final Permit permit;
+    private final LongFunction<Optional<Failure.HeapFull>> heapCheck;
     private final MethodRule.Time timeLimit;
     private final Optional<Deadline> deadline;
     private final ScheduledExecutorService timer;
@@ -29,7 +31,12 @@ final class LimitedStreamTracer extends ServerStreamTracer {
      *     time limit
      */
     LimitedStreamTracer(
-            StreamInfo info, MethodRule.Time timeLimit, Optional<Deadline> deadline, ScheduledExecutorService timer) {
+            StreamInfo info,
+            MethodRule.Time timeLimit,
+            Optional<Deadline> deadline,
+            ScheduledExecutorService timer,
+            LongFunction<Optional<Failure.HeapFull>> heapCheck) {
+        this.heapCheck = heapCheck;
         this.info = info;
         this.permit = info.admission().permit();
         this.timeLimit = timeLimit;
@@ -76,10 +83,14 @@ final class LimitedStreamTracer extends ServerStreamTracer {
     // Throws if a size limit is exceeded. gRPC's deframer then ends the call, as it does for its own size limit.
     private void checkSize(long bytes) {
         if (timeLimit == MethodRule.Time.UPLOAD) {
-            permit.exceededByteLimit().ifPresent(limit -> {
-                permit.release(); // at once, so that competing uploads are not refused too
-                throw GrpcErrors.of(Failure.Busy.of(limit));
-            });
+            // Parsing the message holds the file twice.
+            permit.exceededByteLimit()
+                    .<Failure>map(Failure.Busy::of)
+                    .or(() -> heapCheck.apply(2 * bytes))
+                    .ifPresent(failure -> {
+                        permit.release(); // at once, so that competing uploads are not refused too
+                        throw GrpcErrors.of(failure);
+                    });
         } else if (bytes > GrpcLimits.REQUEST_BYTES_MAX) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription("gRPC message exceeds maximum size " + GrpcLimits.REQUEST_BYTES_MAX + ": " + bytes)

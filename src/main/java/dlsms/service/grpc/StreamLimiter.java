@@ -4,6 +4,7 @@ import dlsms.net.gate.Gate;
 import dlsms.net.gate.Permits;
 import dlsms.service.CallOrigin;
 import dlsms.service.CallTimeouts;
+import dlsms.service.HeapGuard;
 import dlsms.service.methods.MethodRule;
 import dlsms.service.methods.MethodRules;
 import dlsms.threads.Threads;
@@ -31,10 +32,12 @@ final class StreamLimiter extends ServerStreamTracer.Factory implements AutoClos
     private static final Pattern TIMEOUT_PATTERN = Pattern.compile("[0-9]{1,8}[HMSmun]");
 
     private final Gate gate;
+    private final HeapGuard heapGuard;
     private final MethodRules methodRules;
     private final ScheduledExecutorService timer;
 
-    StreamLimiter(Gate gate, MethodRules methodRules) {
+    StreamLimiter(Gate gate, MethodRules methodRules, HeapGuard heapGuard) {
+        this.heapGuard = heapGuard;
         this.gate = gate;
         this.methodRules = methodRules;
         var executor =
@@ -60,7 +63,8 @@ final class StreamLimiter extends ServerStreamTracer.Factory implements AutoClos
             // Drop the header, or gRPC would end the stream without an error. CallInterceptor reports the error.
             headers.discardAll(TIMEOUT_KEY);
         }
-        return new LimitedStreamTracer(new StreamInfo(admission, hasInvalidTimeout), method.time(), deadline, timer);
+        return new LimitedStreamTracer(
+                new StreamInfo(admission, hasInvalidTimeout), method.time(), deadline, timer, heapGuard.beginUpload());
     }
 
     static Permits.Kind permitKind(MethodRule method) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.net.gate.Gate;
 import dlsms.net.gate.TrustedProxies;
 import dlsms.service.CallTimeouts;
+import dlsms.service.HeapGuard;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Metadata;
@@ -21,7 +22,7 @@ class StreamLimiterTest {
     private static final String RESERVE = "library.ReservationService/CreateReservation";
 
     private final Gate gate = new Gate(TrustedProxies.parse(TrustedProxies.NONE), Long.MAX_VALUE);
-    private final StreamLimiter watch = new StreamLimiter(gate, GrpcApi.METHOD_RULES);
+    private final StreamLimiter watch = new StreamLimiter(gate, GrpcApi.METHOD_RULES, HeapGuard.withoutLimit());
 
     @AfterEach
     void stop() {

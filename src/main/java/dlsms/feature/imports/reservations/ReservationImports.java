@@ -50,6 +50,9 @@ public final class ReservationImports {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReservationImports.class);
 
+    /** What an open reservation needs, with its indexes and its id in the other system. Past ones are on disk. */
+    private static final int HEAP_BYTES_PER_RESERVATION = 250;
+
     private final Gateway gateway;
     private final ImportQueue queue;
 
@@ -109,6 +112,14 @@ public final class ReservationImports {
     private ImportReport importFile(ImportJob job, SheetFile.Table table, boolean validateOnly, Options options) {
         ReservationData data = job.read(ReservationData::of);
         Preview preview = preview(job, table, data, gateway.now(), options);
+        long added = preview.rows()
+                .pendingRows()
+                .filter(row -> row.status().isOpen())
+                .count();
+        long removed = preview.withdrawn().stream()
+                .filter(old -> old.status().isOpen())
+                .count();
+        job.requireRoomFor(added - removed, HEAP_BYTES_PER_RESERVATION);
         if (validateOnly || !preview.report().isValid()) {
             return preview.report();
         }

@@ -40,6 +40,9 @@ public final class ImportJob {
     /** The number of rows in one log entry, and in one read. The limit keeps imports from delaying reservations. */
     public static final int BATCH_ROWS = 500;
 
+    /** Reading a file needs its bytes in one piece, and its cells. */
+    private static final long FILE_COPIES = 2;
+
     private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
     private final Gateway gateway;
@@ -49,6 +52,7 @@ public final class ImportJob {
     private SkippedRows skippedRows;
     private Upload upload;
     private long lastIndex;
+    private volatile Optional<Failure.HeapFull> heapRefusal = Optional.empty();
     private volatile ImportProgress progress = ImportProgress.WAITING;
 
     ImportJob(Gateway gateway, Call call, Upload upload) {
@@ -94,7 +98,7 @@ public final class ImportJob {
         } catch (Stopped e) {
             result = Result.failed(e.failure);
         } catch (CancellationException e) {
-            return result;
+            result = heapRefusal.map(Result::<T>failed).orElse(result);
         } finally {
             releaseFile();
             skippedRows = new SkippedRows(false); // the queue remembers finished jobs
@@ -143,6 +147,23 @@ public final class ImportJob {
         progress = progress.withStep(step, rowsDone, rowsTotal);
     }
 
+    /** Returns whether the job must be cancelled to protect this node's heap. If so, that becomes its failure. */
+    synchronized boolean isOutOfMemory(long furtherBytes) {
+        if (heapRefusal.isEmpty() && !isSmall) {
+            heapRefusal = gateway.heapGuard().checkRoomForWork(furtherBytes);
+        }
+        return heapRefusal.isPresent();
+    }
+
+    /** Ends the job unless every member has the memory for this many new records. */
+    public void requireRoomFor(long records, int bytesPerRecord) {
+        if (!isSmall && records > 0) {
+            gateway.heapGuard().checkRoomForRecords(records * bytesPerRecord).ifPresent(refusal -> {
+                throw new Stopped(refusal);
+            });
+        }
+    }
+
     public static void checkCancelled() {
         if (Thread.currentThread().isInterrupted()) {
             throw new CancellationException();
@@ -155,6 +176,9 @@ public final class ImportJob {
      */
     public SheetFile readFile(BiFunction<byte[], Optional<Charset>, SheetFile> reader) {
         reportProgress(ImportProgress.Step.READING, 0, 0);
+        if (isOutOfMemory(FILE_COPIES * upload.file().size())) {
+            throw new CancellationException();
+        }
         byte[] bytes = upload.file().toByteArray();
         if (!skippedRows.isSkippingAllowed()) {
             releaseFile();

@@ -231,7 +231,10 @@ public final class ImportQueue {
         return result.completeAsync(() -> run(job, work), task -> {
             Thread thread = Threads.named("import").start(task);
             runWhen(
-                    () -> isCancelled.getAsBoolean() || gateway.isClosed() || System.nanoTime() - endNanos > 0,
+                    () -> isCancelled.getAsBoolean()
+                            || gateway.isClosed()
+                            || System.nanoTime() - endNanos > 0
+                            || job.isOutOfMemory(0),
                     result,
                     thread::interrupt);
         });
@@ -243,6 +246,9 @@ public final class ImportQueue {
         } finally {
             synchronized (this) {
                 activeJobs.remove(job);
+            }
+            if (!job.isSmall()) {
+                gateway.heapGuard().onWorkEnded();
             }
         }
     }

@@ -19,6 +19,9 @@ import java.util.stream.IntStream;
 /** The import of one table of people or seats: first its preview, then its writes. Not thread-safe. */
 public final class TableImport<W, R extends StateRecord> {
 
+    /** What a new account or seat needs, with its indexes. */
+    private static final int HEAP_BYTES_PER_RECORD = 700;
+
     private final ImportJob job;
     private final ImportTable<W, R> table;
     private final SheetFile.Table file;
@@ -57,6 +60,8 @@ public final class TableImport<W, R extends StateRecord> {
         CellReader cells = rows.cells();
         if (count > recordsMax) {
             cells.reportProblem("there would be " + count + ", and " + recordsMax + " is the limit");
+        } else {
+            job.requireRoomFor(addedCount, HEAP_BYTES_PER_RECORD);
         }
         if (job.skippedRows().canSkipMore()) {
             table.allOrNothingReason(file, existing).ifPresent(cells::reportProblem);

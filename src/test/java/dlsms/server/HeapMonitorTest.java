@@ -2,23 +2,42 @@ package dlsms.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.engine.node.HeapUsage;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-class HeapGrowthLimiterTest {
+class HeapMonitorTest {
 
     private static final long MIB = 1 << 20;
 
     @Test
     void largeHeapIsGarbageCollectedOnlyAfterItHasDoubled() {
-        var growth = new HeapGrowthLimiter();
+        var growth = new HeapMonitor();
 
-        assertThat(growth.isDue(10 * MIB, 57 * MIB)).isFalse();
-        assertThat(growth.isDue(10 * MIB, 74 * MIB)).isTrue();
-        assertThat(growth.isDue(300 * MIB, 599 * MIB)).isFalse();
-        assertThat(growth.isDue(300 * MIB, 600 * MIB)).isTrue();
+        assertThat(growth.hasDoubled(10 * MIB, 57 * MIB)).isFalse();
+        assertThat(growth.hasDoubled(10 * MIB, 74 * MIB)).isTrue();
+        assertThat(growth.hasDoubled(300 * MIB, 599 * MIB)).isFalse();
+        assertThat(growth.hasDoubled(300 * MIB, 600 * MIB)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10, 59, 3600, false",
+        "10, 61, 0, true",
+        "70, 79, 60, false",
+        "70, 81, 0, true",
+        "70, 70, 601, true",
+        "95, 100, 29, false",
+        "95, 95, 31, true"
+    })
+    void measuresMoreOftenAsTheHeapFills(long live, long used, int ageSeconds, boolean isOutdated) {
+        assertThat(HeapMonitor.isOutdated(new HeapUsage(live, 100), used, Duration.ofSeconds(ageSeconds)))
+                .isEqualTo(isOutdated);
     }
 
     @Test
@@ -47,7 +66,7 @@ class HeapGrowthLimiterTest {
         private Garbage() {}
 
         public static void main(String[] arguments) {
-            var growth = new HeapGrowthLimiter();
+            var growth = new HeapMonitor();
             long largest = 0;
             for (int round = 0; round < 20; round++) {
                 var kept = new ArrayList<byte[]>();
@@ -56,7 +75,7 @@ class HeapGrowthLimiterTest {
                 }
                 largest = Math.max(largest, Runtime.getRuntime().totalMemory());
                 kept.clear();
-                growth.collectIfDue();
+                growth.usage();
             }
             System.out.println(largest);
         }

@@ -1,0 +1,140 @@
+package dlsms.service;
+
+import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.command.DrawCommand;
+import dlsms.core.model.command.ImportLoans;
+import dlsms.core.model.command.ImportReservations;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.engine.node.HeapUsage;
+import dlsms.engine.node.HeapUsage.Threshold;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Refuses new data while any member's heap has no room for it. Every node holds the whole state, and must apply what is
+ * committed, so the check comes before the proposal. Thread-safe.
+ */
+public final class HeapGuard {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HeapGuard.class);
+
+    /** The forms that add a person or a few seats upload a table below this size, including its encoding. */
+    private static final int SMALL_UPLOAD_BYTES = 128 << 10;
+
+    private final String self;
+    private final LocalHeap localHeap;
+    private final Supplier<Map<String, HeapUsage>> peerHeaps;
+    private volatile HeapUsage refreshedUsage = HeapUsage.UNKNOWN;
+    private volatile Optional<Failure> growthRefusal = Optional.empty();
+
+    /** This node's heap. */
+    public interface LocalHeap {
+
+        /** Returns a recent measurement, which may include objects that have become garbage since. */
+        HeapUsage usage();
+
+        /** Returns an exact measurement, for which the node may pause. */
+        default HeapUsage measure() {
+            return usage();
+        }
+    }
+
+    /** @param peerHeaps the latest reports of the other nodes that are running, by name */
+    public HeapGuard(String self, LocalHeap localHeap, Supplier<Map<String, HeapUsage>> peerHeaps) {
+        this.self = self;
+        this.localHeap = localHeap;
+        this.peerHeaps = peerHeaps;
+    }
+
+    public static HeapGuard withoutLimit() {
+        return new HeapGuard("", () -> HeapUsage.UNKNOWN, Map::of);
+    }
+
+    public HeapUsage localUsage() {
+        return localHeap.usage();
+    }
+
+    /** Decides whether {@link #check} refuses. Called periodically, so that a proposal needs no measurement. */
+    public synchronized void refresh() {
+        refreshedUsage = localHeap.usage();
+        Optional<Failure.HeapFull> fullest = findFullest(refreshedUsage, 0, Threshold.FULL);
+        if (fullest.isPresent() && growthRefusal.isEmpty()) {
+            HeapUsage usage = fullest.get().usage();
+            LOG.warn(
+                    "event=heap-full member={} live={} capacity={}",
+                    fullest.get().node(),
+                    usage.liveBytes(),
+                    usage.capacityBytes());
+        } else if (fullest.isEmpty() && growthRefusal.isPresent()) {
+            LOG.info("event=heap-has-room");
+        }
+        growthRefusal = fullest.map(Failure.class::cast);
+    }
+
+    Optional<Failure> check(LibraryCommand command) {
+        Optional<Failure> refusal = growthRefusal;
+        return refusal.isPresent() && addsRecords(command) ? refusal : Optional.empty();
+    }
+
+    /** Refuses an import that would add this much to the state of every member. */
+    public Optional<Failure.HeapFull> checkRoomForRecords(long bytes) {
+        return findFullest(confirmedUsage(bytes, Threshold.NO_IMPORTS), bytes, Threshold.NO_IMPORTS);
+    }
+
+    /** Refuses work on a file that needs this much more memory on this node only. */
+    public Optional<Failure.HeapFull> checkRoomForWork(long bytes) {
+        return checkLocalRoom(confirmedUsage(bytes, Threshold.NO_IMPORTS), bytes);
+    }
+
+    /** Returns the check for the size of an upload that begins now. Neither call blocks. */
+    public LongFunction<Optional<Failure.HeapFull>> beginUpload() {
+        HeapUsage before = refreshedUsage;
+        return bytes -> bytes <= SMALL_UPLOAD_BYTES ? Optional.empty() : checkLocalRoom(before, bytes);
+    }
+
+    private Optional<Failure.HeapFull> checkLocalRoom(HeapUsage own, long addedBytes) {
+        return Optional.of(own.plus(addedBytes))
+                .filter(usage -> usage.exceeds(Threshold.NO_IMPORTS))
+                .map(usage -> new Failure.HeapFull(self, usage));
+    }
+
+    /** Ends the warnings and refusals that were caused only by the memory of work that has now ended. */
+    public void onWorkEnded() {
+        confirmedUsage(0, Threshold.WARNING);
+        refresh();
+    }
+
+    private HeapUsage confirmedUsage(long addedBytes, Threshold threshold) {
+        HeapUsage recent = localHeap.usage();
+        return recent.plus(addedBytes).exceeds(threshold) ? localHeap.measure() : recent;
+    }
+
+    private Optional<Failure.HeapFull> findFullest(HeapUsage own, long addedBytes, Threshold threshold) {
+        var members = new TreeMap<>(peerHeaps.get());
+        members.put(self, own);
+        return members.entrySet().stream()
+                .map(member ->
+                        new Failure.HeapFull(member.getKey(), member.getValue().plus(addedBytes)))
+                .filter(member -> member.usage().exceeds(threshold))
+                .min(Comparator.comparingLong(member -> member.usage().capacityBytes()));
+    }
+
+    /** A first university sign-in adds an account too, but only the rules can tell it from a later one. */
+    private static boolean addsRecords(LibraryCommand command) {
+        return switch (command) {
+            case LibraryCommand.Reserve _, LibraryCommand.ReserveSeveral _, LibraryCommand.ReserveAny _ -> true;
+            case LibraryCommand.SitDown _, LibraryCommand.JoinWaitlist _, DrawCommand.EnterDraw _ -> true;
+            case LibraryCommand.Register _, LibraryCommand.ImportUsers _ -> true;
+            case LibraryCommand.AddSeat _, LibraryCommand.ImportSeats _, ImportReservations _ -> true;
+            case LoanCommand.AddLoanPlaces _, LoanCommand.Lend _, ImportLoans _, AllocationCommand.Apply _ -> true;
+            default -> false;
+        };
+    }
+}

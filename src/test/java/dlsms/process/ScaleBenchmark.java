@@ -1,0 +1,194 @@
+package dlsms.process;
+
+import static dlsms.process.LargeLibrary.assertImported;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.tier.Tier;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Times common operations on one node, at the usual size and at ten times that, for docs/contributing/benchmarks.md.
+ * Run it with {@code bin/build && bin/test ScaleBenchmark} on an idle machine.
+ */
+@Tier.All
+class ScaleBenchmark {
+
+    private static final String BRANCH = "/v1/branches/Library0";
+    private static final int REPETITIONS = 9;
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(10);
+
+    private final LocalDate today = LocalDate.now(ZoneOffset.UTC);
+    private final LocalDate drawnDay = today.plusDays(4);
+    private LargeLibrary staff;
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10})
+    @Timeout(3_600)
+    void measure(int scale, @TempDir Path folder) {
+        try (var cluster = RealCluster.start("ScaleBenchmark", 1, List.of())) {
+            RealNode node = cluster.node(0);
+            staff = new LargeLibrary(node, cluster.operatorToken());
+            fill(scale);
+            System.out.println("scale " + scale + ", in ms: first, median, longest wait of another reader");
+            node.terminate();
+            System.out.println("start: "
+                    + millis(() -> {
+                        node.launch();
+                        node.awaitReady();
+                    }));
+            printHeap(node);
+            measureStudents();
+            measureStaff(scale);
+            measureDraw(scale);
+            measure(
+                    "backup",
+                    1,
+                    _ -> assertThat(Tool.run(
+                                            "bin/dlsms",
+                                            staff.command(
+                                                    "backup",
+                                                    folder.resolve("backup").toString()))
+                                    .exitCode())
+                            .isZero());
+        }
+    }
+
+    private void fill(int scale) {
+        int seats = 2_000 * scale;
+        int accounts = 9_999 * scale;
+        int rows = 24_000 * scale;
+        assertImported(staff.importSeats(seats));
+        assertImported(staff.importAccounts(0, accounts));
+        assertImported(staff.importHistory(rows, seats, accounts));
+        assertImported(staff.importReservations(0, rows, seats, accounts));
+        assertImported(staff.importReservations(rows, rows, seats, accounts));
+    }
+
+    private static void printHeap(RealNode node) {
+        String histogram = Tool.run(
+                        System.getProperty("java.home") + "/bin/jcmd",
+                        List.of(Long.toString(node.pid()), "GC.class_histogram"))
+                .output()
+                .strip();
+        long bytes = Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
+        System.out.println("live heap: " + (bytes >> 20) + " MiB");
+    }
+
+    private void measureStudents() {
+        String token = staff.call(
+                        "POST /v1/users:register", "{'student_id':'S1','name':'Ann','password':'password123'}")
+                .get("token")
+                .getAsString();
+        var student = new LargeLibrary(staff.node(), token);
+        measure(
+                "reservation",
+                REPETITIONS,
+                i -> student.call(
+                        "POST /v1/reservations", "{'seat_id':%d,%s}".formatted(i + 1, afternoon(today.plusDays(2)))));
+        measure(
+                "any free seat",
+                REPETITIONS,
+                _ -> student.call(
+                        "POST /v1/reservations:any",
+                        "{'preferences':[{'branch':'Library0'}],%s}".formatted(afternoon(today.plusDays(3)))));
+        measure("overview", REPETITIONS, _ -> student.call("GET /v1/users/me/overview", ""));
+    }
+
+    private void measureStaff(int scale) {
+        measure("Today", REPETITIONS, _ -> readDay(today.plusDays(2)));
+        measure("search", REPETITIONS, i -> staff.call("GET /v1/users?query=Number" + (9_000 * scale + i), ""));
+        measure(
+                "year's report",
+                3,
+                _ -> staff.call(
+                        "GET " + BRANCH + "/report?first_day=" + today.minusDays(365) + "&last_day=" + today, ""));
+    }
+
+    private void readDay(LocalDate day) {
+        String route = "GET %s/reservations?over=true&start_time=%sT00:00:00Z&end_time=%sT00:00:00Z&page_token="
+                .formatted(BRANCH, day, day.plusDays(1));
+        String token = "";
+        do {
+            var page = staff.call(route + URLEncoder.encode(token, StandardCharsets.UTF_8), "");
+            token = page.has("next_page_token") ? page.get("next_page_token").getAsString() : "";
+        } while (!token.isEmpty());
+    }
+
+    /** Three users enter for each seat of one area per unit of scale. The changes afterwards meet the waiting losers. */
+    private void measureDraw(int scale) {
+        String rules = "{'daily_draw':true,'ahead_days_max':1,'seats_at_a_time_max':1,'away_minutes':%d}";
+        staff.call("POST /v1/bookingRules:set", rules.formatted(5));
+        IntStream.range(0, 600 * scale)
+                .forEach(i -> staff.call(
+                        "POST /v1/drawEntries",
+                        "{'user':'%d','preferences':[{'branch':'Library0','area':'Room%d'}],%s}"
+                                .formatted(i + 1, i % scale, afternoon(drawnDay))));
+        measure("daily draw", 1, _ -> {
+            staff.call(
+                    "POST /v1/bookingRules:set",
+                    "{'first_day':'%s','last_day':'%1$s','ahead_days_max':30}".formatted(drawnDay));
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInterval(PROBE_INTERVAL)
+                    .until(() -> staff.call("GET " + BRANCH + "/draws/" + drawnDay, "")
+                            .toString()
+                            .contains("DONE"));
+        });
+        measure("saving rules", 3, i -> staff.call("POST /v1/bookingRules:set", rules.formatted(10 + i)));
+        measure(
+                "adding a holiday",
+                3,
+                i -> staff.call(
+                        "POST /v1/openingHours:setSpecialDays",
+                        "{'special_days':[{'date':'%s'}]}".formatted(today.plusDays(100 + i))));
+    }
+
+    /** Another caller keeps reading one seat. Its longest wait includes the main loop's turns and GC pauses. */
+    private void measure(String name, int repetitions, IntConsumer operation) {
+        Runnable read = () -> staff.call("GET /v1/seats/1", "");
+        read.run();
+        var isOver = new AtomicBoolean();
+        var longestWait = CompletableFuture.supplyAsync(
+                () -> {
+                    long longest = 0;
+                    while (!isOver.get()) {
+                        longest = Math.max(longest, millis(read));
+                        LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
+                    }
+                    return longest;
+                },
+                Thread::startVirtualThread);
+        List<Long> times = IntStream.range(0, repetitions)
+                .mapToObj(i -> millis(() -> operation.accept(i)))
+                .toList();
+        isOver.set(true);
+        System.out.printf(
+                "%s: %d, %d, %d%n",
+                name, times.getFirst(), times.stream().sorted().toList().get(repetitions / 2), longestWait.join());
+    }
+
+    private static long millis(Runnable work) {
+        long start = System.nanoTime();
+        work.run();
+        return Duration.ofNanos(System.nanoTime() - start).toMillis();
+    }
+
+    private static String afternoon(LocalDate day) {
+        return "'start_time':'%sT13:00:00Z','end_time':'%1$sT17:00:00Z'".formatted(day);
+    }
+}
