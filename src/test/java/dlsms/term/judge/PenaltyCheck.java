@@ -11,6 +11,7 @@ import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ final class PenaltyCheck {
 
     /** The check-in deadline that the page last showed for each open reservation. */
     private final Map<ReservationId, Instant> deadlines = new HashMap<>();
+
+    /** The deadline that the page showed after a move, which keeps that of the old seat. */
+    private final Map<ReservationId, Instant> inheritedDeadlines = new HashMap<>();
 
     PenaltyCheck(Observations seen) {
         this.observations = seen;
@@ -63,6 +67,9 @@ final class PenaltyCheck {
                             .orElse(after.slot()
                                     .start()
                                     .plus(observations.state.policy().noShowGrace())));
+            if (change.cause() == Cause.MOVED) {
+                inheritedDeadlines.putIfAbsent(after.id(), deadlines.get(after.id()));
+            }
         } else if (!after.status().isOpen()
                 && deadlines.remove(after.id()) instanceof Instant deadline
                 && (change.cause() == Cause.NO_SHOW || change.cause() == Cause.STAYED_AWAY)
@@ -76,7 +83,7 @@ final class PenaltyCheck {
     }
 
     private Instant regularDeadline(Reservation reservation) {
-        return observations
+        Instant ofNewReservation = observations
                 .settings(reservation)
                 .positiveValue(BookingRule.CHECK_IN_LATE_MINUTES)
                 .map(minutes -> reservation.usableFrom().plus(Duration.ofMinutes(minutes)))
@@ -84,6 +91,8 @@ final class PenaltyCheck {
                         .slot()
                         .start()
                         .plus(observations.state.policy().noShowGrace()));
+        return Collections.min(
+                List.of(ofNewReservation, inheritedDeadlines.getOrDefault(reservation.id(), Instant.MAX)));
     }
 
     private void checkCancellation(Step step, Reservation open) {

@@ -44,11 +44,28 @@ final class RefusalCheck {
     void check(LibraryCommand command, Outcome outcome) {
         if (outcome instanceof Outcome.Rejected why) {
             for (Quota quota : Quota.ALL) {
-                if (quota.refusal == why.refusal()) {
+                if (quota.refusal == why.refusal() && !isMoveBeyond(quota, command)) {
                     requestOf(command).ifPresent(request -> check(quota, request));
                 }
             }
         }
+    }
+
+    /** Accepting an offer may move the rest of a longer reservation to that seat, and under its quota. */
+    private boolean isMoveBeyond(Quota quota, LibraryCommand command) {
+        if (!(command instanceof LibraryCommand.Reserve asked)
+                || observations.state.offersOf(asked.seat()).stream()
+                        .noneMatch(entry -> entry.user().equals(asked.user()))) {
+            return false;
+        }
+        return observations.state.reservationsOf(asked.user()).stream()
+                .filter(own -> own.status().isOpen() && own.slot().overlaps(asked.slot()))
+                .map(own -> new Request(
+                        own, asked.seat(), own.slot().union(asked.slot()).from(observations.now())))
+                .anyMatch(move -> windows(
+                                quota, move, asked.seat(), move.slots().getFirst())
+                        .stream()
+                        .anyMatch(window -> observations.usage.exceeds(window, usesWith(move, window), true)));
     }
 
     private Optional<Request> requestOf(LibraryCommand command) {
