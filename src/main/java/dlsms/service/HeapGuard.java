@@ -1,11 +1,19 @@
 package dlsms.service;
 
+import dlsms.core.model.command.AccountCommand;
 import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.ImportLoans;
 import dlsms.core.model.command.ImportReservations;
+import dlsms.core.model.command.LendingCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.PartyCommand;
+import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.command.PrivacyCommand;
 import dlsms.engine.node.HeapUsage;
 import dlsms.engine.node.HeapUsage.Threshold;
 import java.util.Comparator;
@@ -134,7 +142,22 @@ public final class HeapGuard {
             case LibraryCommand.Register _, LibraryCommand.ImportUsers _ -> true;
             case LibraryCommand.AddSeat _, LibraryCommand.ImportSeats _, ImportReservations _ -> true;
             case LoanCommand.AddLoanPlaces _, LoanCommand.Lend _, ImportLoans _, AllocationCommand.Apply _ -> true;
-            default -> false;
+            case LibraryCommand.CheckIn _, LibraryCommand.Cancel _, LibraryCommand.StepAway _, LibraryCommand.End _ ->
+                false;
+            case LibraryCommand.ChangeEnd _, LibraryCommand.Move _, LibraryCommand.Undo _, LibraryCommand.Tick _ ->
+                false;
+            case LibraryCommand.ReportProblem _, LibraryCommand.EndSeatReport _ -> false;
+            case LibraryCommand.LeaveWaitlist _, LibraryCommand.Notify _, LibraryCommand.Operation _ -> false;
+            case LibraryCommand.ChangeSeat _, LibraryCommand.ChangePlace _, LibraryCommand.SetPicture _ -> false;
+            case LibraryCommand.SetBookingRules _, LibraryCommand.SetOpeningHours _ -> false;
+            case LibraryCommand.RenewTimeZone _, LibraryCommand.SetTexts _ -> false;
+            case LibraryCommand.LinkPerson _, LibraryCommand.ChangeUser _, LibraryCommand.EraseUser _ -> false;
+            case LibraryCommand.SetPassword _, LibraryCommand.SetCode _, LibraryCommand.SignOut _ -> false;
+            case LibraryCommand.InitializeCluster _, LibraryCommand.RaiseLevel _ -> false;
+            case LibraryCommand.SetRetention _, LibraryCommand.DropHistory _, LibraryCommand.SetTimeBack _ -> false;
+            case LibraryCommand.MessageSettingsCommand _ -> false;
+            case DrawCommand _, LendingCommand _, PresenceCommand _, PartyCommand _, MessagingCommand _ -> false;
+            case AccountCommand _, CredentialCommand _, PrivacyCommand _, NameRetentionCommand _ -> false;
         };
     }
 }

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Fills a real node through the JSON API. Seats and accounts are counted from 0; an area has 200 seats, and a branch 2,000. */
+/** Fills a real node through the JSON API. An area has 200 seats, and a branch 2,000. */
 record LargeLibrary(RealNode node, String token) {
 
     private static final HttpClient HTTP =

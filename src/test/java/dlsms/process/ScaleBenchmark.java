@@ -130,7 +130,7 @@ class ScaleBenchmark {
         } while (!token.isEmpty());
     }
 
-    /** Three users enter for each seat of one area per unit of scale. The changes afterwards meet the waiting losers. */
+    /** Three users enter for each seat of one area per unit of scale. The losers then wait. */
     private void measureDraw(int scale) {
         String rules = "{'daily_draw':true,'ahead_days_max':1,'seats_at_a_time_max':1,'away_minutes':%d}";
         staff.call("POST /v1/bookingRules:set", rules.formatted(5));

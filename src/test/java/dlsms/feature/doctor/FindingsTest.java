@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.value.MessageChannel;
+import dlsms.engine.node.HeapUsage;
 import dlsms.engine.node.NodeView;
 import dlsms.integration.language.Translations;
 import dlsms.integration.projection.ProjectionState;
@@ -108,10 +109,24 @@ class FindingsTest {
         assertThat(check.run().join()).singleElement().asString().contains("PROBLEM", "no such device");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "59, OK, enough room",
+        "61, WARNING, DLSMS_HEAP=256m",
+        "86, PROBLEM, large imports",
+        "91, PROBLEM, new reservations"
+    })
+    void heapIsReportedBeforeItIsFull(long liveMib, Finding.Severity severity, String text) {
+        Finding finding = NodeFindings.heap(new HeapUsage(liveMib << 20, 100 << 20));
+
+        assertThat(finding.severity()).isEqualTo(severity);
+        assertThat(finding.text()).contains(text);
+    }
+
     @Test
     void findingOfALaterReleaseIsKept() {
         var later = dlsms.wire.v1.Diagnosis.newBuilder();
-        later.addFindingsBuilder().setTopic("memory").setSeverity("problem").setText("Low.");
+        later.addFindingsBuilder().setTopic("fans").setSeverity("problem").setText("Low.");
         assertThat(DoctorProtos.decode(later.build().toByteArray())).containsExactly(CheckTopic.NODES.problem("Low."));
     }
 
