@@ -30,7 +30,9 @@ final class HeapExhaustion {
     private final byte[] message = "dlsms: the heap is exhausted. No data is lost. Raise DLSMS_HEAP and start again.\n"
             .getBytes(StandardCharsets.UTF_8);
 
-    private volatile ExitCode exitCode = ExitCode.HEAP_TOO_SMALL;
+    // Only systemd gets the code that prevents a restart. Scripts rely on code 1 for a full heap.
+    private volatile ExitCode exitCode =
+            System.getenv("NOTIFY_SOCKET") == null ? ExitCode.UNEXPECTED : ExitCode.HEAP_TOO_SMALL;
 
     /** Notes that the state fits into the heap, so that a restart is worth trying. */
     void onStateLoaded() {

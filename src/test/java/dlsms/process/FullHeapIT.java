@@ -96,7 +96,7 @@ class FullHeapIT {
         assertThat(node.terminate()).isZero();
         Files.writeString(javaOptions, "-XX:TieredStopAtLevel=1 -Xms16m -Xmx16m -Xmn2m");
         node.launch();
-        assertThat(node.awaitExit()).isEqualTo(ExitCode.HEAP_TOO_SMALL.number());
+        assertThat(node.awaitExit()).isEqualTo(ExitCode.UNEXPECTED.number());
         assertThat(node.tailOfLog(20)).contains("Raise DLSMS_HEAP");
 
         Files.writeString(javaOptions, "-XX:TieredStopAtLevel=1 -Xmx256m");

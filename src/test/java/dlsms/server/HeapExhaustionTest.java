@@ -4,16 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.engine.node.HeapUsage.Threshold;
 import dlsms.process.Tool;
+import dlsms.server.exit.ExitCode;
 import dlsms.tier.Tier;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 @Tier.All
 class HeapExhaustionTest {
 
     @Test
-    void processThatOnlyCollectsExitsWithAMessage() {
+    void serviceThatOnlyCollectsWhileStartingExitsWithAMessage() {
         Tool.Result result = Tool.run(
                 System.getProperty("java.home") + "/bin/java",
                 List.of(
@@ -22,10 +24,11 @@ class HeapExhaustionTest {
                         "-Xmn8m",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Stalled.class.getName()));
+                        Stalled.class.getName()),
+                Map.of("NOTIFY_SOCKET", "unused"));
 
         assertThat(result.output()).contains("Raise DLSMS_HEAP").doesNotContain("OutOfMemoryError");
-        assertThat(result.exitCode()).isOne();
+        assertThat(result.exitCode()).isEqualTo(ExitCode.HEAP_TOO_SMALL.number());
     }
 
     /** Fills the old generation, and then does nothing but collect. */
@@ -35,7 +38,7 @@ class HeapExhaustionTest {
 
         public static void main(String[] arguments) {
             var exhaustion = new HeapExhaustion();
-            exhaustion.onStateLoaded();
+
             exhaustion.startWatching();
             var kept = new ArrayList<byte[][]>();
             while (true) {
