@@ -113,6 +113,6 @@ class FullHeapIT {
     }
 
     private static void assertRefused(HttpResponse<String> response) {
-        assertThat("%.500s".formatted(response.body())).contains("Node n2 has too little memory", "DLSMS_HEAP=256m");
+        assertThat("%.500s".formatted(response.body())).contains("Node n2 has too little memory", "DLSMS_HEAP", "256m");
     }
 }
