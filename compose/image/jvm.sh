@@ -109,7 +109,7 @@ set_jvm_options() {
       ;;
   esac
   # The AOT cache holds linked classes and method profiles from a training run, and cuts a node's startup time to a
-  # third. The JVM ignores it if the jars have changed.
+  # third. Replace it together with the jars, or the JVM may keep running the old classes.
   if [[ -f $archive ]]; then
     jvm_options+=("-XX:AOTCache=$archive")
   fi
