@@ -59,6 +59,9 @@ final class Attendance {
     /** Returns to a stay that the student had abandoned, because it now has another seat. */
     void resume(Reservation stay) {
         earliestArrivals.remove(stay.stayId(), Instant.MAX);
+        if (isSameStay(attended, stay) && stay.status() == Reservation.Status.CONFIRMED) {
+            awayUntil = Collections.min(List.of(awayUntil, stay.slot().start())); // it may now start earlier
+        }
     }
 
     /** Gets up from the old seat of a stay that staff have moved. */
