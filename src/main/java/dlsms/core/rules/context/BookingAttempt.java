@@ -6,6 +6,7 @@ import dlsms.core.model.BookingRules;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LiveReservation;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.ReservationId;
@@ -96,15 +97,15 @@ public record BookingAttempt(
     }
 
     /**
-     * Runs a check of slots or lengths. The rest of a period for which the user waits passes if the whole period does,
-     * because the user doesn't choose when a seat becomes free.
+     * Runs a slot or length check. A request for the remainder of a waitlist entry's period passes if the whole period
+     * would, because the user doesn't choose when a seat becomes free.
      */
     public Optional<Outcome.Rejected> checkAsRequested(Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
         Optional<Outcome.Rejected> refusal = check.apply(asRequested());
         return refusal.isPresent() && asAwaited().map(check).anyMatch(Optional::isEmpty) ? Optional.empty() : refusal;
     }
 
-    /** Returns an attempt for each period on the user's waitlist of which the request is the remainder. */
+    /** Returns an attempt for the whole period of each waitlist entry whose remainder is being requested. */
     private Stream<BookingAttempt> asAwaited() {
         if (!context.has(Behaviour.REMAINDER_OF_AWAITED_PERIOD)
                 || request.replaced().isPresent()
@@ -113,11 +114,17 @@ public record BookingAttempt(
         }
         return context.state().waitlistOf(user()).stream()
                 .filter(entry -> entry.isForPlaceOf(seat))
-                .flatMap(entry -> entry.requestedPeriod().stream())
+                .flatMap(entry -> awaitedPeriod(entry).stream())
                 .filter(period ->
                         period.contains(slot().start()) && period.end().equals(slot().end()))
                 .map(period -> new BookingAttempt(
                         context, seat, request.withSlot(period), rules, calendar, otherReservations));
+    }
+
+    /** Ignores any time long before the user joined, so that a backdated entry can't evade the minimum length. */
+    private Optional<Slot> awaitedPeriod(WaitlistEntry entry) {
+        Instant earliestStart = entry.created().minus(context.state().policy().noShowGrace());
+        return entry.requestedPeriod().map(period -> entry.isDisplaced() ? period : period.from(earliestStart));
     }
 
     /**

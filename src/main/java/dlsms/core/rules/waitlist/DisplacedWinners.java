@@ -12,9 +12,11 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.WaitlistId;
+import dlsms.core.rules.context.BookingPath;
 import dlsms.core.rules.context.Interruptions;
 import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.SeatRequest;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
  */
 public final class DisplacedWinners {
 
-    /** The features without which another seat may be useless. Requiring others would let losers overtake. */
+    /** A replacement must have these features. Requiring more would give the other free seats to the losers. */
     private static final List<String> ESSENTIAL_FEATURES =
             List.of(SeatFeature.ACCESSIBLE.fieldName(), SeatFeature.GROUP_ROOM.fieldName());
 
@@ -74,7 +76,7 @@ public final class DisplacedWinners {
         LibraryState state = context.state();
         Seat seat = context.seatOf(reservation);
         LocalDate day = OpeningPeriods.lastOpeningDay(context.calendar(seat), reservation.slot());
-        // The result remains if staff turn the draw off, but names another day after a change of the time zone.
+        // Both checks are needed: staff may have turned the draw off, or changed the time zone, since it ran.
         if (state.draws().result(seat.branch(), day).entryCount() == 0
                 && state.draws().drawTime(Scope.of(seat), day).isEmpty()) {
             return List.of();
@@ -96,8 +98,19 @@ public final class DisplacedWinners {
                 "",
                 Optional.of(requirements),
                 WaitlistEntry.Kind.DISPLACED);
-        return WaitlistRules.checkRequestedPeriod(context, entry, lost).isPresent()
-                ? List.of()
-                : new WaitlistRules(state.policy()).add(context, entry).events();
+        // If the lost part alone breaks a rule for lengths, the user waits for the whole period, as the losers do.
+        return Stream.of(lost, reservation.staySlot())
+                .filter(period -> mayWait(context, entry, period))
+                .findFirst()
+                .map(period -> new WaitlistRules(state.policy())
+                        .add(context, entry.withPeriod(period))
+                        .events())
+                .orElse(List.of());
+    }
+
+    private static boolean mayWait(RuleContext context, WaitlistEntry entry, Slot period) {
+        var request = new SeatRequest(BookingPath.WAIT, entry.user(), context.remainingSlot(period));
+        return WaitlistRules.checkRequest(context, entry, request.withRequestedSlot(period))
+                .isEmpty();
     }
 }

@@ -128,11 +128,14 @@ public final class WaitlistRules {
 
     /** Refuses an entry for a time at which the user could never reserve a seat. */
     public static Optional<Outcome> checkRequestedPeriod(RuleContext context, WaitlistEntry entry, Slot span) {
+        return checkRequest(context, entry, new SeatRequest(BookingPath.WAIT, entry.user(), span));
+    }
+
+    static Optional<Outcome> checkRequest(RuleContext context, WaitlistEntry entry, SeatRequest request) {
         List<Optional<Outcome.Rejected>> refusals = context.state()
                 .seatIndex()
                 .firstOfEachArea(SpanOffers.seatNumbers(context.state(), entry))
-                .map(seat -> Eligibility.checkAll(
-                        context.asUser(entry.user()), seat, new SeatRequest(BookingPath.WAIT, entry.user(), span)))
+                .map(seat -> Eligibility.checkAll(context.asUser(entry.user()), seat, request))
                 .toList();
         if (refusals.isEmpty()) {
             return Optional.of(Refusal.BRANCH_UNKNOWN.rejected());

@@ -161,6 +161,19 @@ class StandingOfferTest {
         accepted(ann.reserves(DESK, campus.from("10:20", "14:00")));
     }
 
+    @ParameterizedTest
+    @CsvSource({"07:50, 08:50, true", "07:30, 08:30, false"})
+    void entryCanBeBackdatedNoFurtherThanAReservation(String start, String end, boolean isAllowed) {
+        campus.sets("{minutes_min: 60}");
+
+        ann.waitsFor(DESK, campus.from(start, end));
+
+        assertThat(ben.reserves(OTHER_DESK, campus.from(start, end)) instanceof Outcome.Reserved)
+                .isEqualTo(isAllowed);
+        assertThat(ann.reserves(DESK, campus.from("08:00", end)) instanceof Outcome.Reserved)
+                .isEqualTo(isAllowed);
+    }
+
     @Test
     void userWhoWaitsForABranchIsNotOfferedAGroupRoom() {
         campus.changes(DESK, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 4));
