@@ -44,7 +44,8 @@ final class RefusalCheck {
     void check(LibraryCommand command, Outcome outcome) {
         if (outcome instanceof Outcome.Rejected why) {
             for (Quota quota : Quota.ALL) {
-                if (quota.refusal == why.refusal() && !isMoveBeyond(quota, command)) {
+                if (quota.refusal == why.refusal()
+                        && !observations.excuses(Exemption.MOVE_EXCEEDS_QUOTA, isMoveBeyond(quota, command))) {
                     requestOf(command).ifPresent(request -> check(quota, request));
                 }
             }

@@ -177,7 +177,7 @@ final class TimelinessCheck {
                                 .draws()
                                 .dueTime(entry.area(), entry.day())
                                 .isAfter(observations.now()));
-        return isDrawnNow
+        return observations.excuses(Exemption.DRAW_DUE, isDrawnNow)
                 || observations.excuses(Exemption.CUT_BY_CLOSURE, wasCut && LENGTHS_AND_SLOTS.contains(why))
                 || criteria.preferences().stream()
                         .map(each -> new LibraryCommand.JoinWaitlist(
