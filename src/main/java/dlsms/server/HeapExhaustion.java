@@ -22,7 +22,7 @@ final class HeapExhaustion {
     private static final Duration WINDOW = Duration.ofSeconds(5);
     private static final int COLLECTING_PERCENT_MAX = 90;
 
-    /** Fewer collections may be one that was slow because the machine paused. */
+    /** Prevents an exit after one slow collection, which a paused virtual machine can cause. */
     private static final int COLLECTIONS_MIN = 3;
 
     // Prepared in advance, because the logger would need memory.

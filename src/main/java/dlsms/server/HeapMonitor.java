@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the live data in the heap, and keeps the heap's size proportional to it. Both need full collections, which
- * the serial collector by itself makes only at the maximum size. Thread-safe.
+ * Measures the live data in the heap, and keeps the heap's size proportional to it. Both need explicit full
+ * collections, because the serial collector runs one only when the heap is at its maximum. Thread-safe.
  */
 final class HeapMonitor implements HeapGuard.LocalHeap {
 
@@ -23,7 +23,7 @@ final class HeapMonitor implements HeapGuard.LocalHeap {
     /** The estimate of the live data until the first full GC has measured it. Typical of a small, busy node. */
     private static final long INITIAL_LIVE_BYTES = 40L << 20;
 
-    /** How often a node measures again while it refuses work, to notice that data has gone. */
+    /** How often a node that refuses work checks whether memory has been freed. */
     private static final Duration REFUSAL_RECHECK_INTERVAL = Duration.ofSeconds(30);
 
     private static final Duration WARNING_RECHECK_INTERVAL = Duration.ofMinutes(10);
@@ -36,7 +36,7 @@ final class HeapMonitor implements HeapGuard.LocalHeap {
 
     private long lastMeasurementNanos = System.nanoTime();
 
-    /** Returns the latest measurement, after a new one if that is due. */
+    /** Returns the latest measurement, or takes a new one if it is outdated. */
     @Override
     public synchronized HeapUsage usage() {
         HeapUsage measured = lastMeasurement();
@@ -75,7 +75,7 @@ final class HeapMonitor implements HeapGuard.LocalHeap {
         return usedBytes - liveBytes >= Math.max(growthBytesMin, liveBytes);
     }
 
-    /** Returns whether a threshold may have been crossed. The less room is left, the smaller the steps. */
+    /** Returns whether a threshold may have been crossed. A fuller heap is measured more often. */
     static boolean isOutdated(HeapUsage measured, long usedBytes, Duration age) {
         long room = measured.capacityBytes() - measured.liveBytes();
         boolean mayHaveGrown =

@@ -102,8 +102,7 @@ final class Replica {
         metrics.register(timeCheck);
         List<Runnable> checks = List.of(
                 diskSpace::checkFreeSpace,
-                () -> node.reportHeapUsage(heapGuard.localUsage()),
-                heapGuard::refresh,
+                () -> node.reportHeapUsage(heapGuard.refresh()),
                 new MembershipLogger(node)::logIfChanged,
                 timeCheck::compareWithClock,
                 addressUpdater::recordMovedMember,

@@ -97,15 +97,12 @@ public final class Gateway implements AutoCloseable {
                         .orElseGet(() -> submit(call, command, mapper)));
     }
 
-    /** An offer can be accepted despite a full heap, because its deadline would cost the waitlist position. */
+    /** Allows accepting an offer despite a full heap, because the user would otherwise lose their position. */
     private CompletableFuture<Result<Boolean>> checkAcceptsOffer(Call call, LibraryCommand command, Failure refusal) {
         if (!(command instanceof LibraryCommand.Reserve reserve)) {
             return CompletableFuture.completedFuture(Result.failed(refusal));
         }
-        return read(
-                        call,
-                        state -> state.offersOf(reserve.seat()).stream()
-                                .anyMatch(entry -> entry.user().equals(reserve.user())))
+        return read(call, state -> state.isOffered(reserve.user(), reserve.seat(), reserve.slot()))
                 .thenApply(result -> result.flatMap(isOffered -> isOffered ? result : Result.failed(refusal)));
     }
 

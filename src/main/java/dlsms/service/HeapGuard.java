@@ -33,7 +33,7 @@ public final class HeapGuard {
 
     private static final Logger LOG = LoggerFactory.getLogger(HeapGuard.class);
 
-    /** The forms that add a person or a few seats upload a table below this size, including its encoding. */
+    /** Uploads up to this size are always allowed, because the forms for adding a person or seats use them. */
     private static final int SMALL_UPLOAD_BYTES = 128 << 10;
 
     private final String self;
@@ -69,8 +69,12 @@ public final class HeapGuard {
         return localHeap.usage();
     }
 
-    /** Decides whether {@link #check} refuses. Called periodically, so that a proposal needs no measurement. */
-    public synchronized void refresh() {
+    /**
+     * Updates the result of {@link #check}. Called periodically, so that proposals don't have to measure the heap.
+     *
+     * @return this node's usage
+     */
+    public synchronized HeapUsage refresh() {
         refreshedUsage = localHeap.usage();
         Optional<Failure.HeapFull> fullest = findFullest(refreshedUsage, 0, Threshold.FULL);
         if (fullest.isPresent() && growthRefusal.isEmpty()) {
@@ -84,6 +88,7 @@ public final class HeapGuard {
             LOG.info("event=heap-has-room");
         }
         growthRefusal = fullest.map(Failure.class::cast);
+        return refreshedUsage;
     }
 
     Optional<Failure> check(LibraryCommand command) {
@@ -101,7 +106,7 @@ public final class HeapGuard {
         return checkLocalRoom(confirmedUsage(bytes, Threshold.NO_IMPORTS), bytes);
     }
 
-    /** Returns the check for the size of an upload that begins now. Neither call blocks. */
+    /** Returns a function that checks a new upload's size against the memory that is free now. Never blocks. */
     public LongFunction<Optional<Failure.HeapFull>> beginUpload() {
         HeapUsage before = refreshedUsage;
         return bytes -> bytes <= SMALL_UPLOAD_BYTES ? Optional.empty() : checkLocalRoom(before, bytes);
@@ -113,7 +118,7 @@ public final class HeapGuard {
                 .map(usage -> new Failure.HeapFull(self, usage));
     }
 
-    /** Ends the warnings and refusals that were caused only by the memory of work that has now ended. */
+    /** Measures again after an import, to clear any warning or refusal that its temporary data caused. */
     public void onWorkEnded() {
         confirmedUsage(0, Threshold.WARNING);
         refresh();
@@ -134,7 +139,7 @@ public final class HeapGuard {
                 .min(Comparator.comparingLong(member -> member.usage().capacityBytes()));
     }
 
-    /** A first university sign-in adds an account too, but only the rules can tell it from a later one. */
+    /** University sign-ins are always allowed, because only the rules know whether one creates an account. */
     private static boolean addsRecords(LibraryCommand command) {
         return switch (command) {
             case LibraryCommand.Reserve _, LibraryCommand.ReserveSeveral _, LibraryCommand.ReserveAny _ -> true;

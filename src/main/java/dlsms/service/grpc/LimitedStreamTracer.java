@@ -3,6 +3,7 @@ package dlsms.service.grpc;
 import dlsms.net.gate.HttpStream;
 import dlsms.net.gate.Permit;
 import dlsms.service.Failure;
+import dlsms.service.HeapGuard;
 import dlsms.service.methods.MethodRule;
 import io.grpc.Context;
 import io.grpc.Deadline;
@@ -35,8 +36,8 @@ final class LimitedStreamTracer extends ServerStreamTracer {
             MethodRule.Time timeLimit,
             Optional<Deadline> deadline,
             ScheduledExecutorService timer,
-            LongFunction<Optional<Failure.HeapFull>> heapCheck) {
-        this.heapCheck = heapCheck;
+            HeapGuard heapGuard) {
+        this.heapCheck = timeLimit == MethodRule.Time.UPLOAD ? heapGuard.beginUpload() : _ -> Optional.empty();
         this.info = info;
         this.permit = info.admission().permit();
         this.timeLimit = timeLimit;

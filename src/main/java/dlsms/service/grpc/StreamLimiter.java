@@ -64,7 +64,7 @@ final class StreamLimiter extends ServerStreamTracer.Factory implements AutoClos
             headers.discardAll(TIMEOUT_KEY);
         }
         return new LimitedStreamTracer(
-                new StreamInfo(admission, hasInvalidTimeout), method.time(), deadline, timer, heapGuard.beginUpload());
+                new StreamInfo(admission, hasInvalidTimeout), method.time(), deadline, timer, heapGuard);
     }
 
     static Permits.Kind permitKind(MethodRule method) {

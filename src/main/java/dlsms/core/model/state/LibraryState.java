@@ -369,6 +369,16 @@ public final class LibraryState {
                 .toList();
     }
 
+    /** Returns whether the user has an offer of the seat for any part of the slot. */
+    public boolean isOffered(UserId user, SeatId seat, Slot slot) {
+        for (WaitlistEntry entry : offersOf(seat)) {
+            if (entry.user().equals(user) && entry.offer().orElseThrow().slot().overlaps(slot)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /**
      * Returns the reservations that occupy the seat before their start because of an early check-in; see
      * {@link Reservation#earlyCheckInPeriod}.

@@ -198,6 +198,7 @@ public final class DisplacedRequests {
     /** New hours can assign the time after midnight to another day, which has its own draw and rules. */
     private boolean changesOpeningDays(Calendar before, Calendar after, Slot slot) {
         return context.has(Behaviour.DRAW_ENTRIES_FOLLOW_RULES)
+                && before != after
                 && !(before.openingDay(slot.start()).equals(after.openingDay(slot.start()))
                         && OpeningPeriods.lastOpeningDay(before, slot)
                                 .equals(OpeningPeriods.lastOpeningDay(after, slot)));
@@ -211,6 +212,7 @@ public final class DisplacedRequests {
             return;
         }
         BitSet seats = SpanOffers.seatNumbers(context.state(), entry);
+        // seatNumbers ignores the requirements below level 5, and if no seat meets them.
         if (entry.seat().isEmpty()) {
             entry.requirements()
                     .ifPresent(requirements -> seats.and(context.state()

@@ -105,7 +105,7 @@ public final class OfferChecks {
     public static OfferResult whenAccepting(RuleContext context, LibraryCommand.Reserve command) {
         Slot slot = command.slot();
         if (!context.has(Behaviour.OFFERS_RESPECT_LIMITS)
-                || !isOffered(context, command)
+                || !context.state().isOffered(command.user(), command.seat(), slot)
                 || !command.party().isAlone()) {
             return new OfferResult.NewReservation(slot);
         }
@@ -143,16 +143,6 @@ public final class OfferChecks {
                         .from(entry.notified().orElseThrow()));
             case OfferResult.Unusable _ -> Optional.empty();
         };
-    }
-
-    private static boolean isOffered(RuleContext context, LibraryCommand.Reserve command) {
-        for (WaitlistEntry entry : context.state().offersOf(command.seat())) {
-            if (entry.user().equals(command.user())
-                    && entry.offer().orElseThrow().slot().overlaps(command.slot())) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /**

@@ -21,7 +21,7 @@ final class OfferDeadlines {
 
     private static final Duration PASS_ON_DELAY = Duration.ofMinutes(15);
 
-    /** How late an offer may end after it has become unusable. */
+    /** The maximum time that an offer stays open after it has become unusable. */
     private static final Duration END_TOLERANCE = Duration.ofSeconds(30);
 
     private OfferDeadlines() {}
@@ -66,8 +66,8 @@ final class OfferDeadlines {
     }
 
     /**
-     * Returns the offer with an earlier deadline if the rules stop allowing the rest of its time before then. Several
-     * rules depend on the time, so a binary search asks them instead of restating each one.
+     * Shortens the offer's deadline to the time from which the rules would refuse it. Several rules depend on the
+     * current time, so this uses a binary search instead of duplicating their logic.
      */
     private static Offer whileUsable(RuleContext context, WaitlistEntry entry, Offer offer) {
         Instant usable = context.now();
@@ -88,7 +88,7 @@ final class OfferDeadlines {
         return new Offer(offer.seat(), offer.slot(), unusable, offer.kind());
     }
 
-    /** A deadline uses up an entry without a period, which could still get other times, so it is never moved up. */
+    /** For an entry without a period, only a standing offer ends early. Any other would use up the entry. */
     private static boolean isUsableAt(RuleContext context, WaitlistEntry entry, Offer offer, Instant time) {
         var then = new RuleContext(context.state(), context.actor(), time);
         Seat seat = context.state().seat(offer.seat()).orElseThrow();

@@ -147,7 +147,7 @@ public final class ImportJob {
         progress = progress.withStep(step, rowsDone, rowsTotal);
     }
 
-    /** Returns whether the job must be cancelled to protect this node's heap. If so, that becomes its failure. */
+    /** Returns whether the job must be cancelled to protect this node's heap. Also records the failure. */
     synchronized boolean isOutOfMemory(long furtherBytes) {
         if (heapRefusal.isEmpty() && !isSmall) {
             heapRefusal = gateway.heapGuard().checkRoomForWork(furtherBytes);
