@@ -155,11 +155,11 @@ final class SeatReservations {
                 higher(micros).map(live -> Micros.toInstant(live.start)));
     }
 
-    /** Returns at most {@code max} reservations that end after the time {@code micros}, ordered by start. */
-    List<Reservation> endingAfter(long micros, int max) {
+    /** Returns at most {@code max} reservations that overlap the interval, ordered by start. */
+    List<Reservation> overlapping(long start, long end, int max) {
         var found = new ArrayList<Reservation>();
-        Optional<LiveReservation> next = firstEndingAfter(micros);
-        while (next.isPresent() && found.size() < max) {
+        Optional<LiveReservation> next = firstEndingAfter(start);
+        while (next.isPresent() && next.get().start < end && found.size() < max) {
             found.add(next.get().toReservation());
             next = higher(next.get().start);
         }

@@ -52,7 +52,12 @@ public final class SeatSchedule {
 
     /** Returns at most {@code max} reservations that end after {@code moment}, ordered by start. */
     public List<Reservation> reservationsEndingAfter(Instant moment, int max) {
-        return reservations.endingAfter(Micros.of(moment), max);
+        return reservations.overlapping(Micros.of(moment), Long.MAX_VALUE, max);
+    }
+
+    /** Returns the reservations that overlap the period, ordered by start. */
+    public List<Reservation> reservationsDuring(Slot period) {
+        return reservations.overlapping(Micros.of(period.start()), Micros.of(period.end()), Integer.MAX_VALUE);
     }
 
     /** Returns the earliest time, from the slot's start on, at which the seat is free for the slot's length. */

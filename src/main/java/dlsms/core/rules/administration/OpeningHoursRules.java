@@ -11,6 +11,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Calendars;
+import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.eligibility.LocalDayRules;
@@ -69,7 +70,7 @@ public final class OpeningHoursRules {
             LibraryCommand.SetOpeningHours command,
             Optional<OpeningHours> before,
             OpeningHours after) {
-        Displacement displacement = findAffected(context, after);
+        Displacement displacement = findAffected(context, before, after);
         if (displacement.affectedCount() > 0 && !command.cancelReservations()) {
             return Decision.of(Refusal.CLOSING_HITS_RESERVATIONS.rejected(displacement.affectedCount()));
         }
@@ -99,12 +100,13 @@ public final class OpeningHoursRules {
                 .toList();
     }
 
-    private static Displacement findAffected(RuleContext context, OpeningHours after) {
+    private static Displacement findAffected(RuleContext context, Optional<OpeningHours> before, OpeningHours after) {
+        Slot period = OpeningHours.affectedPeriod(before, Optional.of(after), context.now());
         Calendars newCalendars = context.state().calendars().with(after);
         var displacement = new Displacement(context);
         context.state().seats().stream()
                 .filter(after.scope()::contains)
-                .forEach(seat -> displacement.addHoursChange(seat, newCalendars.at(seat)));
+                .forEach(seat -> displacement.addHoursChange(seat, newCalendars.at(seat), period));
         return displacement;
     }
 

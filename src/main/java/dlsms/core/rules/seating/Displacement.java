@@ -61,12 +61,12 @@ public final class Displacement {
      */
     public Displacement addSeatChange(Seat before, Seat after) {
         Calendar hours = context.calendar(context.has(Behaviour.AREA_CHANGE_APPLIES_HOURS) ? after : before);
-        return add(before, after, hours);
+        return add(before, after, hours, new Slot(context.now(), Instant.MAX));
     }
 
-    /** Adds the seat's reservations that are affected by its new opening hours. */
-    public Displacement addHoursChange(Seat seat, Calendar hours) {
-        return add(seat, seat, hours);
+    /** Adds the seat's reservations that are affected by its new opening hours, which differ only in the period. */
+    public Displacement addHoursChange(Seat seat, Calendar hours, Slot period) {
+        return add(seat, seat, hours, context.remainingSlot(period));
     }
 
     /** Returns the number of reservations whose local times change only because the time zone changes. */
@@ -78,10 +78,10 @@ public final class Displacement {
         return affectedReservations.size();
     }
 
-    private Displacement add(Seat before, Seat after, Calendar hours) {
+    private Displacement add(Seat before, Seat after, Calendar hours, Slot period) {
         Calendar oldHours = context.calendar(before);
         context.state().schedule(before.id()).stream()
-                .flatMap(schedule -> schedule.reservationsEndingAfter(context.now(), Integer.MAX_VALUE).stream())
+                .flatMap(schedule -> schedule.reservationsDuring(period).stream())
                 .filter(each -> each.status().isOpen())
                 .forEach(each -> {
                     Slot remainder = context.remainingSlot(each.slot());

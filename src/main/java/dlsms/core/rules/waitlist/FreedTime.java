@@ -2,7 +2,6 @@ package dlsms.core.rules.waitlist;
 
 import static dlsms.core.rules.context.Versioned.always;
 
-import dlsms.core.hours.Hours;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
 import dlsms.core.model.CustomTexts;
@@ -23,13 +22,10 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.Versioned;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -111,7 +107,7 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
                         context,
                         Source.HOURS_CHANGED,
                         hours,
-                        affectedPeriod(
+                        OpeningHours.affectedPeriod(
                                 changed.before().map(OpeningHours.class::cast),
                                 changed.after().map(OpeningHours.class::cast),
                                 context.now()));
@@ -241,29 +237,6 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
                 .filter(settings.scope()::contains)
                 .map(seat -> new FreedTime(source, seat, period, period, Optional.empty()))
                 .toList();
-    }
-
-    /**
-     * Returns the period in which the old and new opening hours may differ, or an empty slot if they are the same. If
-     * only special days differ, the period begins a day before the first of them and ends two days after the last.
-     * Otherwise it is all time from now on.
-     */
-    static Slot affectedPeriod(Optional<OpeningHours> before, Optional<OpeningHours> after, Instant now) {
-        Hours old = before.map(OpeningHours::hours).orElse(Hours.NONE);
-        Hours next = after.map(OpeningHours::hours).orElse(Hours.NONE);
-        if (!old.week().equals(next.week())
-                || !before.flatMap(OpeningHours::zone).equals(after.flatMap(OpeningHours::zone))) {
-            return new Slot(now, Instant.MAX);
-        }
-        var days = new TreeSet<>(old.special().keySet());
-        days.addAll(next.special().keySet());
-        days.removeIf(
-                day -> Objects.equals(old.special().get(day), next.special().get(day)));
-        return days.isEmpty()
-                ? new Slot(now, now)
-                : new Slot(
-                        days.first().minusDays(1).atStartOfDay().toInstant(ZoneOffset.UTC),
-                        days.last().plusDays(3).atStartOfDay().toInstant(ZoneOffset.UTC));
     }
 
     /** Returns the time from a moment until the seat's next reservation or closure, which may have begun already. */
