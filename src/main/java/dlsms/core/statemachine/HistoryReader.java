@@ -2,14 +2,17 @@ package dlsms.core.statemachine;
 
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.NameRetention;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Slot;
 import dlsms.core.storage.LibraryRecords;
 import dlsms.core.storage.StoredHistory;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Gives other threads access to the daily totals and to the retention period for names. */
+/** Gives other threads access to past reservations, the daily totals and the retention period for names. */
 public final class HistoryReader {
 
     private static final int DAYS_PER_READ = 7;
@@ -49,6 +52,11 @@ public final class HistoryReader {
                     .totals(branch, from, until.isAfter(lastDay) ? lastDay : until)
                     .forEach(consumer);
         }
+    }
+
+    /** See {@link StoredHistory#pastDuring}. */
+    public List<Reservation> pastDuring(Slot period, int newestId, int searchedMax) {
+        return storedHistory().pastDuring(period, newestId, searchedMax);
     }
 
     /** Removes deleted data from the files on disk; see {@link StoredHistory#purge}. */

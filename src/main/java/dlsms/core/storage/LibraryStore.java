@@ -18,6 +18,7 @@ import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.engine.raft.LogPosition;
 import dlsms.wire.command.ClusterRecord;
@@ -46,6 +47,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     private final TotalsRecords totals;
     private final OutboxWriter outbox;
     private final TrimmedFamily requests;
+    private volatile HistoryBlockIndex blockIndex = new HistoryBlockIndex();
 
     /**
      * Creates a store on an open database. Reads only the start positions of the outbox and the remembered requests.
@@ -64,6 +66,8 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
 
     @Override
     public AppliedState load(LibraryState state) {
+        blockIndex = new HistoryBlockIndex(); // a snapshot may have replaced the history
+
         database.get(ColumnFamily.META, MetaKey.CLUSTER)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.CLUSTER, record, ClusterRecord.parser()))
                 .map(ValueCodec::decode)
@@ -118,7 +122,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
         change.events().forEach(entry -> put(batch, entry));
         change.messages().forEach(event -> MessageRecords.put(batch, event));
         change.evictedReservations()
-                .forEach(reservation -> pastRecords.moveToHistory(batch, ReservationCodec.encode(reservation)));
+                .forEach(reservation -> moveToHistory(batch, reservation, ReservationCodec.encode(reservation)));
         change.requests().forEach(request -> put(batch, request));
         change.pictures()
                 .forEach((hash, content) -> content.ifPresentOrElse(
@@ -183,9 +187,14 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
             case User user -> batch.put(family, key, UserCodec.encode(user)); // including the password hash
             case Reservation ended
             when !ended.status().occupiesSeat() ->
-                pastRecords.moveToHistory(batch, (ReservationRecord) ChangeCodec.recordAfter(encoded));
+                moveToHistory(batch, ended, (ReservationRecord) ChangeCodec.recordAfter(encoded));
             default -> batch.put(family, key, ChangeCodec.recordAfter(encoded));
         }
+    }
+
+    private void moveToHistory(RocksBatch batch, Reservation reservation, ReservationRecord encoded) {
+        blockIndex.add(reservation);
+        pastRecords.moveToHistory(batch, encoded);
     }
 
     private static void put(RocksBatch batch, RememberedRequest request) {
@@ -234,6 +243,11 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     @Override
     public List<Reservation> pastBetween(ReservationId first, ReservationId last) {
         return database.readOrReportCorruption(() -> pastRecords.findBetween(first, last));
+    }
+
+    @Override
+    public List<Reservation> pastDuring(Slot period, int newestId, int searchedMax) {
+        return blockIndex.find(this::pastBetween, period, newestId, searchedMax);
     }
 
     @Override

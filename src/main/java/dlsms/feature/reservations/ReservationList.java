@@ -73,23 +73,20 @@ public final class ReservationList {
     private List<Reservation> listForBranch(ListInput input, String branch, BranchQuery query) {
         var matches = new TreeMap<ReservationId, Reservation>();
         Consumer<Reservation> add = each -> {
-            if (each.number() > query.after() && each.slot().overlaps(query.period())) {
+            if (each.number() > query.after()) {
                 matches.putIfAbsent(each.id(), each);
             }
         };
         for (SeatSchedule schedule : input.seats().seats()) {
             if (schedule.seat().branch().equals(branch)) {
-                schedule.reservationsEndingAfter(query.period().start(), Integer.MAX_VALUE)
-                        .forEach(add);
+                schedule.reservationsDuring(query.period()).forEach(add);
             }
         }
         if (query.includesPast()) {
-            PastReservations.forEachSince(
-                    gateway.machine(),
-                    query.period().start(),
-                    input.lastReservationId(),
-                    HISTORY_SEARCH_MAX,
-                    past -> input.seats()
+            gateway.machine()
+                    .history()
+                    .pastDuring(query.period(), input.lastReservationId(), HISTORY_SEARCH_MAX)
+                    .forEach(past -> input.seats()
                             .seat(past.seat())
                             .filter(schedule -> schedule.seat().branch().equals(branch))
                             .ifPresent(there -> add.accept(past)));

@@ -137,6 +137,18 @@ public interface LibraryRecordsContract {
     }
 
     @Test
+    default void searchByPeriodFindsWhatEndedSinceTheLastSearch() {
+        Reservation late = ended(500, Reservation.Status.CANCELLED);
+        records().write(change(1, List.of(ChangeCodec.only(Cause.CANCELLED, ended(1, Reservation.Status.CANCELLED)))));
+        assertThat(records().history().pastDuring(late.slot(), 2_500, 10)).isEmpty();
+
+        records().write(change(2, List.of(ChangeCodec.only(Cause.CANCELLED, late))));
+
+        assertThat(records().history().pastDuring(late.slot(), 2_500, 10)).containsExactly(late);
+        assertThat(reopened().history().pastDuring(late.slot(), 2_500, 10)).containsExactly(late);
+    }
+
+    @Test
     default void messagesStayUntilTheyAreSent() {
         var progress = new MessageProgress(new NoticeId(7, 1), NOON, 12, 3);
         var first = message("5-1-mail").withFailedAttempt(NOON.plusSeconds(60), "greylisted");
