@@ -43,15 +43,11 @@ public final class NoticeList {
     /** The default number of notices listed for one user. */
     public static final int LISTED_MAX = 50;
 
-    /** {@link #isNearlyLoaded} returns true if at most this many log entries remain to be read. */
-    private static final int BACKLOG_ENTRIES_MAX = 20_000;
-
     private final Gateway gateway;
     private final PersonalNotices notices;
 
     // Guarded by this.
     private final Deque<PersonalNotice> cache = new ArrayDeque<>();
-    private long lastReadIndex;
 
     // The cached notices of each user, newest first. The cache covers the log up to lastCachedIndex. Changing the map
     // requires the lock, but reading it does not.
@@ -100,21 +96,25 @@ public final class NoticeList {
                 .map(found -> new Reader(found, state.timetable(), gateway.appliedIndex()));
     }
 
-    /** Returns whether notices can be listed without reading much of the log. */
-    public boolean isNearlyLoaded() {
-        return gateway.appliedIndex() - lastCachedIndex <= BACKLOG_ENTRIES_MAX;
-    }
-
-    /** Starts reading the unread log entries, unless that is already in progress. */
-    public void loadInBackground() {
-        if (isLoading.compareAndSet(false, true)) {
-            gateway.runAsync(this::loadAll).whenComplete((index, error) -> isLoading.set(false));
+    /**
+     * Reads at most one batch of the log, and returns whether the reader's notices are now cached. If not, the rest is
+     * read in the background, which can take seconds after a start or an import.
+     */
+    public CompletableFuture<Boolean> tryLoad(Reader reader) {
+        boolean isCached = lastCachedIndex >= reader.appliedIndex();
+        if (isCached || isLoading.get()) {
+            return CompletableFuture.completedFuture(isCached);
         }
+        return gateway.runAsync(() -> loadBatch(reader.appliedIndex()));
     }
 
-    private synchronized long loadAll() {
-        readUpTo(gateway.appliedIndex());
-        return lastReadIndex;
+    private synchronized boolean loadBatch(long applied) {
+        boolean isComplete = !isLoading.get() && readBatch(applied);
+        if (!isComplete && isLoading.compareAndSet(false, true)) {
+            gateway.runAsync(() -> readUpTo(gateway.appliedIndex()))
+                    .whenComplete((index, error) -> isLoading.set(false));
+        }
+        return isComplete;
     }
 
     private CompletableFuture<List<PersonalNotice>> load(Reader reader) {
@@ -209,20 +209,29 @@ public final class NoticeList {
         }
     }
 
-    private void readUpTo(long applied) {
-        lastReadIndex = Math.max(lastReadIndex, applied - SEARCHED_ENTRIES_MAX);
-        boolean hasMore = true;
-        while (hasMore && lastReadIndex < applied) {
-            PersonalNotices.Batch batch = notices.after(lastReadIndex);
+    private long readUpTo(long applied) {
+        boolean isComplete = false;
+        while (!isComplete) {
+            isComplete = readBatch(applied);
+        }
+        return lastCachedIndex;
+    }
+
+    /** Returns true if nothing remains to be read up to the index {@code applied}. */
+    private synchronized boolean readBatch(long applied) {
+        long from = Math.max(lastCachedIndex, applied - SEARCHED_ENTRIES_MAX);
+        long through = from;
+        if (from < applied) {
+            PersonalNotices.Batch batch = notices.after(from);
             batch.notices().forEach(this::addToCache);
             while (cache.size() > CACHED_NOTICES_MAX) {
                 evictOldest();
             }
-            hasMore = batch.through() > lastReadIndex;
-            lastReadIndex = Math.max(lastReadIndex, batch.through());
+            through = Math.max(from, batch.through());
         }
         evictExpired();
-        lastCachedIndex = lastReadIndex;
+        lastCachedIndex = through;
+        return through >= applied || through == from;
     }
 
     private void addToCache(PersonalNotice notice) {

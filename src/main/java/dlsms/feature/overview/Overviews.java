@@ -149,11 +149,10 @@ public final class Overviews {
     }
 
     private CompletableFuture<Result<Optional<List<PersonalNotice>>>> loadNotices(Call call, Result<UserState> read) {
-        if (!notices.isNearlyLoaded()) {
-            notices.loadInBackground();
-            return CompletableFuture.completedFuture(read.map(any -> Optional.empty()));
-        }
-        return notices.list(call, read.map(snapshot -> Optional.of(snapshot.reader())), NoticeList.LISTED_MAX)
-                .thenApply(result -> result.map(Optional::of));
+        return read.then(user -> notices.tryLoad(user.reader())
+                .thenCompose(isLoaded -> isLoaded
+                        ? notices.list(call, read.map(any -> Optional.of(user.reader())), NoticeList.LISTED_MAX)
+                                .thenApply(result -> result.map(Optional::of))
+                        : CompletableFuture.completedFuture(read.map(any -> Optional.empty()))));
     }
 }

@@ -1,6 +1,7 @@
 package dlsms.feature.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import dlsms.core.model.Scope;
@@ -12,10 +13,14 @@ import dlsms.http.WebNode;
 import dlsms.service.Call;
 import dlsms.service.Readiness;
 import dlsms.service.Result;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Base64;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +80,21 @@ class OverviewTest extends SingleNodeTestBase {
         assertThat(own.getAsJsonArray("own_areas")).hasSize(2);
         assertThat(JsonCalls.student(node, "ben").get(PATH).getAsJsonArray("notices"))
                 .isEmpty();
+    }
+
+    @Test
+    void overviewDoesNotWaitForTheEventsOfALargeImport() {
+        String rows = IntStream.range(0, 20_000)
+                .mapToObj(n -> "U" + n + "," + "Name ".repeat(19) + ",u" + n + "@" + "faculty.".repeat(15) + "example")
+                .collect(Collectors.joining("\n", "student_id,name,email\n", ""));
+        staff.ok(
+                "POST /v1/users:import",
+                "{'file':'" + Base64.getEncoder().encodeToString(rows.getBytes(StandardCharsets.UTF_8)) + "'}");
+        reserve(1, 1);
+
+        assertThat(ada.get(PATH).get("notices_pending").getAsBoolean()).isTrue();
+        assertThat(ada.get("/v1/users/me/notices").getAsJsonArray("notices")).hasSize(1);
+        await().until(() -> ada.get(PATH).getAsJsonArray("notices").size() == 1);
     }
 
     @Test
