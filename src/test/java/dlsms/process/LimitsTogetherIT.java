@@ -8,7 +8,6 @@ import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Reaches the limits of accounts, seats and live reservations together, with the default heap of a server with 2 GB.
- * The kernel doesn't enforce that size here; the test compares it with the peak of each node's resident memory.
+ * Reaches the limits of accounts, seats and live reservations together, with default settings and 2 GB for each node.
+ * A node's peak must also leave room for the other programs on its server.
  */
 @Tier.Release
 class LimitsTogetherIT {
@@ -38,10 +37,14 @@ class LimitsTogetherIT {
     @Timeout(1_800)
     void limitsHoldDuringTheLargestImportASnapshotAndABackup() throws Exception {
         var heap = new TreeMap<>(Map.of("DLSMS_HEAP", DefaultHeapTest.onMachine(folder, SERVER_MIB)));
-        var place = new NodeEnvironment("127.0.0.1", List.of(), heap, folder, folder);
+
         // With a short log, a node that has missed an import needs a snapshot.
-        try (var cluster = RealCluster.prepare(folder, Collections.nCopies(3, place), List.of("--log-bytes-max", "2"))
-                .startAll()) {
+        try (var cap = new MemoryCap(folder, SERVER_MIB);
+                var cluster = RealCluster.prepare(
+                                folder,
+                                List.of(cap.server(), cap.server(), cap.server()),
+                                List.of("--log-bytes-max", "2"))
+                        .startAll()) {
             var library = new LargeLibrary(cluster.node(0), cluster.operatorToken());
             assertImported(library.importSeats(LIMITS.seatsMax()));
             assertImported(library.importAccounts(0, LIMITS.usersMax()));

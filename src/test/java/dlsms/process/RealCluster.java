@@ -114,6 +114,13 @@ public final class RealCluster implements AutoCloseable {
                 id, place, new RealNode.Ports(ports.get(0), ports.get(1), ports.get(2)), List.of());
     }
 
+    /** Creates a further node, which is neither started nor a member yet. */
+    synchronized RealNode add(String id) {
+        var plan = plan(id, nodes.getFirst().plan().place());
+        nodes.add(new RealNode(plan.withScript(nodes.getFirst().plan().peer() + "," + plan.peer(), options)));
+        return nodes.getLast();
+    }
+
     /** Stops a node permanently and replaces it with a node with a new id, which is not started yet. */
     public synchronized RealNode replace(RealNode old, String id) {
         return replace(old, plan(id, old.plan().place()));

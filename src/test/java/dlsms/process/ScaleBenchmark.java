@@ -41,7 +41,8 @@ class ScaleBenchmark {
     @ValueSource(ints = {1, 10})
     @Timeout(3_600)
     void measure(int scale, @TempDir Path folder) {
-        try (var cluster = RealCluster.start("ScaleBenchmark", 1, List.of())) {
+        // With a short log, a new member needs a snapshot.
+        try (var cluster = RealCluster.start("ScaleBenchmark", 1, List.of("--log-bytes-max", "2"))) {
             RealNode node = cluster.node(0);
             staff = new LargeLibrary(node, cluster.operatorToken());
             fill(scale);
@@ -56,17 +57,24 @@ class ScaleBenchmark {
             measureStudents();
             measureStaff(scale);
             measureDraw(scale);
-            measure(
-                    "backup",
-                    1,
-                    _ -> assertThat(Tool.run(
-                                            "bin/dlsms",
-                                            staff.command(
-                                                    "backup",
-                                                    folder.resolve("backup").toString()))
-                                    .exitCode())
-                            .isZero());
+            measure("backup", 1, _ -> run("backup", folder.resolve("backup").toString()));
+            measureSnapshot(cluster.add("n2"));
         }
+    }
+
+    private void run(String... words) {
+        Tool.Result result = Tool.run("bin/dlsms", staff.command(words));
+        assertThat(result.exitCode()).as(result.output()).isZero();
+    }
+
+    private void measureSnapshot(RealNode newcomer) {
+        newcomer.launch();
+        newcomer.awaitReady();
+        measure("snapshot", 1, _ -> {
+            run("member", "add", newcomer.plan().peer());
+            await().atMost(Duration.ofMinutes(2))
+                    .until(() -> newcomer.tailOfLog(100).contains("event=snapshot-installed"));
+        });
     }
 
     private void fill(int scale) {
