@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -147,10 +149,22 @@ class ScaleBenchmark {
                         "POST /v1/drawEntries",
                         "{'user':'%d','preferences':[{'branch':'Library0','area':'Room%d'}],%s}"
                                 .formatted(i + 1, i % scale, afternoon(drawnDay))));
+        LocalDateTime release =
+                LocalDateTime.now(ZoneOffset.UTC).plusSeconds(63).truncatedTo(ChronoUnit.MINUTES);
+        measure(
+                "saving rules before the draw",
+                1,
+                _ -> staff.call(
+                        "POST /v1/bookingRules:set",
+                        "{'first_day':'%s','last_day':'%1$s','ahead_days_max':%d,'ahead_from':'%s'}"
+                                .formatted(
+                                        drawnDay,
+                                        ChronoUnit.DAYS.between(release.toLocalDate(), drawnDay),
+                                        release.toLocalTime())));
+        await().atMost(Duration.ofMinutes(2))
+                .pollInterval(PROBE_INTERVAL)
+                .until(() -> LocalDateTime.now(ZoneOffset.UTC).isAfter(release));
         measure("daily draw", 1, _ -> {
-            staff.call(
-                    "POST /v1/bookingRules:set",
-                    "{'first_day':'%s','last_day':'%1$s','ahead_days_max':30}".formatted(drawnDay));
             await().atMost(Duration.ofMinutes(1))
                     .pollInterval(PROBE_INTERVAL)
                     .until(() -> staff.call("GET " + BRANCH + "/draws/" + drawnDay, "")

@@ -360,6 +360,9 @@ public final class LibraryState {
     }
 
     private List<Slot> heldPeriods(SeatId seat) {
+        if (offersOf(seat).isEmpty() && earlyCheckInsOf(seat).isEmpty()) {
+            return List.of(); // the usual case, and some commands visit every seat
+        }
         Stream<Slot> offered = offersOf(seat).stream()
                 .flatMap(entry -> entry.offer().stream())
                 .filter(Offer::held)

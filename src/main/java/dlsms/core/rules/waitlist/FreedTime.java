@@ -13,6 +13,7 @@ import dlsms.core.model.OpeningHours;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlaceRecord;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
@@ -26,6 +27,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -232,9 +235,15 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
                         .intersection(period));
     }
 
+    /** Omits the seats that nobody waits for, because a setting may apply to the whole library. */
     private static List<FreedTime> ofPlace(RuleContext context, Source source, PlaceRecord settings, Slot period) {
+        var waitlist = context.state().waitlist();
+        var hasWaiters = new TreeMap<Scope, Boolean>();
+        Function<Scope, Boolean> lookUp = area -> waitlist.hasEntriesForArea(area, future(context), _ -> true);
         return context.state().seats().stream()
                 .filter(settings.scope()::contains)
+                .filter(seat ->
+                        waitlist.hasEntriesForSeat(seat.id()) || hasWaiters.computeIfAbsent(Scope.of(seat), lookUp))
                 .map(seat -> new FreedTime(source, seat, period, period, Optional.empty()))
                 .toList();
     }

@@ -11,9 +11,12 @@ import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.SeatRequirements;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
@@ -22,6 +25,7 @@ import dlsms.core.rules.eligibility.BookingRuleChecks;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,8 +167,21 @@ public final class UnsatisfiableWaitlistEntries {
     private static final class AvailabilityCache {
 
         private final RuleContext context;
-        private final Map<String, Collection<List<Seat>>> seatsByPlace = new TreeMap<>(); // keyed by the entry's place
-        private final Map<String, Boolean> satisfiableByKey = new TreeMap<>(); // keyed by place, time and kind of user
+        private final Map<PlaceKey, Collection<List<Seat>>> seatsByPlace = new LinkedHashMap<>();
+        private final Map<RequestKey, Boolean> satisfiableByKey = new LinkedHashMap<>();
+
+        private record PlaceKey(
+                Optional<SeatId> seat,
+                String branch,
+                String area,
+                Optional<SeatRequirements> requirements,
+                boolean getsStandingOffers) {
+            PlaceKey(WaitlistEntry entry) {
+                this(entry.seat(), entry.branch(), entry.area(), entry.requirements(), entry.getsStandingOffers());
+            }
+        }
+
+        private record RequestKey(PlaceKey place, Slot slot, Role role, String group) {}
 
         AvailabilityCache(RuleContext context) {
             this.context = context;
@@ -187,7 +204,8 @@ public final class UnsatisfiableWaitlistEntries {
                 return true;
             }
             User user = context.state().user(entry.user()).orElseThrow();
-            String key = placeKey(entry) + "\n" + wantedSlot + user.role() + User.groupOf(Optional.of(user));
+            var key =
+                    new RequestKey(new PlaceKey(entry), wantedSlot.get(), user.role(), User.groupOf(Optional.of(user)));
             Slot remainder = context.remainingSlot(wantedSlot.get());
             // Hours and rules are the same for all seats of an area, so checking one seat is enough.
             return satisfiableByKey.computeIfAbsent(
@@ -202,7 +220,7 @@ public final class UnsatisfiableWaitlistEntries {
 
         /** Returns the seats that the entry waits for and that are not retired, in one list for each area. */
         private Collection<List<Seat>> seatsByArea(WaitlistEntry entry) {
-            return seatsByPlace.computeIfAbsent(placeKey(entry), same -> {
+            return seatsByPlace.computeIfAbsent(new PlaceKey(entry), same -> {
                 var byArea = new TreeMap<String, List<Seat>>();
                 SpanOffers.requestedSeats(context.state(), entry)
                         .filter(seat -> !seat.details().retired())
@@ -210,11 +228,6 @@ public final class UnsatisfiableWaitlistEntries {
                                 .add(seat));
                 return byArea.values();
             });
-        }
-
-        private static String placeKey(WaitlistEntry entry) {
-            return entry.seat() + "\n" + entry.branch() + "\n" + entry.area() + "\n" + entry.requirements()
-                    + entry.getsStandingOffers();
         }
 
         /**
