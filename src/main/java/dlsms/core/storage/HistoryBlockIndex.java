@@ -24,6 +24,11 @@ final class HistoryBlockIndex {
         block(reservation.number() / IDS_PER_BLOCK).include(reservation.slot());
     }
 
+    /** Makes the next search read the reservation's block again, to update its size. */
+    void remove(Reservation reservation) {
+        block(reservation.number() / IDS_PER_BLOCK).markUnread();
+    }
+
     /**
      * See {@link StoredHistory#pastDuring}.
      *
@@ -68,6 +73,10 @@ final class HistoryBlockIndex {
             all.forEach(each -> include(each.slot()));
             size = all.size();
             wasRead = true;
+        }
+
+        synchronized void markUnread() {
+            wasRead = false;
         }
 
         synchronized boolean mayOverlap(Slot period) {

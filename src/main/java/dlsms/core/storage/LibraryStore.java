@@ -154,9 +154,9 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
             case LibraryEvent.ClusterInitialized(Cluster cluster) ->
                 batch.put(ColumnFamily.META, MetaKey.CLUSTER, ValueCodec.encode(cluster)); // including its secret
             case LibraryEvent.HistoryDropped(List<Reservation> dropped, int next) ->
-                dropped.forEach(reservation -> pastRecords.delete(batch, reservation));
+                dropped.forEach(reservation -> delete(batch, reservation));
             case NameRetentionEvent.NamesDropped dropped -> {
-                dropped.records().forEach(reservation -> pastRecords.delete(batch, reservation));
+                dropped.records().forEach(reservation -> delete(batch, reservation));
                 dropped.waitlist()
                         .forEach(id -> batch.delete(ColumnFamily.WAITLIST, RecordKind.WAITLIST_ENTRY.key(id.value())));
             }
@@ -177,7 +177,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
         byte[] key = RecordKind.of(record).key(record.number());
         if (changed.after().isEmpty()) {
             if (record instanceof Reservation deleted) {
-                pastRecords.delete(batch, deleted);
+                delete(batch, deleted);
             } else {
                 batch.delete(family, key);
             }
@@ -195,6 +195,11 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     private void moveToHistory(RocksBatch batch, Reservation reservation, ReservationRecord encoded) {
         blockIndex.add(reservation);
         pastRecords.moveToHistory(batch, encoded);
+    }
+
+    private void delete(RocksBatch batch, Reservation reservation) {
+        blockIndex.remove(reservation);
+        pastRecords.delete(batch, reservation);
     }
 
     private static void put(RocksBatch batch, RememberedRequest request) {

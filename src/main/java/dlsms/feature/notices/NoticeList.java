@@ -55,6 +55,10 @@ public final class NoticeList {
     private volatile long lastCachedIndex;
     private final AtomicBoolean isLoading = new AtomicBoolean();
 
+    // Concurrent callers of tryLoad share one read, so that they don't queue behind the background load.
+    private final Object batchLock = new Object();
+    private CompletableFuture<Boolean> batchInProgress = CompletableFuture.completedFuture(true);
+
     public NoticeList(Gateway gateway, PersonalNotices notices) {
         this.gateway = gateway;
         this.notices = notices;
@@ -97,7 +101,7 @@ public final class NoticeList {
     }
 
     /**
-     * Reads at most one batch of the log, and returns whether the reader's notices are now cached. If not, the rest is
+     * Reads at most one batch of the log, and returns whether notices can now be listed quickly. If not, the rest is
      * read in the background, which can take seconds after a start or an import.
      */
     public CompletableFuture<Boolean> tryLoad(Reader reader) {
@@ -105,13 +109,22 @@ public final class NoticeList {
         if (isCached || isLoading.get()) {
             return CompletableFuture.completedFuture(isCached);
         }
-        return gateway.runAsync(() -> loadBatch(reader.appliedIndex()));
+        synchronized (batchLock) {
+            if (batchInProgress.isDone()) {
+                batchInProgress = gateway.runAsync(this::loadBatch);
+            }
+            return batchInProgress;
+        }
     }
 
-    private synchronized boolean loadBatch(long applied) {
+    private boolean loadBatch() {
+        long applied = gateway.appliedIndex();
         boolean isComplete = !isLoading.get() && readBatch(applied);
         if (!isComplete && isLoading.compareAndSet(false, true)) {
-            gateway.runAsync(() -> readUpTo(gateway.appliedIndex()))
+            gateway.runAsync(() -> {
+                        readUpTo(applied);
+                        return applied;
+                    })
                     .whenComplete((index, error) -> isLoading.set(false));
         }
         return isComplete;
@@ -209,12 +222,11 @@ public final class NoticeList {
         }
     }
 
-    private long readUpTo(long applied) {
+    private void readUpTo(long applied) {
         boolean isComplete = false;
         while (!isComplete) {
             isComplete = readBatch(applied);
         }
-        return lastCachedIndex;
     }
 
     /** Returns true if nothing remains to be read up to the index {@code applied}. */

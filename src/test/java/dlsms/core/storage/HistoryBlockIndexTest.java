@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 class HistoryBlockIndexTest {
     private final HistoryBlockIndex index = new HistoryBlockIndex();
     private final List<Integer> blocksRead = new ArrayList<>();
+    private final List<Integer> deleted = new ArrayList<>();
 
     @Test
     void laterSearchesReadOnlyTheBlocksOfTheirPeriod() {
@@ -30,6 +31,15 @@ class HistoryBlockIndexTest {
         assertThat(blocksRead).containsExactly(4_000, 3_000);
     }
 
+    @Test
+    void deletedReservationsDoNotCountTowardsTheLimit() {
+        findAtTimeOf(2_999, 2_000);
+        deleted.add(4_500);
+        index.remove(reservation(4_500));
+
+        assertThat(findAtTimeOf(2_999, 2_000)).containsExactly(reservation(2_999));
+    }
+
     private List<Reservation> findAtTimeOf(int number, int searchedMax) {
         return index.find(this::read, reservation(number).slot(), 4_999, searchedMax);
     }
@@ -37,6 +47,7 @@ class HistoryBlockIndexTest {
     private List<Reservation> read(ReservationId first, ReservationId last) {
         blocksRead.add(first.value());
         return IntStream.rangeClosed(first.value(), last.value())
+                .filter(number -> !deleted.contains(number))
                 .mapToObj(LibraryRecordsContract::reservation)
                 .toList();
     }
