@@ -212,7 +212,7 @@ public final class DisplacedRequests {
             return;
         }
         BitSet seats = SpanOffers.seatNumbers(context.state(), entry);
-        // seatNumbers ignores the requirements below level 5, and if no seat meets them.
+        // These seats are unfiltered if the level is below 5, or if none of them meets the requirements.
         if (entry.seat().isEmpty()) {
             entry.requirements()
                     .ifPresent(requirements -> seats.and(context.state()

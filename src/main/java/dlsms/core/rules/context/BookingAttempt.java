@@ -6,7 +6,6 @@ import dlsms.core.model.BookingRules;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
-import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LiveReservation;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.ReservationId;
@@ -114,17 +113,11 @@ public record BookingAttempt(
         }
         return context.state().waitlistOf(user()).stream()
                 .filter(entry -> entry.isForPlaceOf(seat))
-                .flatMap(entry -> awaitedPeriod(entry).stream())
+                .flatMap(entry -> entry.requestedPeriod().stream())
                 .filter(period ->
                         period.contains(slot().start()) && period.end().equals(slot().end()))
                 .map(period -> new BookingAttempt(
                         context, seat, request.withSlot(period), rules, calendar, otherReservations));
-    }
-
-    /** Ignores any time long before the user joined, so that a backdated entry can't evade the minimum length. */
-    private Optional<Slot> awaitedPeriod(WaitlistEntry entry) {
-        Instant earliestStart = entry.created().minus(context.state().policy().noShowGrace());
-        return entry.requestedPeriod().map(period -> entry.isDisplaced() ? period : period.from(earliestStart));
     }
 
     /**

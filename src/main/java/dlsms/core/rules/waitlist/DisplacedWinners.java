@@ -98,8 +98,10 @@ public final class DisplacedWinners {
                 "",
                 Optional.of(requirements),
                 WaitlistEntry.Kind.DISPLACED);
-        // If the lost part alone breaks a rule for lengths, the user waits for the whole period, as the losers do.
-        return Stream.of(lost, reservation.staySlot())
+        // The rest of a stay may be below the minimum length. The user then waits for the whole period, like the
+        // losers, unless they keep a part of it: the offer would give them a second seat.
+        boolean keepsPart = !lost.equals(context.remainingSlot(reservation.slot()));
+        return (keepsPart ? Stream.of(lost) : Stream.of(lost, reservation.staySlot()))
                 .filter(period -> mayWait(context, entry, period))
                 .findFirst()
                 .map(period -> new WaitlistRules(state.policy())

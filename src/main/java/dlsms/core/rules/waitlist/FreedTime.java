@@ -235,7 +235,7 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
                         .intersection(period));
     }
 
-    /** Omits the seats that nobody waits for, because a setting may apply to the whole library. */
+    /** Only entries with a period are offered this time, so areas without such entries are skipped for speed. */
     private static List<FreedTime> ofPlace(RuleContext context, Source source, PlaceRecord settings, Slot period) {
         var waitlist = context.state().waitlist();
         var hasWaiters = new TreeMap<Scope, Boolean>();

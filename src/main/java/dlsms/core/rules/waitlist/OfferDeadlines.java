@@ -88,7 +88,7 @@ final class OfferDeadlines {
         return new Offer(offer.seat(), offer.slot(), unusable, offer.kind());
     }
 
-    /** For an entry without a period, only a standing offer ends early. Any other would use up the entry. */
+    /** A timed offer to an entry without a period is never shortened, because its expiry uses up the entry. */
     private static boolean isUsableAt(RuleContext context, WaitlistEntry entry, Offer offer, Instant time) {
         var then = new RuleContext(context.state(), context.actor(), time);
         Seat seat = context.state().seat(offer.seat()).orElseThrow();

@@ -16,13 +16,16 @@ import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
+import dlsms.core.rules.context.BookingAttempt;
 import dlsms.core.rules.context.BookingPath;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
+import dlsms.core.rules.eligibility.BookingRuleChecks;
 import dlsms.core.rules.eligibility.Eligibility;
 import dlsms.core.rules.seating.SeatPreferences;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,10 +135,12 @@ public final class WaitlistRules {
     }
 
     static Optional<Outcome> checkRequest(RuleContext context, WaitlistEntry entry, SeatRequest request) {
+        RuleContext asUser = context.asUser(entry.user());
         List<Optional<Outcome.Rejected>> refusals = context.state()
                 .seatIndex()
                 .firstOfEachArea(SpanOffers.seatNumbers(context.state(), entry))
-                .map(seat -> Eligibility.checkAll(context.asUser(entry.user()), seat, request))
+                .map(seat -> Eligibility.checkAll(asUser, seat, request)
+                        .or(() -> checkLengthIfBackdated(asUser, seat, request)))
                 .toList();
         if (refusals.isEmpty()) {
             return Optional.of(Refusal.BRANCH_UNKNOWN.rejected());
@@ -143,6 +148,19 @@ public final class WaitlistRules {
         return refusals.stream().anyMatch(Optional::isEmpty)
                 ? Optional.empty()
                 : refusals.getFirst().map(refusal -> refusal);
+    }
+
+    /** Counts no more past time towards the minimum length than a new reservation may include. */
+    private static Optional<Outcome.Rejected> checkLengthIfBackdated(
+            RuleContext context, Seat seat, SeatRequest request) {
+        Instant earliestStart = context.now().minus(context.state().policy().noShowGrace());
+        if (!context.has(Behaviour.REMAINDER_OF_AWAITED_PERIOD)
+                || !request.slot().start().isBefore(earliestStart)) {
+            return Optional.empty();
+        }
+        return BookingAttempt.of(context, seat, request.withSlot(request.slot().from(earliestStart)))
+                .checkAsRequested(attempt -> BookingRuleChecks.checkMinLength(
+                        context.state(), attempt.rules(), attempt.calendar(), attempt.slot()));
     }
 
     private Optional<Outcome> checkCapacity(LibraryState state, UserId user) {

@@ -20,8 +20,6 @@ import dlsms.core.rules.Student;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three students have entered the draw for the branch's only two open desks. */
 class DisplacedWinnersTest {
@@ -66,16 +64,26 @@ class DisplacedWinnersTest {
         assertThat(entryOf(unlucky).requestedPeriod()).contains(afternoon);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"13:00", "14:00"})
-    void winnerComesFirstAlthoughTheLostPartIsBelowTheMinimum(String closedAt) {
+    @Test
+    void shortenedWinnerIsNotOfferedASecondDesk() {
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', minutes_min: 60}");
+        closeDesk(SeatChanges.closed(campus.from("2026-03-03 16:30", "17:00"), "Repairs"));
+
+        library.cancel(reservationAt(OTHER_DESK));
+
+        assertThat(unlucky.offeredSeats()).isEmpty();
+        assertThat(loser.offeredSeats()).containsExactly(OTHER_DESK);
+    }
+
+    @Test
+    void winnerComesFirstAlthoughTheRestOfTheStayIsBelowTheMinimum() {
         campus.sets(
                 "{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', minutes_min: 240, day_minutes_max: 480}");
         campus.waitsUntil("2026-03-03 09:00");
         List.of(DESK, OTHER_DESK)
                 .forEach(seat -> library.does(
                         new LibraryCommand.CheckIn(reservationAt(seat).id())));
-        campus.waitsUntil("2026-03-03 " + closedAt);
+        campus.waitsUntil("2026-03-03 14:00");
         closeDesk(SeatChanges.closed(campus.from("2026-03-03 14:00", "17:00"), "Repairs"));
 
         campus.waitsUntil("2026-03-03 14:30");

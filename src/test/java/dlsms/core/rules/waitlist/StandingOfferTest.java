@@ -162,16 +162,33 @@ class StandingOfferTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"07:50, 08:50, true", "07:30, 08:30, false"})
-    void entryCanBeBackdatedNoFurtherThanAReservation(String start, String end, boolean isAllowed) {
-        campus.sets("{minutes_min: 60}");
+    @CsvSource({
+        "minutes_min: 60, 07:50, 08:50",
+        "minutes_min: 60, 06:00, 09:00",
+        "length_step_minutes: 120, 07:15, 09:15"
+    })
+    void userWhoJoinsLateIsOfferedTheRest(String rules, String start, String end) {
+        campus.sets("{" + rules + "}");
 
         ann.waitsFor(DESK, campus.from(start, end));
 
-        assertThat(ben.reserves(OTHER_DESK, campus.from(start, end)) instanceof Outcome.Reserved)
-                .isEqualTo(isAllowed);
-        assertThat(ann.reserves(DESK, campus.from("08:00", end)) instanceof Outcome.Reserved)
-                .isEqualTo(isAllowed);
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+        accepted(ann.reserves(DESK, campus.from("08:00", end)));
+    }
+
+    @Test
+    void backdatedEntryDoesNotEvadeTheMinimumLength() {
+        campus.sets("{minutes_min: 60, length_step_minutes: 60}");
+
+        Campus.refused(
+                Refusal.TOO_SHORT,
+                ann.does(new LibraryCommand.JoinWaitlist(
+                        ann.id(),
+                        Optional.of(DESK),
+                        "",
+                        Optional.of(campus.at("07:30")),
+                        Optional.of(campus.at("08:30")),
+                        "")));
     }
 
     @Test
