@@ -33,7 +33,8 @@ final class DecisionApplier {
      * @param eventSink applies an event to the state
      * @return the same outcome, with all events that were applied
      */
-    static Decision apply(LibraryState state, Instant now, Decision baseDecision, Consumer<LibraryEvent> eventSink) {
+    static Decision apply(
+            LibraryState state, Actor actor, Instant now, Decision baseDecision, Consumer<LibraryEvent> eventSink) {
         var context = new RuleContext(state, Actor.SYSTEM, now);
         var unsatisfiableEntries = UnsatisfiableWaitlistEntries.captureBefore(context, baseDecision.events());
         DisplacedRequests displacedRequests = DisplacedRequests.of(state, now, baseDecision.events());
@@ -41,7 +42,7 @@ final class DecisionApplier {
         Decision decision = baseDecision
                 .followedBy(displacedRequests.apply(eventSink))
                 .followedBy(FollowUps.apply(context, baseDecision.events(), eventSink))
-                .followedBy(DisplacedWinners.addToWaitlist(context, baseDecision.events(), eventSink));
+                .followedBy(DisplacedWinners.addToWaitlist(context, actor, baseDecision.events(), eventSink));
         List<LibraryEvent> unsatisfiableEvents = unsatisfiableEntries.createEvents();
         unsatisfiableEvents.forEach(eventSink);
         List<LibraryEvent> reviewEvents = WaitlistReview.apply(context, decision.events(), eventSink);

@@ -168,11 +168,13 @@ public final class LibraryRules {
      * Applies a command's decision, and then makes waitlist offers and processes draw entries. Each of these steps sees
      * the state produced by the previous one.
      *
+     * @param actor the result of {@link #withRights}
      * @param eventSink applies an event to the state
      * @return the outcome, with all events that were applied
      */
     public Decision apply(
             LibraryState state,
+            Actor actor,
             Instant now,
             LibraryCommand command,
             Decision decision,
@@ -181,10 +183,10 @@ public final class LibraryRules {
                 ? new DailyDraw(
                                 new RuleContext(state, Actor.SYSTEM, now),
                                 anySeatRules,
-                                (next, sink) -> DecisionApplier.apply(state, now, next, sink),
+                                (next, sink) -> DecisionApplier.apply(state, actor, now, next, sink),
                                 eventSink)
                         .processBatch(seed)
-                : DecisionApplier.apply(state, now, decision, eventSink);
+                : DecisionApplier.apply(state, actor, now, decision, eventSink);
     }
 
     private static RuleContext contextForReservation(RuleContext context, LibraryCommand command) {

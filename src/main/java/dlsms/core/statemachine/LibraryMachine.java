@@ -221,6 +221,7 @@ public final class LibraryMachine implements StateMachine {
         Actor actor = rules.withRights(state, request.actor(), stamp, request.command());
         Decision decision = rules.apply(
                 state,
+                actor,
                 stamp,
                 request.command(),
                 rules.decide(state, actor, stamp, request.command()),

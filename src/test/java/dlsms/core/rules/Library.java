@@ -154,7 +154,13 @@ public final class Library {
         commands.add(new RecordedCommand(now, actor, command));
         state.evict(now).forEach(over -> pastReservations.put(over.id(), over));
         return correctRules
-                .apply(state, now, command, rules.decide(state, actor, now, command), this::apply)
+                .apply(
+                        state,
+                        correctRules.withRights(state, actor, now, command),
+                        now,
+                        command,
+                        rules.decide(state, actor, now, command),
+                        this::apply)
                 .outcome();
     }
 

@@ -34,18 +34,21 @@ public final class Interruptions {
      * act at the user's request, or through the original API.
      */
     public static Reservation afterCutByStaff(RuleContext context, Reservation cut) {
-        Actor actor = context.actor();
-        boolean isForLibrary = context.has(Behaviour.STAFF_INTERRUPT_STAYS)
-                && actor.isStaff()
-                && !actor.user().equals(cut.user())
-                && !actor.reason().isBlank();
-        return isForLibrary ? withMark(cut, true) : cut;
+        return context.has(Behaviour.STAFF_INTERRUPT_STAYS) && actsForLibrary(context.actor(), cut)
+                ? withMark(cut, true)
+                : cut;
     }
 
-    /** Returns whether a change has set the mark, and its user didn't give the stay up themselves. */
-    public static boolean isNewByLibrary(Reservation before, Reservation after) {
+    private static boolean actsForLibrary(Actor actor, Reservation cut) {
+        return actor.isStaff()
+                && !actor.user().equals(cut.user())
+                && !actor.reason().isBlank();
+    }
+
+    /** Returns whether the library, and not the user, has cut the stay. An earlier change may have set the mark. */
+    public static boolean isCutByLibrary(Actor actor, Reservation before, Reservation after) {
         return after.details().interrupted()
-                && !before.details().interrupted()
+                && (!before.details().interrupted() || actsForLibrary(actor, after))
                 && after.details().stay().resumableUntil().isEmpty();
     }
 

@@ -1,5 +1,6 @@
 package dlsms.core.rules.waitlist;
 
+import dlsms.core.model.Actor;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Reservation;
@@ -47,7 +48,7 @@ public final class DisplacedWinners {
      * @return the further events that were applied
      */
     public static List<LibraryEvent> addToWaitlist(
-            RuleContext context, List<LibraryEvent> events, Consumer<LibraryEvent> eventSink) {
+            RuleContext context, Actor actor, List<LibraryEvent> events, Consumer<LibraryEvent> eventSink) {
         if (!context.has(Behaviour.DISPLACED_WINNERS_FIRST)) {
             return List.of();
         }
@@ -56,7 +57,7 @@ public final class DisplacedWinners {
             if (event instanceof LibraryEvent.Changed changed
                     && CAUSES_OF_LOSS.contains(changed.cause())
                     && changed.before().orElse(null) instanceof Reservation before) {
-                for (Slot lost : periodsTakenAway(context, before, (Reservation) changed.record())) {
+                for (Slot lost : periodsTakenAway(context, actor, before, (Reservation) changed.record())) {
                     join(context, before, lost).forEach(eventSink.andThen(appliedEvents::add));
                 }
             }
@@ -64,8 +65,9 @@ public final class DisplacedWinners {
         return appliedEvents;
     }
 
-    private static List<Slot> periodsTakenAway(RuleContext context, Reservation before, Reservation after) {
-        boolean isInterrupted = Interruptions.isNewByLibrary(before, after);
+    private static List<Slot> periodsTakenAway(
+            RuleContext context, Actor actor, Reservation before, Reservation after) {
+        boolean isInterrupted = Interruptions.isCutByLibrary(actor, before, after);
         Slot remainder = context.remainingSlot(before.slot());
         return (after.status().isOpen() ? remainder.without(after.slot()) : Stream.of(remainder))
                 .filter(lost -> isInterrupted || context.seatOf(before).isClosed(lost))

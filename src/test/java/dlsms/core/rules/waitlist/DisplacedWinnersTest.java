@@ -20,6 +20,8 @@ import dlsms.core.rules.Student;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three students have entered the draw for the branch's only two open desks. */
 class DisplacedWinnersTest {
@@ -126,6 +128,18 @@ class DisplacedWinnersTest {
                 new LibraryCommand.Cancel(reservationAt(DESK).id()));
 
         assertThat(entryOf(unlucky).isDisplaced()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Leak, 2", "'', 1"})
+    void shortenedWinnerAlsoWaitsForWhatStaffCancelWithAReason(String reason, int entryCount) {
+        closeDesk(SeatChanges.closed(campus.from("2026-03-03 16:30", "17:00"), "Repairs"));
+
+        library.does(
+                Library.STAFF.withReason(reason),
+                new LibraryCommand.Cancel(reservationAt(DESK).id()));
+
+        assertThat(library.state.waitlistOf(unlucky.id())).hasSize(entryCount);
     }
 
     @Test
