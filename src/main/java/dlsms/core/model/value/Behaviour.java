@@ -380,6 +380,8 @@ public enum Behaviour {
     STAFF_INTERRUPT_STAYS(Level.FIVE),
     /** An interrupted stay that runs past midnight costs no reservation of the second day's quota either. */
     INTERRUPTION_COVERS_ALL_DAYS(Level.FIVE),
+    /** For a request past midnight, the second day's quota counts only the place that sets it on that day. */
+    DAILY_QUOTA_COUNTS_OWN_PLACE(Level.FIVE),
     /** Giving up a reported seat has no penalty, like staying away from it. */
     REPORTED_SEAT_EXCUSES_CANCELLATION(Level.FIVE),
     /** A withdrawn no-show is refunded to the quota even if no-shows no longer use it. */

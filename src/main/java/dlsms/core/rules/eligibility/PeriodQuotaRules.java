@@ -56,13 +56,28 @@ public final class PeriodQuotaRules {
                 QuotaWindow.ofDay(calendar, calendar.day(attempt.slot().start()));
         while (day.time().start().isBefore(attempt.slot().end())) {
             Optional<Outcome.Rejected> refusal =
-                    check(attempt, Excuses.ofRequest(whole), rulesOn(attempt, day.time()), day);
+                    check(countedOn(attempt, day.time()), Excuses.ofRequest(whole), rulesOn(attempt, day.time()), day);
             if (refusal.isPresent() || !day.time().end().isBefore(attempt.slot().end())) {
                 return refusal;
             }
             day = QuotaWindow.ofDay(calendar, day.firstDay().plusDays(1));
         }
         return Optional.empty();
+    }
+
+    /** Returns an attempt that counts the reservations in the place that sets this day's quota. */
+    private static BookingAttempt countedOn(BookingAttempt attempt, Slot day) {
+        if (!attempt.context().has(Behaviour.DAILY_QUOTA_COUNTS_OWN_PLACE)
+                || !day.start().isAfter(attempt.slot().start())) {
+            return attempt;
+        }
+        return new BookingAttempt(
+                attempt.context().forSlot(day),
+                attempt.seat(),
+                attempt.request(),
+                attempt.rules(),
+                attempt.calendar(),
+                attempt.otherReservations());
     }
 
     private static BookingRules rulesOn(BookingAttempt attempt, Slot day) {

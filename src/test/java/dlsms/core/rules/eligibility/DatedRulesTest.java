@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
 import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.Student;
@@ -105,6 +107,18 @@ class DatedRulesTest {
         campus.sets("{weekdays: ['SATURDAY'], minutes_max: 60}");
         Reservation saturday = accepted(ann.reserves(DESK, campus.from("2026-03-07 09:00", "10:00")));
         refused(Refusal.LONGER_THAN_ALLOWED, ann.changesEnd(saturday, campus.at("2026-03-07 11:00")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FOUR", "FIVE"})
+    void branchQuotaAfterMidnightIgnoresOtherBranchesFromLevelFive(Level level) {
+        campus.library.state.restore(level);
+        campus.sets("[{day_minutes_max: 240}, {branch: 'Main', " + WEEK + ", day_minutes_max: 120}]");
+        accepted(ann.reserves(Campus.ANNEX_DESK, campus.from("2026-03-09 14:00", "15:00")));
+
+        Outcome night = ann.reserves(DESK, new Slot(campus.at("2026-03-08 23:00"), campus.at("2026-03-09 01:30")));
+
+        assertThat(night).isInstanceOf(level == Level.FIVE ? Outcome.Reserved.class : Outcome.Rejected.class);
     }
 
     @Test
