@@ -103,10 +103,9 @@ final class Notifications {
         return byEntry.get(offered.id());
     }
 
-    /** Returns when the next user must be told if no rule says so. An outage starts the turn again. */
+    /** Returns when the next user must be told if no rule says so. An outage can delay that until it ends. */
     Instant endOfTurn(Notification notification) {
-        return Collections.max(List.of(notification.time(), observations.state.outageEnd()))
-                .plus(DEFAULT_TURN);
+        return Collections.max(List.of(notification.time().plus(DEFAULT_TURN), observations.state.outageEnd()));
     }
 
     /** Returns whether somebody has their turn to take the seat for a part of the slot. */
