@@ -5,6 +5,7 @@ import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.User;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
@@ -83,10 +84,14 @@ final class PenaltyCheck {
     }
 
     private Instant regularDeadline(Reservation reservation) {
+        // A move keeps the deadline, so it counts from the first reservation of the stay.
+        Instant usableFrom = Collections.max(List.of(
+                reservation.staySlot().start(),
+                ReservationDetails.Origin.of(reservation).created()));
         Instant ofNewReservation = observations
                 .settings(reservation)
                 .positiveValue(BookingRule.CHECK_IN_LATE_MINUTES)
-                .map(minutes -> reservation.usableFrom().plus(Duration.ofMinutes(minutes)))
+                .map(minutes -> usableFrom.plus(Duration.ofMinutes(minutes)))
                 .orElse(reservation
                         .slot()
                         .start()
