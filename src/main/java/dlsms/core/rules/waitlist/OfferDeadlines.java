@@ -65,6 +65,15 @@ final class OfferDeadlines {
                 LibraryEvent.Changed.updated(Cause.OFFER_PASSED_ON, entry, entry.with(Optional.of(passedOn))));
     }
 
+    /** Returns the event that ends a passed-on offer earlier, because its last part has been reserved or closed. */
+    static Optional<LibraryEvent> shortenIfPassedOn(RuleContext context, WaitlistEntry entry) {
+        return entry.offer()
+                .filter(offer -> offer.isPassedOn() && entry.requestedPeriod().isEmpty())
+                .map(offer -> entry.with(Optional.of(whileUsable(context, entry, offer))))
+                .filter(shortened -> !shortened.equals(entry))
+                .map(shortened -> LibraryEvent.Changed.updated(Cause.OFFER_PASSED_ON, entry, shortened));
+    }
+
     /**
      * Shortens the offer's deadline to the time from which the rules would refuse it. Several rules depend on the
      * current time, so this uses a binary search instead of duplicating their logic.

@@ -117,6 +117,8 @@ public final class WaitlistReview {
                     Cause.OFFER_WITHDRAWN,
                     entry,
                     OfferRules.withoutOffer(context, entry, Excuses.ofWithdrawnOffer(context))));
+        } else {
+            OfferDeadlines.shortenIfPassedOn(context, entry).ifPresent(this::apply);
         }
     }
 

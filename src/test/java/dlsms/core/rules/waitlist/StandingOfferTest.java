@@ -192,6 +192,20 @@ class StandingOfferTest {
     }
 
     @Test
+    void passedOnOfferEndsWhenTheRestOfItsTimeIsReserved() {
+        waits(ann, false);
+        campus.dana.cancels(atDesk);
+        campus.waitsUntil("09:00");
+        accepted(ben.reserves(DESK, campus.from("10:10", "15:00")));
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+
+        campus.waitsUntil("10:11");
+
+        assertThat(ann.offeredSeats()).isEmpty();
+        assertThat(campus.library.state.waitlistOf(ann.id())).singleElement().matches(WaitlistEntry::isQueued);
+    }
+
+    @Test
     void userWhoWaitsForABranchIsNotOfferedAGroupRoom() {
         campus.changes(DESK, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 4));
         String branch = campus.library.state.seat(DESK).orElseThrow().branch();
