@@ -84,7 +84,7 @@ final class TermCoverage {
     private final Set<String> unusedVariants = new TreeSet<>(VARIANTS.keySet());
 
     /** The causes that the random commands of the rules' own tests leave to the terms. */
-    private final Set<Cause> unusedCauses = EnumSet.range(Cause.SEAT_REPORTED, Cause.CLOSURE_ENDED);
+    private final Set<Cause> unusedCauses = EnumSet.range(Cause.SEAT_REPORTED, Cause.OFFER_ADJUSTED);
 
     private LibraryState state;
 

@@ -290,7 +290,9 @@ public enum Cause {
     /** The seat of a standing offer may now also be offered to the next user. */
     OFFER_PASSED_ON,
     /** A closure of the seat has reached its end, and was removed. */
-    CLOSURE_ENDED;
+    CLOSURE_ENDED,
+    /** A standing offer ends earlier or later, because the seat's free time has changed. */
+    OFFER_ADJUSTED;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String auditName() {

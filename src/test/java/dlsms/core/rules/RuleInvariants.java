@@ -168,6 +168,7 @@ public final class RuleInvariants {
                     .filter(changed -> changed.record() instanceof Reservation
                             || changed.cause() == Cause.OFFER_OVER
                             || changed.cause() == Cause.OFFER_PASSED_ON
+                            || changed.cause() == Cause.OFFER_ADJUSTED
                             || changed.cause() == Cause.OFFER_EXTENDED)
                     .map(changed -> List.of(
                             changed.record().getClass(), changed.record().number()))

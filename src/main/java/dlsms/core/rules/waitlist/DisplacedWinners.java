@@ -100,8 +100,8 @@ public final class DisplacedWinners {
                 "",
                 Optional.of(requirements),
                 WaitlistEntry.Kind.DISPLACED);
-        // The rest of a stay may be below the minimum length. The user then waits for the whole period, like the
-        // losers, unless they keep a part of it: the offer would give them a second seat.
+        // If the lost time is below the minimum length, wait for the original period instead. This is not possible if
+        // the user keeps part of the reservation, because they would be offered a second seat for that part.
         boolean keepsPart = !lost.equals(context.remainingSlot(reservation.slot()));
         return (keepsPart ? Stream.of(lost) : Stream.of(lost, reservation.staySlot()))
                 .filter(period -> mayWait(context, entry, period))

@@ -106,17 +106,17 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
             case WaitlistEntry _ -> ofOffer(context, changed);
             case Seat seat -> ofSeat(context, changed, seat);
             case OpeningHours hours ->
-                ofPlace(
-                        context,
-                        Source.HOURS_CHANGED,
-                        hours,
-                        OpeningHours.affectedPeriod(
-                                changed.before().map(OpeningHours.class::cast),
-                                changed.after().map(OpeningHours.class::cast),
-                                context.now()));
+                ofPlace(context, Source.HOURS_CHANGED, hours, periodOfChangedHours(context, changed));
             case BookingRules rules -> ofPlace(context, Source.RULES_CHANGED, rules, future(context));
             case User _, PlaceDetails _, LoanRecord _, DailyDrawRecord _, CustomTexts _ -> List.of();
         };
+    }
+
+    static Slot periodOfChangedHours(RuleContext context, LibraryEvent.Changed changed) {
+        return OpeningHours.affectedPeriod(
+                changed.before().map(OpeningHours.class::cast),
+                changed.after().map(OpeningHours.class::cast),
+                context.now());
     }
 
     /** Returns whether the entries without a period are offered this time at the given point. */
@@ -177,7 +177,8 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
 
     private static List<FreedTime> ofOffer(RuleContext context, LibraryEvent.Changed changed) {
         if (!(changed.before().orElse(null) instanceof WaitlistEntry before)
-                || changed.cause() == Cause.OFFER_EXTENDED) {
+                || changed.cause() == Cause.OFFER_EXTENDED
+                || changed.cause() == Cause.OFFER_ADJUSTED) {
             return List.of();
         }
         Optional<Offer> remainingOffer =
@@ -235,7 +236,7 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
                         .intersection(period));
     }
 
-    /** Only entries with a period are offered this time, so areas without such entries are skipped for speed. */
+    /** Skips the seats that nobody waits for, because one change of settings can apply to thousands of seats. */
     private static List<FreedTime> ofPlace(RuleContext context, Source source, PlaceRecord settings, Slot period) {
         var waitlist = context.state().waitlist();
         var hasWaiters = new TreeMap<Scope, Boolean>();

@@ -53,25 +53,32 @@ final class OfferDeadlines {
         return rules.positiveValue(BookingRule.HOLD_MINUTES).or(() -> rules.positiveValue(BookingRule.OFFER_MINUTES));
     }
 
-    /** Returns the event that passes the entry's offer on, or empty if the offer must end instead. */
+    /** Returns the event that passes the entry's offer on or extends it, or empty if the offer must end instead. */
     static Optional<LibraryEvent> passOn(RuleContext context, WaitlistEntry entry) {
         Offer offer = entry.offer().orElseThrow();
         Instant end = offer.slot().end();
         if (!offer.isStanding() || !end.isAfter(context.now()) || !isUsableAt(context, entry, offer, context.now())) {
             return Optional.empty();
         }
-        Offer passedOn = whileUsable(context, entry, new Offer(offer.seat(), offer.slot(), end, Offer.Kind.PASSED_ON));
-        return Optional.of(
-                LibraryEvent.Changed.updated(Cause.OFFER_PASSED_ON, entry, entry.with(Optional.of(passedOn))));
+        Offer.Kind kind = isPassingOnDisabled(context, entry, offer) ? offer.kind() : Offer.Kind.PASSED_ON;
+        Offer renewed = whileUsable(context, entry, new Offer(offer.seat(), offer.slot(), end, kind));
+        Cause cause = kind == offer.kind() ? Cause.OFFER_ADJUSTED : Cause.OFFER_PASSED_ON;
+        return Optional.of(LibraryEvent.Changed.updated(cause, entry, entry.with(Optional.of(renewed))));
     }
 
-    /** Returns the event that ends a passed-on offer earlier, because its last part has been reserved or closed. */
-    static Optional<LibraryEvent> shortenIfPassedOn(RuleContext context, WaitlistEntry entry) {
+    private static boolean isPassingOnDisabled(RuleContext context, WaitlistEntry entry, Offer offer) {
+        Seat seat = context.state().seat(offer.seat()).orElseThrow();
+        BookingRules rules = context.forSlot(offer.slot()).rules(seat, entry.user());
+        return rules.has(BookingRule.OFFER_MINUTES) && minutesToAnswer(rules).isEmpty();
+    }
+
+    /** Returns the event that ends a standing offer earlier, because a later part has been reserved or closed. */
+    static Optional<LibraryEvent> shorten(RuleContext context, WaitlistEntry entry) {
         return entry.offer()
-                .filter(offer -> offer.isPassedOn() && entry.requestedPeriod().isEmpty())
+                .filter(offer -> offer.isStanding() && entry.requestedPeriod().isEmpty())
                 .map(offer -> entry.with(Optional.of(whileUsable(context, entry, offer))))
                 .filter(shortened -> !shortened.equals(entry))
-                .map(shortened -> LibraryEvent.Changed.updated(Cause.OFFER_PASSED_ON, entry, shortened));
+                .map(shortened -> LibraryEvent.Changed.updated(Cause.OFFER_ADJUSTED, entry, shortened));
     }
 
     /**
@@ -101,13 +108,12 @@ final class OfferDeadlines {
     private static boolean isUsableAt(RuleContext context, WaitlistEntry entry, Offer offer, Instant time) {
         var then = new RuleContext(context.state(), context.actor(), time);
         Seat seat = context.state().seat(offer.seat()).orElseThrow();
-        return entry.requestedPeriod().isPresent()
-                ? SpanOffers.mayWait(then, seat, entry)
-                : !offer.isStanding()
-                        || !OfferChecks.isTooShort(
-                                then,
-                                seat,
-                                entry,
-                                OfferChecks.requiredSlot(then, seat, entry, then.remainingSlot(offer.slot())));
+        if (entry.requestedPeriod().isPresent()) {
+            return SpanOffers.mayWait(then, seat, entry);
+        }
+        // The seat must stay free until then, or the search could skip a reservation in the middle of the offer.
+        Slot required = OfferChecks.requiredSlot(context, seat, entry, context.remainingSlot(offer.slot()))
+                .union(OfferChecks.requiredSlot(then, seat, entry, then.remainingSlot(offer.slot())));
+        return !offer.isStanding() || !OfferChecks.isTooShort(then, seat, entry, required);
     }
 }

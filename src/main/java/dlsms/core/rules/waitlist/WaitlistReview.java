@@ -118,7 +118,7 @@ public final class WaitlistReview {
                     entry,
                     OfferRules.withoutOffer(context, entry, Excuses.ofWithdrawnOffer(context))));
         } else {
-            OfferDeadlines.shortenIfPassedOn(context, entry).ifPresent(this::apply);
+            OfferDeadlines.shorten(context, entry).ifPresent(this::apply);
         }
     }
 

@@ -150,7 +150,7 @@ public final class WaitlistRules {
                 : refusals.getFirst().map(refusal -> refusal);
     }
 
-    /** Counts no more past time towards the minimum length than a new reservation may include. */
+    /** Prevents users from evading the minimum length by requesting a start time in the past. */
     private static Optional<Outcome.Rejected> checkLengthIfBackdated(
             RuleContext context, Seat seat, SeatRequest request) {
         Instant earliestStart = context.now().minus(context.state().policy().noShowGrace());

@@ -191,18 +191,47 @@ class StandingOfferTest {
                         "")));
     }
 
-    @Test
-    void passedOnOfferEndsWhenTheRestOfItsTimeIsReserved() {
+    @ParameterizedTest
+    @CsvSource({"'', 08:00", "'', 09:58", "offer_minutes: 0, 08:00"})
+    void offerEndsWhenTheRestOfItsTimeIsReserved(String rules, String freedAt) {
+        campus.sets("{" + rules + "}");
         waits(ann, false);
+        campus.waitsUntil(freedAt);
         campus.dana.cancels(atDesk);
-        campus.waitsUntil("09:00");
+        campus.waitsUntil("09:59");
+
         accepted(ben.reserves(DESK, campus.from("10:10", "15:00")));
         assertThat(ann.offeredSeats()).containsExactly(DESK);
 
         campus.waitsUntil("10:11");
-
         assertThat(ann.offeredSeats()).isEmpty();
         assertThat(campus.library.state.waitlistOf(ann.id())).singleElement().matches(WaitlistEntry::isQueued);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "offer_minutes: 0"})
+    void offerContinuesAfterAReservationInItsMiddle(String rules) {
+        campus.sets("{" + rules + "}");
+        waits(ann, false);
+        campus.dana.cancels(atDesk);
+
+        accepted(ben.reserves(DESK, campus.from("10:10", "12:00")));
+        campus.waitsUntil("10:11");
+
+        assertThat(entryOf(ann).offer().orElseThrow().slot()).isEqualTo(campus.from("12:00", "14:00"));
+    }
+
+    @Test
+    void zeroMinutesTellNobodyElseAfterAReservationWithinTheOfferIsCancelled() {
+        campus.sets("{offer_minutes: 0}");
+        bothWaitAndDeskBecomesFree(false);
+
+        campus.cem.cancels(accepted(campus.cem.reserves(DESK, campus.from("10:10", "12:00"))));
+        campus.waitsUntil("10:11");
+
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+        assertThat(campus.library.notifiedEntries())
+                .containsExactly(entryOf(ann).id());
     }
 
     @Test
