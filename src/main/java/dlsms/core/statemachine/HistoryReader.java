@@ -3,11 +3,13 @@ package dlsms.core.statemachine;
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.NameRetention;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.storage.HistoryQuery;
 import dlsms.core.storage.LibraryRecords;
 import dlsms.core.storage.StoredHistory;
 import java.time.LocalDate;
-import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -54,9 +56,10 @@ public final class HistoryReader {
         }
     }
 
-    /** See {@link StoredHistory#pastDuring}. */
-    public List<Reservation> pastDuring(Slot period, int newestId, int searchedMax) {
-        return storedHistory().pastDuring(period, newestId, searchedMax);
+    /** See {@link StoredHistory#search} and {@link HistoryQuery}. */
+    public boolean search(
+            Set<SeatId> seats, Slot period, int newestId, int searchedMax, Consumer<Reservation> consumer) {
+        return storedHistory().search(new HistoryQuery(seats, period, newestId, searchedMax), consumer);
     }
 
     /** Removes deleted data from the files on disk; see {@link StoredHistory#purge}. */

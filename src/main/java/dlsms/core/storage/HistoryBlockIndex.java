@@ -2,26 +2,34 @@ package dlsms.core.storage;
 
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
- * Remembers the time range of each block of past reservations, so that a search for one day skips most of the history.
- * The index is kept in memory, and learns a block's range when it first reads the block. Thread-safe.
+ * Caches the time range of each block of past reservations and the seat of each reservation, so that a search skips
+ * other days and other branches. A block is indexed when it is first read. Thread-safe.
  */
 final class HistoryBlockIndex {
     private static final int IDS_PER_BLOCK = 1_000;
 
     private final Map<Integer, Block> blocks = new ConcurrentHashMap<>();
 
+    /** Reads the past reservations whose ids are in an inclusive range and pass the filter. */
+    interface Reader {
+        List<Reservation> read(ReservationId first, ReservationId last, Predicate<ReservationId> filter);
+    }
+
     /** Must be called before the reservation is written to the history. */
     void add(Reservation reservation) {
-        block(reservation.number() / IDS_PER_BLOCK).include(reservation.slot());
+        block(reservation.number() / IDS_PER_BLOCK).include(reservation);
     }
 
     /** Makes the next search read the reservation's block again, to update its size. */
@@ -29,30 +37,34 @@ final class HistoryBlockIndex {
         block(reservation.number() / IDS_PER_BLOCK).markUnread();
     }
 
-    /**
-     * See {@link StoredHistory#pastDuring}.
-     *
-     * @param reader reads the past reservations in a range of ids
-     */
-    List<Reservation> find(
-            BiFunction<ReservationId, ReservationId, List<Reservation>> reader,
-            Slot period,
-            int newestId,
-            int searchedMax) {
-        List<Reservation> found = new ArrayList<>();
+    /** See {@link StoredHistory#search}. */
+    boolean search(Reader reader, HistoryQuery query, Consumer<Reservation> consumer) {
         int searched = 0;
-        for (int number = newestId / IDS_PER_BLOCK; number >= 0 && searched < searchedMax; number--) {
+        for (int number = query.newestId() / IDS_PER_BLOCK; number >= 0; number--) {
             Block block = block(number);
-            if (block.mayOverlap(period)) {
-                int first = number * IDS_PER_BLOCK;
-                int last = (int) Math.min(Integer.MAX_VALUE, first + IDS_PER_BLOCK - 1L);
-                List<Reservation> all = reader.apply(new ReservationId(first), new ReservationId(last));
-                block.onRead(all);
-                all.stream().filter(each -> each.slot().overlaps(period)).forEach(found::add);
+            if (block.mayOverlap(query.period())) {
+                read(reader, number, query.seats()).stream()
+                        .filter(query::matches)
+                        .forEach(consumer);
             }
             searched += block.size();
+            if (searched >= query.searchedMax() && number > 0) {
+                return block.startsBefore(query.period().start());
+            }
         }
-        return found;
+        return true;
+    }
+
+    private List<Reservation> read(Reader reader, int number, Set<SeatId> seats) {
+        Block block = block(number);
+        var first = new ReservationId(number * IDS_PER_BLOCK);
+        var last = new ReservationId((int) Math.min(Integer.MAX_VALUE, first.value() + IDS_PER_BLOCK - 1L));
+        if (block.wasRead()) {
+            return reader.read(first, last, id -> block.mayBeAt(id, seats));
+        }
+        List<Reservation> all = reader.read(first, last, _ -> true);
+        block.onRead(all);
+        return all;
     }
 
     private Block block(int number) {
@@ -61,26 +73,51 @@ final class HistoryBlockIndex {
 
     /** The range never shrinks, so a reservation that is written while the block is being read stays covered. */
     private static final class Block {
+        private static final int[] NO_SEATS = {};
+
         private Optional<Slot> range = Optional.empty();
         private boolean wasRead;
-        private int size; // as of the latest read
+        private int size;
+        private int[] seatNumbers = NO_SEATS; // by position in the block; 0 if unknown
 
-        synchronized void include(Slot slot) {
-            range = Optional.of(range.orElse(slot).union(slot));
+        synchronized void include(Reservation reservation) {
+            range = Optional.of(range.orElse(reservation.slot()).union(reservation.slot()));
+            if (wasRead) {
+                if (seatNumbers.length == 0) {
+                    seatNumbers = new int[IDS_PER_BLOCK];
+                }
+                int position = reservation.number() % IDS_PER_BLOCK;
+                size += seatNumbers[position] == 0 ? 1 : 0;
+                seatNumbers[position] = reservation.seat().value();
+            }
         }
 
         synchronized void onRead(List<Reservation> all) {
-            all.forEach(each -> include(each.slot()));
-            size = all.size();
             wasRead = true;
+            all.forEach(this::include);
         }
 
         synchronized void markUnread() {
             wasRead = false;
+            size = 0;
+            seatNumbers = NO_SEATS;
+        }
+
+        synchronized boolean wasRead() {
+            return wasRead;
         }
 
         synchronized boolean mayOverlap(Slot period) {
             return !wasRead || range.filter(period::overlaps).isPresent();
+        }
+
+        synchronized boolean mayBeAt(ReservationId id, Set<SeatId> seats) {
+            int seat = seatNumbers.length == 0 ? 0 : seatNumbers[id.value() % IDS_PER_BLOCK];
+            return seat == 0 || seats.contains(new SeatId(seat));
+        }
+
+        synchronized boolean startsBefore(Instant moment) {
+            return range.filter(slot -> slot.start().isBefore(moment)).isPresent();
         }
 
         synchronized int size() {

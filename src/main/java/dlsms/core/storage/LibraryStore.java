@@ -18,7 +18,6 @@ import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.ReservationId;
-import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.engine.raft.LogPosition;
 import dlsms.wire.command.ClusterRecord;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The state in RocksDB. Live records are loaded once at startup and written through. History is read on demand. */
 public final class LibraryStore implements LibraryRecords, StoredHistory {
@@ -247,12 +247,16 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
 
     @Override
     public List<Reservation> pastBetween(ReservationId first, ReservationId last) {
-        return database.readOrReportCorruption(() -> pastRecords.findBetween(first, last));
+        return pastBetween(first, last, _ -> true);
+    }
+
+    private List<Reservation> pastBetween(ReservationId first, ReservationId last, Predicate<ReservationId> filter) {
+        return database.readOrReportCorruption(() -> pastRecords.findBetween(first, last, filter));
     }
 
     @Override
-    public List<Reservation> pastDuring(Slot period, int newestId, int searchedMax) {
-        return blockIndex.find(this::pastBetween, period, newestId, searchedMax);
+    public boolean search(HistoryQuery query, Consumer<Reservation> consumer) {
+        return blockIndex.search(this::pastBetween, query, consumer);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Stores past reservations by user, so that a user's history can be read sequentially. An index entry maps the
@@ -119,13 +120,16 @@ final class PastRecords {
     }
 
     /** Returns the reservations of all users in a range of ids, both bounds included. */
-    List<Reservation> findBetween(ReservationId first, ReservationId last) {
+    List<Reservation> findBetween(ReservationId first, ReservationId last, Predicate<ReservationId> filter) {
         var result = new ArrayList<Reservation>();
         byte[] lastKey = idKey(last);
         byte[] end = Arrays.copyOf(lastKey, lastKey.length + 1);
         try (Cursor cursor = database.cursorBefore(ColumnFamily.PAST, end)) {
             for (cursor.seek(idKey(first)); cursor.isValid(); cursor.next()) {
-                find(cursor.key(), cursor.value()).ifPresent(result::add);
+                byte[] idKey = cursor.key();
+                if (filter.test(idOf(idKey))) {
+                    find(idKey, cursor.value()).ifPresent(result::add);
+                }
             }
         }
         return result;

@@ -3,10 +3,10 @@ package dlsms.core.storage;
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.ReservationId;
-import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Reads ranges of the history on disk. Thread-safe, but should not be called on the main loop's thread. */
 public interface StoredHistory {
@@ -15,13 +15,11 @@ public interface StoredHistory {
     List<Reservation> pastBetween(ReservationId first, ReservationId last);
 
     /**
-     * Returns the past reservations that overlap a period, in no particular order.
+     * Passes the matching past reservations to the consumer, in no particular order.
      *
-     * @param searchedMax roughly how many reservations to search, from {@code newestId} down
+     * @return false if the search reached its limit before it had gone back to the start of the period
      */
-    default List<Reservation> pastDuring(Slot period, int newestId, int searchedMax) {
-        return new HistoryBlockIndex().find(this::pastBetween, period, newestId, searchedMax);
-    }
+    boolean search(HistoryQuery query, Consumer<Reservation> consumer);
 
     /** Returns the daily totals for a branch's areas from {@code first} to {@code last}, ordered by day. */
     List<DayTotals> totals(String branch, LocalDate first, LocalDate last);

@@ -17,7 +17,6 @@ import dlsms.feature.notices.NoticeList;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
-import dlsms.service.PastReservations;
 import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +24,6 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -183,16 +181,15 @@ public final class Reports {
                 .toList();
         List<Seat> seats = schedules.stream().map(SeatSchedule::seat).toList();
         var report = new BranchReport(timeRange, now, seats, period.input().calendars()::at);
-        schedules.forEach(each -> each.reservationsEndingAfter(timeRange.start(), Integer.MAX_VALUE)
-                .forEach(report::add));
-        var creationTimeStats = new LongSummaryStatistics();
-        PastReservations.forEachSince(
-                gateway.machine(), timeRange.start(), period.input().lastReservationId(), HISTORY_SEARCH_MAX, past -> {
-                    creationTimeStats.accept(past.created().getEpochSecond());
-                    report.add(past);
-                });
-        notices.waitingTimes(gateway.appliedIndex(), timeRange).forEach(report::add);
+        schedules.forEach(each -> each.reservationsDuring(timeRange).forEach(report::add));
         HistoryReader history = gateway.machine().history();
+        boolean isTruncated = !history.search(
+                seats.stream().map(Seat::id).collect(Collectors.toSet()),
+                timeRange,
+                period.input().lastReservationId(),
+                HISTORY_SEARCH_MAX,
+                report::add);
+        notices.waitingTimes(gateway.appliedIndex(), timeRange).forEach(report::add);
         Calendars calendars = period.input().calendars();
         // Read one more day at each end, because an area may be in a different time zone than its branch.
         history.forEachTotal(
@@ -200,8 +197,6 @@ public final class Reports {
                 period.first().minusDays(1),
                 period.last().plusDays(1),
                 totals -> report.add(totals, calendars.at(totals.area())));
-        boolean isTruncated = creationTimeStats.getCount() >= HISTORY_SEARCH_MAX
-                && creationTimeStats.getMin() > timeRange.start().getEpochSecond();
         boolean isIncomplete = isTruncated
                 || mayHaveUncountedDeletions(period, now)
                 || history.version() != period.input().version();

@@ -5,6 +5,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -13,6 +14,7 @@ import dlsms.service.Inputs;
 import dlsms.service.PastReservations;
 import dlsms.service.Result;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -77,19 +79,17 @@ public final class ReservationList {
                 matches.putIfAbsent(each.id(), each);
             }
         };
+        Set<SeatId> seats = new HashSet<>();
         for (SeatSchedule schedule : input.seats().seats()) {
             if (schedule.seat().branch().equals(branch)) {
+                seats.add(schedule.seat().id());
                 schedule.reservationsDuring(query.period()).forEach(add);
             }
         }
         if (query.includesPast()) {
             gateway.machine()
                     .history()
-                    .pastDuring(query.period(), input.lastReservationId(), HISTORY_SEARCH_MAX)
-                    .forEach(past -> input.seats()
-                            .seat(past.seat())
-                            .filter(schedule -> schedule.seat().branch().equals(branch))
-                            .ifPresent(there -> add.accept(past)));
+                    .search(seats, query.period(), input.lastReservationId(), HISTORY_SEARCH_MAX, add);
         }
         return matches.values().stream().limit(query.max()).toList();
     }

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -14,6 +17,7 @@ class HistoryBlockIndexTest {
     private final HistoryBlockIndex index = new HistoryBlockIndex();
     private final List<Integer> blocksRead = new ArrayList<>();
     private final List<Integer> deleted = new ArrayList<>();
+    private int reservationsRead;
 
     @Test
     void laterSearchesReadOnlyTheBlocksOfTheirPeriod() {
@@ -40,15 +44,44 @@ class HistoryBlockIndexTest {
         assertThat(findAtTimeOf(2_999, 2_000)).containsExactly(reservation(2_999));
     }
 
-    private List<Reservation> findAtTimeOf(int number, int searchedMax) {
-        return index.find(this::read, reservation(number).slot(), 4_999, searchedMax);
+    @Test
+    void laterSearchesReadOnlyTheReservationsOfTheirSeats() {
+        findAtTimeOf(2_000, 10_000);
+        reservationsRead = 0;
+
+        index.search(
+                this::read,
+                new HistoryQuery(Set.of(new SeatId(999)), reservation(2_000).slot(), 4_999, 10_000),
+                _ -> {});
+
+        assertThat(reservationsRead).isZero();
     }
 
-    private List<Reservation> read(ReservationId first, ReservationId last) {
+    @Test
+    void searchIsIncompleteIfItsLimitEndsItBeforeTheStartOfThePeriod() {
+        assertThat(index.search(this::read, queryFor(2_999, 2_000), _ -> {})).isFalse();
+        assertThat(index.search(this::read, queryFor(3_500, 2_000), _ -> {})).isTrue();
+        assertThat(index.search(this::read, queryFor(0, 5_000), _ -> {})).isTrue();
+    }
+
+    private List<Reservation> findAtTimeOf(int number, int searchedMax) {
+        List<Reservation> found = new ArrayList<>();
+        index.search(this::read, queryFor(number, searchedMax), found::add);
+        return found;
+    }
+
+    private static HistoryQuery queryFor(int number, int searchedMax) {
+        Reservation wanted = reservation(number);
+        return new HistoryQuery(Set.of(wanted.seat()), wanted.slot(), 4_999, searchedMax);
+    }
+
+    private List<Reservation> read(ReservationId first, ReservationId last, Predicate<ReservationId> filter) {
         blocksRead.add(first.value());
-        return IntStream.rangeClosed(first.value(), last.value())
-                .filter(number -> !deleted.contains(number))
+        List<Reservation> found = IntStream.rangeClosed(first.value(), last.value())
+                .filter(number -> !deleted.contains(number) && filter.test(new ReservationId(number)))
                 .mapToObj(LibraryRecordsContract::reservation)
                 .toList();
+        reservationsRead += found.size();
+        return found;
     }
 }

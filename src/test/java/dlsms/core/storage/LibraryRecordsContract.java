@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -140,12 +141,12 @@ public interface LibraryRecordsContract {
     default void searchByPeriodFindsWhatEndedSinceTheLastSearch() {
         Reservation late = ended(500, Reservation.Status.CANCELLED);
         records().write(change(1, List.of(ChangeCodec.only(Cause.CANCELLED, ended(1, Reservation.Status.CANCELLED)))));
-        assertThat(records().history().pastDuring(late.slot(), 2_500, 10)).isEmpty();
+        assertThat(searchFor(late, records())).isEmpty();
 
         records().write(change(2, List.of(ChangeCodec.only(Cause.CANCELLED, late))));
 
-        assertThat(records().history().pastDuring(late.slot(), 2_500, 10)).containsExactly(late);
-        assertThat(reopened().history().pastDuring(late.slot(), 2_500, 10)).containsExactly(late);
+        assertThat(searchFor(late, records())).containsExactly(late);
+        assertThat(searchFor(late, reopened())).containsExactly(late);
     }
 
     @Test
@@ -329,6 +330,12 @@ public interface LibraryRecordsContract {
                 Optional.empty(),
                 Optional.empty(),
                 ReservationDetails.DEFAULT);
+    }
+
+    private static List<Reservation> searchFor(Reservation wanted, LibraryRecords records) {
+        List<Reservation> found = new ArrayList<>();
+        records.history().search(new HistoryQuery(Set.of(wanted.seat()), wanted.slot(), 2_500, 10), found::add);
+        return found;
     }
 
     private static Reservation ended(int number, Reservation.Status status) {

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** An in-memory store of the seat state, with atomic writes. Not thread-safe. */
 public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory {
@@ -195,6 +196,12 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
     @Override
     public List<Reservation> pastBetween(ReservationId first, ReservationId last) {
         return List.copyOf(past.subMap(first, true, last, true).values());
+    }
+
+    @Override
+    public boolean search(HistoryQuery query, Consumer<Reservation> consumer) {
+        past.values().stream().filter(query::matches).forEach(consumer);
+        return true;
     }
 
     @Override
