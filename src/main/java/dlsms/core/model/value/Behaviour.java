@@ -395,7 +395,9 @@ public enum Behaviour {
     /** A waiting user is also notified if a quota, their group or a cut in the draw makes their entry impossible. */
     WAITLIST_FOLLOWS_RULES(Level.FIVE),
     /** A user is notified if their reserved desk is no longer accessible. */
-    LOST_ACCESSIBILITY_NOTICES(Level.FIVE);
+    LOST_ACCESSIBILITY_NOTICES(Level.FIVE),
+    /** One command of the daily draw decides fewer entries, so that other requests wait less. */
+    SMALLER_DRAW_BATCHES(Level.FIVE);
 
     private final Level level;
 

@@ -53,6 +53,9 @@ public final class DailyDraw {
     /** The maximum number of draw entries that one command processes. Other requests are handled between batches. */
     static final int BATCH_ENTRIES_MAX = 200;
 
+    /** The batch size from level 5 on. Accessible desks are still drawn among {@link #BATCH_ENTRIES_MAX} entries. */
+    static final int SMALL_BATCH_ENTRIES_MAX = 100;
+
     /** A draw that runs later than this is assumed to have been delayed by an outage. */
     private static final Duration OUTAGE_DELAY_THRESHOLD = Duration.ofMinutes(2);
 
@@ -140,15 +143,16 @@ public final class DailyDraw {
     /** Processes as many entries as fit into a batch, in the order of the lottery. Returns whether no entry is left. */
     private boolean drawSeats(List<DrawEntry> entries, long seed, ToIntFunction<DrawEntry> lotteryKey) {
         boolean isLastOfDay = isLastDraw(totals.branch(), totals.day());
+        int batchSize = context.has(Behaviour.SMALLER_DRAW_BATCHES) ? SMALL_BATCH_ENTRIES_MAX : BATCH_ENTRIES_MAX;
         SeededOrder.first(
-                        BATCH_ENTRIES_MAX,
+                        batchSize,
                         seed,
                         entries,
                         lotteryKey,
                         DrawEntry::number,
                         each -> priority(each).losses())
                 .forEach(entry -> processEntry(entry, isLastOfDay));
-        return entries.size() <= BATCH_ENTRIES_MAX;
+        return entries.size() <= batchSize;
     }
 
     /**

@@ -17,6 +17,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -145,6 +146,24 @@ public class DailyDrawProperties {
         assertThat(one.waitlist())
                 .hasSize(wishes.size() - one.reservations().size())
                 .isEqualTo(other.waitlist());
+    }
+
+    @Example
+    void levelFiveDecidesFewerEntriesPerCommand() {
+        assertThat(entriesDecidedByOneCommand(Level.FOUR)).isEqualTo(200);
+        assertThat(entriesDecidedByOneCommand(Level.FIVE)).isEqualTo(100);
+    }
+
+    private static int entriesDecidedByOneCommand(Level level) {
+        int users = 250;
+        Library library = library(DailyDrawGenerator.setup(users, 20));
+        library.state.restore(level);
+        for (int user = 1; user <= users; user++) {
+            new Student(library, new UserId(user)).entersDraw(onDay(1), Campus.anyIn(""));
+        }
+        library.waitUntil(library.state.draws().nextDueTime().orElseThrow());
+        library.does(new DrawCommand.ServeDraw(1));
+        return users - library.state.draws().size();
     }
 
     private static Library drawnAfterShuffling(List<SeatCriteria> wishes, long seed, Random dice) {
