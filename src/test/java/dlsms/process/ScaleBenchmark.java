@@ -8,6 +8,7 @@ import dlsms.tier.Tier;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -18,7 +19,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScaleBenchmark {
 
     private static final String BRANCH = "/v1/branches/Library0";
+    private static final String DRAW_RULES =
+            "{'daily_draw':true,'ahead_days_max':1,'seats_at_a_time_max':1,'away_minutes':%d}";
     private static final int REPETITIONS = 9;
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(10);
 
@@ -59,6 +64,7 @@ class ScaleBenchmark {
             measureStudents();
             measureStaff(scale);
             measureDraw(scale);
+            measureSettings();
             measure("backup", 1, _ -> run("backup", folder.resolve("backup").toString()));
             measureSnapshot(cluster.add("n2"));
         }
@@ -142,8 +148,8 @@ class ScaleBenchmark {
 
     /** Three users enter for each seat of one area per unit of scale. The losers then wait. */
     private void measureDraw(int scale) {
-        String rules = "{'daily_draw':true,'ahead_days_max':1,'seats_at_a_time_max':1,'away_minutes':%d}";
-        staff.call("POST /v1/bookingRules:set", rules.formatted(5));
+
+        staff.call("POST /v1/bookingRules:set", DRAW_RULES.formatted(5));
         IntStream.range(0, 600 * scale)
                 .forEach(i -> staff.call(
                         "POST /v1/drawEntries",
@@ -171,7 +177,30 @@ class ScaleBenchmark {
                             .toString()
                             .contains("DONE"));
         });
-        measure("saving rules", 3, i -> staff.call("POST /v1/bookingRules:set", rules.formatted(10 + i)));
+    }
+
+    /** Changes settings while the losers of the draw are waiting. */
+    private void measureSettings() {
+        measure("saving rules", 3, i -> staff.call("POST /v1/bookingRules:set", DRAW_RULES.formatted(10 + i)));
+        String everyDay = Stream.of(DayOfWeek.values()).map("'%s'"::formatted).collect(Collectors.joining(","));
+        measure(
+                "new weekly hours",
+                3,
+                i -> staff.call(
+                        "POST /v1/openingHours:set",
+                        "{'week':[{'days':[%s],'opens':'08:00','closes':'%d:00'}]}".formatted(everyDay, 22 - i)));
+        measure(
+                "closing a seat",
+                3,
+                i -> staff.call(
+                        "PATCH /v1/seats/" + (i + 1), "{'closing':{%s}}".formatted(afternoon(drawnDay.plusDays(1)))));
+        measure(
+                "closing an area for a day",
+                3,
+                i -> staff.call(
+                        "POST /v1/openingHours:setSpecialDays",
+                        "{'branch':'Library0','area':'Room%d','special_days':[{'date':'%s'}],'cancel_reservations':true}"
+                                .formatted(i, drawnDay)));
         measure(
                 "adding a holiday",
                 3,

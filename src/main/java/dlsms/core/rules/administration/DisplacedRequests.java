@@ -25,6 +25,7 @@ import dlsms.core.rules.draw.DrawExclusions;
 import dlsms.core.rules.draw.RepeatingDrawEntries;
 import dlsms.core.rules.seating.Displacement;
 import dlsms.core.rules.seating.OpenTimes;
+import dlsms.core.rules.waitlist.ChangeExtent;
 import dlsms.core.rules.waitlist.SpanOffers;
 import dlsms.core.rules.waitlist.UnsatisfiableWaitlistEntries;
 import dlsms.core.rules.waitlist.WaitlistRules;
@@ -112,7 +113,7 @@ public final class DisplacedRequests {
                     recordExclusions(context.state().draws().entriesOf(user.id()), Scope.ALL);
                 } else if (changed.record() instanceof Seat seat
                         && changed.before().orElse(seat) instanceof Seat before
-                        && UnsatisfiableWaitlistEntries.mayAffectAvailability(before, seat)) {
+                        && ChangeExtent.mayAffectAvailability(before, seat)) {
                     seats.put(seat.id(), seat);
                 } else if (changed.before().orElse(null) instanceof DrawEntry stoppedEntry
                         && !stoppedEntry.isActive()
@@ -127,7 +128,7 @@ public final class DisplacedRequests {
             var before = new OpenTimes(context);
             var after = new OpenTimes(context, calendars, seats);
             context.state().draws().entries().forEach(entry -> addIfAffected(entry, before, after));
-            context.state().waitlist().all().forEach(entry -> addIfAffected(entry, before, after));
+            new ChangeExtent(context, events).waitlistEntries().forEach(entry -> addIfAffected(entry, before, after));
         }
     }
 
@@ -212,7 +213,7 @@ public final class DisplacedRequests {
             return;
         }
         BitSet seats = SpanOffers.seatNumbers(context.state(), entry);
-        // These seats are unfiltered if the level is below 5, or if none of them meets the requirements.
+        // seatNumbers() ignores the requirements below level 5, and when no seat meets them.
         if (entry.seat().isEmpty()) {
             entry.requirements()
                     .ifPresent(requirements -> seats.and(context.state()
@@ -224,10 +225,7 @@ public final class DisplacedRequests {
                         .map(Slot::lengthMicros)
                         .orElse(0L)
                 - reservablePart.map(Slot::lengthMicros).orElse(0L);
-        Scope place = entry.seat()
-                .flatMap(context.state()::seat)
-                .map(Scope::of)
-                .orElse(new Scope(entry.branch(), entry.area()));
+        Scope place = ChangeExtent.placeOf(context.state(), entry);
         if (lostMicros > 0
                 || Displacement.changesLocalTimes(before.calendar(place), after.calendar(place), wantedSlot.get())) {
             waitlistEntrySlots.put(entry.id(), reservablePart);

@@ -47,6 +47,7 @@ public final class SpanOffers {
     private final SortedSet<WaitlistId> entriesToCheck = new TreeSet<>(); // entries that are new or eligible again
     private final SortedMap<Scope, SortedMap<Slot, Boolean>> isOpenCache = new TreeMap<>(); // whether an area is open
     private final SortedMap<Scope, SortedMap<Slot, Boolean>> hasWaitersCache = new TreeMap<>(); // whether anybody waits
+    private final SortedMap<Scope, SortedMap<Slot, Boolean>> hasFreeSeatCache = new TreeMap<>();
 
     public SpanOffers(RuleContext context) {
         this.context = context;
@@ -54,6 +55,7 @@ public final class SpanOffers {
 
     /** Makes and applies the offers that follow from these changes. */
     public List<LibraryEvent> notifyWaiters(List<LibraryEvent> changes, Consumer<LibraryEvent> eventSink) {
+        hasFreeSeatCache.clear();
         changes.forEach(event -> event.recordChange().ifPresent(this::collectChange));
         changes.forEach(this::removeSeatIfNotified);
         recheckPreviousHolders();
@@ -275,9 +277,23 @@ public final class SpanOffers {
                     .filter(isUsable)
                     .findFirst();
         }
-        return span.end().isAfter(context.now())
+        return span.end().isAfter(context.now()) && mayHaveFreeSeat(entry, span)
                 ? SeatChooser.findForWaitlistEntry(context, entry, remainder, isUsable)
                 : Optional.empty();
+    }
+
+    /** Cached, because closing an area makes hundreds of users wait for the same full place. */
+    private boolean mayHaveFreeSeat(WaitlistEntry entry, Slot span) {
+        var place = new Scope(entry.branch(), entry.area());
+        SeatIndex index = context.state().seatIndex();
+        return entry.seat().isPresent()
+                || hasFreeSeatCache
+                        .computeIfAbsent(place, _ -> new TreeMap<>(Slot.ORDER))
+                        .computeIfAbsent(
+                                span,
+                                _ -> index.seats(index.filterPossiblyFree(
+                                                index.seatsIn(place), context.remainingSlot(span)))
+                                        .anyMatch(seat -> isFree(seat, span)));
     }
 
     /** Returns whether the seat is open, unreserved and not offered for the rest of the period. */

@@ -2,13 +2,8 @@ package dlsms.core.rules.waitlist;
 
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
-import dlsms.core.model.CustomTexts;
-import dlsms.core.model.DailyDrawRecord;
 import dlsms.core.model.LibraryEvent;
-import dlsms.core.model.LoanRecord;
 import dlsms.core.model.OpeningHours;
-import dlsms.core.model.PlaceDetails;
-import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatRequirements;
@@ -32,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Notifies waiting users when staff close or disallow the seat or time that they wait for. The users keep their
@@ -55,37 +51,55 @@ public final class UnsatisfiableWaitlistEntries {
                 || context.state().waitlistSize() == 0) {
             return tracker;
         }
-        boolean changesRules = changesRules(context, events);
-        if (changesRules || events.stream().anyMatch(UnsatisfiableWaitlistEntries::mayAffectAvailability)) {
-            var cache = new AvailabilityCache(context);
-            for (WaitlistEntry entry : context.state().waitlist().all()) {
-                if (cache.hasMatchingSeat(entry)) {
-                    tracker.entriesWithSeats.add(entry.id());
-                }
-                if (entry.isQueued() && cache.isSatisfiable(entry)) {
-                    tracker.satisfiableEntries.add(entry.id());
-                }
-                if (changesRules && entry.isQueued() && couldJoin(context, entry)) {
-                    tracker.joinableEntries.add(entry.id());
-                }
-            }
+        List<WaitlistEntry> regrouped = entriesOfRegroupedUsers(context, events);
+        List<WaitlistEntry> affected = Stream.concat(
+                        new ChangeExtent(context, events).waitlistEntries(), regrouped.stream())
+                .toList();
+        if (!affected.isEmpty()) {
+            tracker.capture(affected, !regrouped.isEmpty() || changesRules(context, events));
         }
         return tracker;
     }
 
-    /** Returns whether the events change the rules, the opening hours or a waiting user's group. From level 5 on. */
+    private void capture(List<WaitlistEntry> entries, boolean changesRules) {
+        var cache = new AvailabilityCache(context);
+        for (WaitlistEntry entry : entries) {
+            if (cache.hasMatchingSeat(entry)) {
+                entriesWithSeats.add(entry.id());
+            }
+            if (entry.isQueued() && cache.isSatisfiable(entry)) {
+                satisfiableEntries.add(entry.id());
+            }
+            if (changesRules && entry.isQueued() && couldJoin(context, entry)) {
+                joinableEntries.add(entry.id());
+            }
+        }
+    }
+
+    /** Returns whether the events change the rules or the opening hours. From level 5 on. */
     private static boolean changesRules(RuleContext context, List<LibraryEvent> events) {
         return context.has(Behaviour.WAITLIST_FOLLOWS_RULES)
                 && events.stream()
                         .flatMap(event -> event.recordChange().stream())
-                        .anyMatch(changed -> changed.record() instanceof BookingRules
-                                || changed.record() instanceof OpeningHours
-                                || changed.record() instanceof User user
-                                        && !User.groupOf(changed.before().map(User.class::cast))
-                                                .equals(User.groupOf(Optional.of(user)))
-                                        && !context.state()
-                                                .waitlistOf(user.id())
-                                                .isEmpty());
+                        .anyMatch(changed ->
+                                changed.record() instanceof BookingRules || changed.record() instanceof OpeningHours);
+    }
+
+    /** Returns the entries of the users whose group the events change. From level 5 on. */
+    private static List<WaitlistEntry> entriesOfRegroupedUsers(RuleContext context, List<LibraryEvent> events) {
+        if (!context.has(Behaviour.WAITLIST_FOLLOWS_RULES)) {
+            return List.of();
+        }
+        List<WaitlistEntry> entries = new ArrayList<>();
+        for (LibraryEvent event : events) {
+            if (event instanceof LibraryEvent.Changed changed
+                    && changed.record() instanceof User user
+                    && changed.before().orElse(user) instanceof User before
+                    && !before.details().group().equals(user.details().group())) {
+                entries.addAll(context.state().waitlistOf(user.id()));
+            }
+        }
+        return entries;
     }
 
     /** Returns whether the user could make this entry now. Unlike the cached check, this includes their quotas. */
@@ -108,36 +122,6 @@ public final class UnsatisfiableWaitlistEntries {
         return context.has(Behaviour.WAITLIST_FOLLOWS_RULES) && !couldJoin(context, entry)
                 ? Optional.of(LibraryEvent.Changed.updated(Cause.WAIT_HOPELESS, entry, entry))
                 : Optional.empty();
-    }
-
-    private static boolean mayAffectAvailability(LibraryEvent event) {
-        return event.recordChange()
-                .filter(changed -> switch (changed.record()) {
-                    case Seat seat ->
-                        changed.before()
-                                .map(Seat.class::cast)
-                                .filter(before -> mayAffectAvailability(before, seat))
-                                .isPresent();
-                    case OpeningHours hours -> true;
-                    case BookingRules rules -> true;
-                    case Reservation reservation -> false;
-                    case WaitlistEntry entry -> false;
-                    case User user -> false;
-                    case PlaceDetails details -> false;
-                    case LoanRecord _, DailyDrawRecord _, CustomTexts _ -> false;
-                })
-                .isPresent();
-    }
-
-    /**
-     * Returns whether a change to a seat can affect its availability. Returns false for changes of labels and floor
-     * plans, so that bulk edits of these don't cause waitlist checks.
-     */
-    public static boolean mayAffectAvailability(Seat before, Seat after) {
-        return !Scope.of(before).equals(Scope.of(after))
-                || !before.details().closings().equals(after.details().closings())
-                || !before.details().lent().equals(after.details().lent())
-                || before.details().retired() != after.details().retired();
     }
 
     /** Returns the events for entries that can no longer be satisfied. Call it after the events have been applied. */

@@ -1,0 +1,99 @@
+package dlsms.core.rules.waitlist;
+
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.CustomTexts;
+import dlsms.core.model.DailyDrawRecord;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.LoanRecord;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.context.RuleContext;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The places and times in which a decision may change what can be reserved. Waitlist entries outside it need not be
+ * checked again, which keeps a local change fast while thousands of users wait.
+ */
+public final class ChangeExtent {
+    private static final Slot ALL_TIME = new Slot(Instant.MIN, Instant.MAX);
+
+    private final RuleContext context;
+    private final Map<Scope, Slot> periodByPlace = new TreeMap<>();
+
+    /** @param events the decision's events, which have not been applied yet */
+    public ChangeExtent(RuleContext context, List<LibraryEvent> events) {
+        this.context = context;
+        events.forEach(event -> event.recordChange().ifPresent(this::add));
+    }
+
+    private void add(LibraryEvent.Changed changed) {
+        switch (changed.record()) {
+            case Seat seat -> {
+                Seat before = (Seat) changed.before().orElse(seat);
+                if (mayAffectAvailability(before, seat)) {
+                    add(Scope.of(before), ALL_TIME);
+                    add(Scope.of(seat), ALL_TIME);
+                }
+            }
+            case OpeningHours hours -> add(hours.scope(), FreedTime.periodOfChangedHours(context, changed));
+            // A quota for one place changes what the quotas of other places count.
+            case BookingRules _ -> add(Scope.ALL, ALL_TIME);
+            case Reservation _,
+                    WaitlistEntry _,
+                    User _,
+                    PlaceDetails _,
+                    LoanRecord _,
+                    DailyDrawRecord _,
+                    CustomTexts _ -> {}
+        }
+    }
+
+    private void add(Scope place, Slot period) {
+        periodByPlace.merge(place, period, Slot::union);
+    }
+
+    /**
+     * Returns whether a change to a seat can affect its availability. Returns false for changes of labels and floor
+     * plans, so that bulk edits of these don't cause waitlist checks.
+     */
+    public static boolean mayAffectAvailability(Seat before, Seat after) {
+        return !Scope.of(before).equals(Scope.of(after))
+                || !before.details().closings().equals(after.details().closings())
+                || !before.details().lent().equals(after.details().lent())
+                || before.details().retired() != after.details().retired();
+    }
+
+    /** Returns the waitlist entries that the change may affect. */
+    public Stream<WaitlistEntry> waitlistEntries() {
+        return periodByPlace.isEmpty()
+                ? Stream.empty()
+                : context.state().waitlist().all().stream().filter(this::includes);
+    }
+
+    /** Returns the current area of the entry's seat, or else the place that the entry names. */
+    public static Scope placeOf(LibraryState state, WaitlistEntry entry) {
+        return entry.seat().flatMap(state::seat).map(Scope::of).orElse(new Scope(entry.branch(), entry.area()));
+    }
+
+    private boolean includes(WaitlistEntry entry) {
+        Scope place = placeOf(context.state(), entry);
+        Slot period = entry.requestedPeriod().orElse(ALL_TIME);
+        for (Map.Entry<Scope, Slot> each : periodByPlace.entrySet()) {
+            if (period.overlaps(each.getValue()) && (each.getKey().encloses(place) || place.encloses(each.getKey()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
