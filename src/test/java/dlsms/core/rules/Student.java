@@ -137,7 +137,7 @@ public record Student(Library library, UserId id) {
         return library.state.user(id).orElseThrow().details();
     }
 
-    private static PartyRequest party(int people, Student... guests) {
+    public static PartyRequest party(int people, Student... guests) {
         return new PartyRequest(
                 people,
                 Stream.of(guests).map(guest -> Guest.invited(guest.id, false)).toList());

@@ -53,8 +53,8 @@ public final class DailyDraw {
     /** The maximum number of draw entries that one command processes. Other requests are handled between batches. */
     static final int BATCH_ENTRIES_MAX = 200;
 
-    /** The batch size from level 5 on. Accessible desks are still drawn among {@link #BATCH_ENTRIES_MAX} entries. */
-    static final int SMALL_BATCH_ENTRIES_MAX = 100;
+    /** From level 5 on, a batch ends after this many entries, unless that would split a party. */
+    private static final int BATCH_ENTRIES_PREFERRED = 100;
 
     /** A draw that runs later than this is assumed to have been delayed by an outage. */
     private static final Duration OUTAGE_DELAY_THRESHOLD = Duration.ofMinutes(2);
@@ -143,16 +143,27 @@ public final class DailyDraw {
     /** Processes as many entries as fit into a batch, in the order of the lottery. Returns whether no entry is left. */
     private boolean drawSeats(List<DrawEntry> entries, long seed, ToIntFunction<DrawEntry> lotteryKey) {
         boolean isLastOfDay = isLastDraw(totals.branch(), totals.day());
-        int batchSize = context.has(Behaviour.SMALLER_DRAW_BATCHES) ? SMALL_BATCH_ENTRIES_MAX : BATCH_ENTRIES_MAX;
-        SeededOrder.first(
-                        batchSize,
-                        seed,
-                        entries,
-                        lotteryKey,
-                        DrawEntry::number,
-                        each -> priority(each).losses())
-                .forEach(entry -> processEntry(entry, isLastOfDay));
-        return entries.size() <= batchSize;
+        List<DrawEntry> candidates = SeededOrder.first(
+                BATCH_ENTRIES_MAX,
+                seed,
+                entries,
+                lotteryKey,
+                DrawEntry::number,
+                each -> priority(each).losses());
+        int batchSize =
+                context.has(Behaviour.SMALLER_DRAW_BATCHES) ? batchSizeOf(candidates, lotteryKey) : candidates.size();
+        candidates.subList(0, batchSize).forEach(entry -> processEntry(entry, isLastOfDay));
+        return entries.size() == batchSize;
+    }
+
+    /** Extends the preferred size to each party's last entry, because a later batch can't see the processed entries. */
+    private static int batchSizeOf(List<DrawEntry> candidates, ToIntFunction<DrawEntry> lotteryKey) {
+        List<Integer> keys = candidates.stream().map(lotteryKey::applyAsInt).toList();
+        int size = Math.min(BATCH_ENTRIES_PREFERRED, keys.size());
+        for (int i = 0; i < size; i++) {
+            size = Math.max(size, keys.lastIndexOf(keys.get(i)) + 1);
+        }
+        return size;
     }
 
     /**

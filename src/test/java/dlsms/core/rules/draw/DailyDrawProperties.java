@@ -15,9 +15,11 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -26,6 +28,7 @@ import dlsms.core.rules.CommandGenerator;
 import dlsms.core.rules.DailyDrawGenerator;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.LibraryRules;
+import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -152,6 +155,35 @@ public class DailyDrawProperties {
     void levelFiveDecidesFewerEntriesPerCommand() {
         assertThat(entriesDecidedByOneCommand(Level.FOUR)).isEqualTo(200);
         assertThat(entriesDecidedByOneCommand(Level.FIVE)).isEqualTo(100);
+    }
+
+    @Example
+    void partyAtTheEndOfABatchWinsOnlyOneRoom() {
+        int partySize = 6;
+        int parties = 20;
+        var campus = new Campus();
+        for (int room = 1; room <= 2 * parties; room++) {
+            campus.addSeat("Main", "Rooms");
+            campus.changes(
+                    new SeatId(campus.library.state.lastIds().seat()),
+                    SeatChanges.equipped(SeatFeature.GROUP_ROOM, partySize));
+        }
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+        List<Student> users = IntStream.range(0, parties * partySize)
+                .mapToObj(i -> campus.library.does(new LibraryCommand.Register("P" + i, "P" + i, "hash", Role.STUDENT)))
+                .map(outcome -> new Student(
+                        campus.library, ((Outcome.Registered) outcome).user().id()))
+                .toList();
+        for (int i = 0; i < users.size(); i++) {
+            Student nextInRing = users.get(i - i % partySize + (i + 1) % partySize);
+            SeatCriteria criteria =
+                    users.get(i).criteria(campus.from("2026-03-03 09:00", "12:00"), Campus.anyIn("Rooms"));
+            users.get(i).does(new DrawCommand.EnterDraw(criteria.with(Student.party(0, nextInRing)), List.of()));
+        }
+
+        draw(campus.library, new Random(1));
+
+        assertThat(campus.library.reservations()).hasSize(parties);
     }
 
     private static int entriesDecidedByOneCommand(Level level) {
