@@ -39,9 +39,7 @@ final class OfferDeadlines {
             return Optional.empty();
         }
         BookingRules rules = context.forSlot(slot).rules(seat, waiter.user());
-        Instant passOnTime = rules.has(BookingRule.OFFER_MINUTES)
-                ? slot.end()
-                : Collections.min(List.of(slot.end(), context.now().plus(PASS_ON_DELAY)));
+        Instant passOnTime = passOnTime(rules, slot, context.now());
         Offer offer = minutesToAnswer(rules)
                 .map(minutes -> context.now().plus(Duration.ofMinutes(minutes)))
                 .map(deadline -> new Offer(seat.id(), slot, deadline, rules.isEnabled(BookingRule.HOLD_MINUTES)))
@@ -60,16 +58,26 @@ final class OfferDeadlines {
         if (!offer.isStanding() || !end.isAfter(context.now()) || !isUsableAt(context, entry, offer, context.now())) {
             return Optional.empty();
         }
-        Offer.Kind kind = isPassingOnDisabled(context, entry, offer) ? offer.kind() : Offer.Kind.PASSED_ON;
-        Offer renewed = whileUsable(context, entry, new Offer(offer.seat(), offer.slot(), end, kind));
-        Cause cause = kind == offer.kind() ? Cause.OFFER_ADJUSTED : Cause.OFFER_PASSED_ON;
+        // An offer that was shortened may have become usable for longer again.
+        Seat seat = context.state().seat(offer.seat()).orElseThrow();
+        Instant passOnTime = passOnTime(
+                context.forSlot(offer.slot()).rules(seat, entry.user()),
+                offer.slot(),
+                entry.notified().orElseThrow());
+        Offer renewed = whileUsable(
+                context,
+                entry,
+                offer.isPassedOn() || !passOnTime.isAfter(context.now())
+                        ? new Offer(offer.seat(), offer.slot(), end, Offer.Kind.PASSED_ON)
+                        : offer.withUntil(passOnTime));
+        Cause cause = renewed.kind() == offer.kind() ? Cause.OFFER_ADJUSTED : Cause.OFFER_PASSED_ON;
         return Optional.of(LibraryEvent.Changed.updated(cause, entry, entry.with(Optional.of(renewed))));
     }
 
-    private static boolean isPassingOnDisabled(RuleContext context, WaitlistEntry entry, Offer offer) {
-        Seat seat = context.state().seat(offer.seat()).orElseThrow();
-        BookingRules rules = context.forSlot(offer.slot()).rules(seat, entry.user());
-        return rules.has(BookingRule.OFFER_MINUTES) && minutesToAnswer(rules).isEmpty();
+    private static Instant passOnTime(BookingRules rules, Slot slot, Instant notifiedAt) {
+        boolean isDisabled =
+                rules.has(BookingRule.OFFER_MINUTES) && minutesToAnswer(rules).isEmpty();
+        return isDisabled ? slot.end() : Collections.min(List.of(slot.end(), notifiedAt.plus(PASS_ON_DELAY)));
     }
 
     /** Returns the event that ends a standing offer earlier, because a later part has been reserved or closed. */
@@ -111,7 +119,7 @@ final class OfferDeadlines {
         if (entry.requestedPeriod().isPresent()) {
             return SpanOffers.mayWait(then, seat, entry);
         }
-        // The seat must stay free until then, or the search could skip a reservation in the middle of the offer.
+        // Include the time in between, so that the binary search can't skip a reservation in the middle of the offer.
         Slot required = OfferChecks.requiredSlot(context, seat, entry, context.remainingSlot(offer.slot()))
                 .union(OfferChecks.requiredSlot(then, seat, entry, then.remainingSlot(offer.slot())));
         return !offer.isStanding() || !OfferChecks.isTooShort(then, seat, entry, required);

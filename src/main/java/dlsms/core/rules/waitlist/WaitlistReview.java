@@ -5,6 +5,7 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.Guest;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Offer;
+import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
@@ -66,7 +67,8 @@ public final class WaitlistReview {
     }
 
     private void collect(LibraryEvent.Changed changed) {
-        if (changed.record() instanceof BookingRules) {
+        if (changed.record() instanceof BookingRules
+                || changed.record() instanceof OpeningHours && context.has(Behaviour.STANDING_OFFERS)) {
             context.state().waitlist().all().stream()
                     .filter(entry -> entry.offer().isPresent())
                     .forEach(entry -> usersToReview.add(entry.user()));

@@ -5,10 +5,13 @@ import static dlsms.core.rules.Campus.OTHER_DESK;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.SpecialDay;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
@@ -17,8 +20,12 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -222,8 +229,25 @@ class StandingOfferTest {
     }
 
     @Test
-    void zeroMinutesTellNobodyElseAfterAReservationWithinTheOfferIsCancelled() {
-        campus.sets("{offer_minutes: 0}");
+    void offerEndsAtAnEarlierClosingTime() {
+        waits(ann, false);
+        campus.dana.cancels(atDesk);
+        campus.waitsUntil("09:00");
+
+        var untilNoon = Map.of(LocalDate.parse("2026-03-02"), new SpecialDay(List.of(new OpenSpan(360, 720)), ""));
+        campus.library.does(new LibraryCommand.SetOpeningHours(
+                Scope.ALL, Optional.empty(), new TreeMap<>(untilNoon), new TreeSet<>(), true));
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+
+        campus.waitsUntil("12:00");
+        assertThat(ann.offeredSeats()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "offer_minutes: 0"})
+    void cancelledReservationWithinTheOfferDoesNotPassItOnEarly(String rules) {
+        campus.sets("{" + rules + "}");
+        campus.waitsUntil("09:59");
         bothWaitAndDeskBecomesFree(false);
 
         campus.cem.cancels(accepted(campus.cem.reserves(DESK, campus.from("10:10", "12:00"))));
