@@ -1,11 +1,14 @@
 package dlsms.service;
 
+import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.statemachine.LibraryMachine;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -30,11 +33,21 @@ public final class PastReservations {
      */
     public static void forEachSince(
             LibraryMachine machine, Instant start, int newestId, int scannedMax, Consumer<Reservation> consumer) {
-        Duration leadTimeMax = machine.policy().aheadMax().plusDays(1);
+        Instant earliestCreation = earliestCreation(machine, start);
         scan(machine, newestId, scannedMax, batch -> {
             batch.forEach(consumer);
-            return batch.stream().anyMatch(each -> each.wasNumberedBefore(start.minus(leadTimeMax)));
+            return batch.stream().anyMatch(each -> each.wasNumberedBefore(earliestCreation));
         });
+    }
+
+    /** Returns the query for the reservations of some seats that overlap a period. */
+    public static HistoryQuery query(
+            LibraryMachine machine, Set<SeatId> seats, Slot period, int newestId, int searchedMax) {
+        return new HistoryQuery(seats, period, earliestCreation(machine, period.start()), newestId, searchedMax);
+    }
+
+    private static Instant earliestCreation(LibraryMachine machine, Instant start) {
+        return start.minus(machine.policy().aheadMax().plusDays(1));
     }
 
     /**

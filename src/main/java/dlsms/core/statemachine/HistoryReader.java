@@ -1,15 +1,12 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.model.DayTotals;
+import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.NameRetention;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.value.SeatId;
-import dlsms.core.model.value.Slot;
-import dlsms.core.storage.HistoryQuery;
 import dlsms.core.storage.LibraryRecords;
 import dlsms.core.storage.StoredHistory;
 import java.time.LocalDate;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -56,10 +53,9 @@ public final class HistoryReader {
         }
     }
 
-    /** See {@link StoredHistory#search} and {@link HistoryQuery}. */
-    public boolean search(
-            Set<SeatId> seats, Slot period, int newestId, int searchedMax, Consumer<Reservation> consumer) {
-        return storedHistory().search(new HistoryQuery(seats, period, newestId, searchedMax), consumer);
+    /** See {@link StoredHistory#search}. */
+    public boolean search(HistoryQuery query, Consumer<Reservation> consumer) {
+        return storedHistory().search(query, consumer);
     }
 
     /** Removes deleted data from the files on disk; see {@link StoredHistory#purge}. */

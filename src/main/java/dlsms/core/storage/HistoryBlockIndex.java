@@ -1,5 +1,6 @@
 package dlsms.core.storage;
 
+import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
@@ -47,6 +48,9 @@ final class HistoryBlockIndex {
                         .filter(query::matches)
                         .forEach(consumer);
             }
+            if (block.wasNumberedBefore(query.earliestCreation())) {
+                return true;
+            }
             searched += block.size();
             if (searched >= query.searchedMax() && number > 0) {
                 return block.startsBefore(query.period().start());
@@ -76,12 +80,16 @@ final class HistoryBlockIndex {
         private static final int[] NO_SEATS = {};
 
         private Optional<Slot> range = Optional.empty();
+        private Instant firstNumberedAt = Instant.MAX;
         private boolean wasRead;
         private int size;
         private int[] seatNumbers = NO_SEATS; // by position in the block; 0 if unknown
 
         synchronized void include(Reservation reservation) {
             range = Optional.of(range.orElse(reservation.slot()).union(reservation.slot()));
+            if (reservation.wasNumberedBefore(firstNumberedAt)) {
+                firstNumberedAt = reservation.created();
+            }
             if (wasRead) {
                 if (seatNumbers.length == 0) {
                     seatNumbers = new int[IDS_PER_BLOCK];
@@ -118,6 +126,10 @@ final class HistoryBlockIndex {
 
         synchronized boolean startsBefore(Instant moment) {
             return range.filter(slot -> slot.start().isBefore(moment)).isPresent();
+        }
+
+        synchronized boolean wasNumberedBefore(Instant moment) {
+            return firstNumberedAt.isBefore(moment);
         }
 
         synchronized int size() {

@@ -9,6 +9,7 @@ import dlsms.core.codec.UserCodec;
 import dlsms.core.codec.ValueCodec;
 import dlsms.core.model.Cluster;
 import dlsms.core.model.DayTotals;
+import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.Picture;

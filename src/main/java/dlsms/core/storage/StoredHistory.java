@@ -1,6 +1,7 @@
 package dlsms.core.storage;
 
 import dlsms.core.model.DayTotals;
+import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.ReservationId;
 import java.time.Instant;

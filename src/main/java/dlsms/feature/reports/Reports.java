@@ -2,6 +2,7 @@ package dlsms.feature.reports;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.DayTotals;
+import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
@@ -17,6 +18,7 @@ import dlsms.feature.notices.NoticeList;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
+import dlsms.service.PastReservations;
 import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
@@ -183,12 +185,13 @@ public final class Reports {
         var report = new BranchReport(timeRange, now, seats, period.input().calendars()::at);
         schedules.forEach(each -> each.reservationsDuring(timeRange).forEach(report::add));
         HistoryReader history = gateway.machine().history();
-        boolean isTruncated = !history.search(
+        HistoryQuery past = PastReservations.query(
+                gateway.machine(),
                 seats.stream().map(Seat::id).collect(Collectors.toSet()),
                 timeRange,
                 period.input().lastReservationId(),
-                HISTORY_SEARCH_MAX,
-                report::add);
+                HISTORY_SEARCH_MAX);
+        boolean isTruncated = !history.search(past, report::add);
         notices.waitingTimes(gateway.appliedIndex(), timeRange).forEach(report::add);
         Calendars calendars = period.input().calendars();
         // Read one more day at each end, because an area may be in a different time zone than its branch.

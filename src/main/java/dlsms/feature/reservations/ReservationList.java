@@ -1,5 +1,6 @@
 package dlsms.feature.reservations;
 
+import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.SeatSchedule;
@@ -87,9 +88,9 @@ public final class ReservationList {
             }
         }
         if (query.includesPast()) {
-            gateway.machine()
-                    .history()
-                    .search(seats, query.period(), input.lastReservationId(), HISTORY_SEARCH_MAX, add);
+            HistoryQuery past = PastReservations.query(
+                    gateway.machine(), seats, query.period(), input.lastReservationId(), HISTORY_SEARCH_MAX);
+            gateway.machine().history().search(past, add);
         }
         return matches.values().stream().limit(query.max()).toList();
     }

@@ -3,9 +3,11 @@ package dlsms.core.storage;
 import static dlsms.core.storage.LibraryRecordsContract.reservation;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -51,7 +53,7 @@ class HistoryBlockIndexTest {
 
         index.search(
                 this::read,
-                new HistoryQuery(Set.of(new SeatId(999)), reservation(2_000).slot(), 4_999, 10_000),
+                new HistoryQuery(Set.of(new SeatId(999)), reservation(2_000).slot(), Instant.MIN, 4_999, 10_000),
                 _ -> {});
 
         assertThat(reservationsRead).isZero();
@@ -64,6 +66,15 @@ class HistoryBlockIndexTest {
         assertThat(index.search(this::read, queryFor(0, 5_000), _ -> {})).isTrue();
     }
 
+    @Test
+    void searchStopsAtReservationsThatWereMadeTooEarlyForThePeriod() {
+        Reservation newest = reservation(4_999);
+        var query = new HistoryQuery(Set.of(), newest.slot(), newest.created().plusSeconds(1), 4_999, 10_000);
+
+        assertThat(index.search(this::read, query, _ -> {})).isTrue();
+        assertThat(blocksRead).containsExactly(4_000);
+    }
+
     private List<Reservation> findAtTimeOf(int number, int searchedMax) {
         List<Reservation> found = new ArrayList<>();
         index.search(this::read, queryFor(number, searchedMax), found::add);
@@ -72,7 +83,7 @@ class HistoryBlockIndexTest {
 
     private static HistoryQuery queryFor(int number, int searchedMax) {
         Reservation wanted = reservation(number);
-        return new HistoryQuery(Set.of(wanted.seat()), wanted.slot(), 4_999, searchedMax);
+        return new HistoryQuery(Set.of(wanted.seat()), wanted.slot(), Instant.MIN, 4_999, searchedMax);
     }
 
     private List<Reservation> read(ReservationId first, ReservationId last, Predicate<ReservationId> filter) {

@@ -9,6 +9,7 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.Announcement;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Cluster;
+import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.MessageProgress;
 import dlsms.core.model.PersonalNotice;
@@ -334,7 +335,8 @@ public interface LibraryRecordsContract {
 
     private static List<Reservation> searchFor(Reservation wanted, LibraryRecords records) {
         List<Reservation> found = new ArrayList<>();
-        records.history().search(new HistoryQuery(Set.of(wanted.seat()), wanted.slot(), 2_500, 10), found::add);
+        records.history()
+                .search(new HistoryQuery(Set.of(wanted.seat()), wanted.slot(), Instant.MIN, 2_500, 10), found::add);
         return found;
     }
 

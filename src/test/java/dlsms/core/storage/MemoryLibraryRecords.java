@@ -4,6 +4,7 @@ import dlsms.core.model.Cluster;
 import dlsms.core.model.CustomTexts;
 import dlsms.core.model.DailyDrawRecord;
 import dlsms.core.model.DayTotals;
+import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.LoanRecord;
 import dlsms.core.model.NameRetentionEvent;
