@@ -23,6 +23,7 @@ const optional = [
   'Notification.permission',
   'Notification.requestPermission',
   'Notification.data',
+  'Notification.close',
   'PushManager.subscribe',
   'PushManager.getSubscription',
   'ServiceWorkerRegistration.pushManager',

@@ -4,7 +4,9 @@
 
 const staleAfterMillis = 2_000;
 
-const responseMillisMax = 6_000;
+/** The time to wait for the stream's response. It doubles after each timeout, so that a slow server can answer. */
+const responseMillisMin = 6_000;
+const responseMillisMax = 48_000;
 
 /** Watches the seats of one branch through server-sent events. */
 export class LiveSeats {
@@ -31,6 +33,7 @@ export class LiveSeats {
     this.lostAt = Date.now();
     /** @type {ReturnType<typeof setTimeout> | undefined} */
     this.retryTimer = undefined;
+    this.responseMillis = responseMillisMin;
     /** A counter that is incremented whenever a seat is added, removed or moved. */
     this.layout = 0;
     /** @type {EventSource | undefined} */
@@ -59,10 +62,11 @@ export class LiveSeats {
     this.retryTimer = setTimeout(() => {
       if (this.lostAt !== undefined && this.events) {
         // Reconnect, because a server may accept the connection but never respond.
+        this.responseMillis = Math.min(2 * this.responseMillis, responseMillisMax);
         this.pause();
         this.syncStream();
       }
-    }, responseMillisMax);
+    }, this.responseMillis);
   }
 
   // Closes the stream. Hidden pages do this because browsers limit the number of connections per host.
@@ -79,6 +83,7 @@ export class LiveSeats {
     this.markLost();
     this.events.onopen = () => {
       this.lostAt = undefined;
+      this.responseMillis = responseMillisMin;
       this.onOwnChange();
       this.changed();
     };

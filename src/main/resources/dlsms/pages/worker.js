@@ -140,9 +140,12 @@ worker.addEventListener('push', (/** @type {any} */ event) => {
  * @param {{id: string, title: string, body: string, lang: string, dir: string, tag: string, page: string}} message
  */
 async function notify({ id, title, body, lang, dir, tag, page }) {
-  const shownNotifications = await worker.registration.getNotifications({ tag });
-  const isNew = shownNotifications.every((/** @type {Notification} */ each) => each.data.id !== id);
-  await worker.registration.showNotification(title, { body, lang, dir, tag, renotify: isNew, data: { id, page } });
+  /** @type {Notification[]} */
+  const shownNotifications = await worker.registration.getNotifications();
+  const isNew = shownNotifications.every(({ data }) => data.id !== id);
+  // Safari ignores the tag, and would keep the older notification.
+  shownNotifications.filter(({ data }) => data.tag === tag && data.id !== id).forEach((each) => each.close());
+  await worker.registration.showNotification(title, { body, lang, dir, tag, renotify: isNew, data: { id, tag, page } });
 }
 
 worker.addEventListener('notificationclick', (/** @type {any} */ event) => {
