@@ -4,6 +4,7 @@ import * as hall from '/hall/layout.js';
 import { positionSeats, layOutOnPicture, separateOverlapping, shortNames } from '/room.js';
 import { PlanDraft } from '/staff/seats/draft.js';
 import { labelAfter } from '/staff/seats/labels.js';
+import { Placement } from '/staff/seats/placement.js';
 
 const row = (...xs) => xs.map((x, at) => ({ id: at + 1, label: `A${at + 1}`, position: { x, y: 400 } }));
 
@@ -101,15 +102,17 @@ test('the editor keeps seats inside the plan', () => {
   assert.deepEqual([draft.items[0].x, draft.items[0].y], [9600, 0]);
 });
 
-test('copies continue the numbering, and only new seats can be removed', () => {
-  const draft = selectedRow(400, 800);
+const unplaced = (count) => Array.from({ length: count }, (_, at) => ({ id: at + 1, label: `A${at + 1}` }));
+
+test('copies continue the numbering, and only existing seats return to the tray', () => {
+  const draft = new PlanDraft([...row(400, 800), { id: 3, label: 'A3' }], []);
+  draft.selectItems(draft.items);
   draft.copy();
-  draft.addRows(1, 2, draft.nextLabel, []);
-  assert.equal(labels(draft), 'A1 A2 A3 A4 A5 A6');
+  assert.equal(labels(draft), 'A1 A2 A4 A5');
   assert.equal(draft.overlapFixes().size, 0);
   draft.selectItems(draft.items);
   draft.remove();
-  assert.equal(labels(draft), 'A1 A2');
+  assert.equal(draft.unplacedSeats.map(({ label }) => label).join(' '), 'A1 A2 A3');
 });
 
 test('seats are numbered in reading order and spread evenly', () => {
@@ -122,14 +125,24 @@ test('seats are numbered in reading order and spread evenly', () => {
   );
 });
 
-test('an opened plan needs saving only if it has seats without a position', () => {
-  assert.equal(new PlanDraft(row(400, 800), []).isChanged, false);
-  assert.equal(new PlanDraft([...row(400, 800), { id: 3, label: 'A3' }], []).isChanged, true);
+test('an opened plan leaves seats without a position in the tray', () => {
+  const draft = new PlanDraft([...row(400, 800), { id: 3, label: 'A3' }], []);
+  assert.deepEqual([draft.isChanged, labels(draft)], [false, 'A1 A2']);
+});
+
+test('a row begins with the chosen seat, ends with the tray, and is one undo step', () => {
+  const draft = new PlanDraft(unplaced(3), []);
+  const placement = Object.assign(new Placement(draft), { chosenSeatId: 2 });
+  placement.setCursor({ x: 5000, y: 600 }, { x: 600, y: 700 });
+  placement.place();
+  assert.equal(draft.items.map(({ text, x, y }) => `${text} ${x} ${y}`).join(), 'A2 4800 400,A3 4400 400,A1 4000 400');
+  draft.undo();
+  assert.equal(draft.unplacedSeats.length, 3);
 });
 
 test('edits during a save stay unsaved, and new seats get their ids', () => {
   const draft = selectedRow(400, 800);
-  draft.addRows(1, 1, 'A3', []);
+  draft.copy();
   const sent = draft.items;
   draft.move(200, 0);
   draft.markSaved(sent, new Map([[sent[2].key, 7]]));
@@ -154,24 +167,24 @@ test('a new picture and another seat size keep unsaved moves and their undo step
   draft.selectItems([draft.items[0]]);
   draft.move(1000, 1000);
   draft.usePicture(picture);
-  draft.scaleSeats(0.5);
+  draft.setSeatSize(200);
   assert.deepEqual(centre(), [1400, 700]);
   draft.undo();
   assert.deepEqual(centre(), [400, 200]);
   assert.equal(draft.isChanged, false);
 });
 
-test('unplaced seats fit on a picture of any shape', () => {
+test('a row that is dragged beyond the edge stays on a picture of any shape', () => {
   for (const [width, height] of [
     [4000, 500],
     [500, 4000],
     [3000, 2000],
   ]) {
-    const draft = new PlanDraft(
-      Array.from({ length: 200 }, (_, id) => ({ id: id + 1 })),
-      [],
-      { hash: 'a', width, height },
-    );
+    const draft = new PlanDraft(unplaced(200), [], { hash: 'a', width, height });
+    const placement = new Placement(draft);
+    placement.setCursor({ x: 0, y: 0 }, { x: 20_000, y: 20_000 });
+    placement.place();
+    assert.ok(draft.items.length > 10);
     assert.equal(draft.overlapFixes().size, 0);
     assert.ok(draft.items.every((each) => each.x + each.width <= draft.extent.width));
   }

@@ -61,7 +61,7 @@ const lastActivityKey = 'dlsms.active';
 
 const minute = 60_000;
 
-const idleMillis = () => Date.now() - Number(localStorage.getItem(lastActivityKey));
+export const idleMillis = () => Date.now() - Number(localStorage.getItem(lastActivityKey));
 
 /** Reports user activity to the server, so that a session with an idle timeout stays alive. */
 function reportActivity() {

@@ -252,8 +252,11 @@ public final class Browser implements AutoCloseable {
                 const box = find(arguments[0]).getBoundingClientRect();
                 return [box.x + box.width / 2, box.y + box.height / 2].map(Math.floor);
                 """, css);
-        long x = (Long) middle.getFirst();
-        long y = (Long) middle.getLast();
+        drag((Long) middle.getFirst(), (Long) middle.getLast(), right, down);
+    }
+
+    /** Drags from a position in the window. */
+    public void drag(long x, long y, long right, long down) {
         tab.mouse("mousePressed", x, y);
         rest();
         tab.mouse("mouseMoved", x + right, y + down);

@@ -67,10 +67,6 @@ public final class Element {
         return (Boolean) page.until("return !find(arguments[0]).matches(':disabled')", css);
     }
 
-    public int width() {
-        return ((Number) page.until("return find(arguments[0]).getBoundingClientRect().width", css)).intValue();
-    }
-
     public int height() {
         return ((Number) page.until("return find(arguments[0]).getBoundingClientRect().height", css)).intValue();
     }

@@ -18,7 +18,10 @@ public final class Keys {
     /** Holds Ctrl while the next key is pressed. */
     public static final String CONTROL = "\uE005";
 
-    private static final int CONTROL_MODIFIER = 2;
+    /** Holds Shift while the next key is pressed. */
+    public static final String SHIFT = "\uE006";
+
+    private static final Map<String, Integer> MODIFIERS = Map.of(CONTROL, 2, SHIFT, 8);
 
     /** @param text what the key enters */
     private record Key(String name, int virtualCode, String text) {}
@@ -37,12 +40,12 @@ public final class Keys {
 
     /** Presses and releases the key of each character. */
     static void type(ChromiumTab tab, String text) {
-        boolean withControl = false;
+        int modifier = 0;
         for (String character : text.codePoints().mapToObj(Character::toString).toList()) {
-            if (!character.equals(CONTROL)) {
-                press(tab, keyOf(character), withControl);
+            if (!MODIFIERS.containsKey(character)) {
+                press(tab, keyOf(character), modifier);
             }
-            withControl = character.equals(CONTROL);
+            modifier = MODIFIERS.getOrDefault(character, 0);
         }
     }
 
@@ -51,13 +54,13 @@ public final class Keys {
         return SPECIAL.getOrDefault(character, new Key(character, code, character));
     }
 
-    private static void press(ChromiumTab tab, Key key, boolean withControl) {
+    private static void press(ChromiumTab tab, Key key, int modifier) {
         var event = new HashMap<String, Object>();
         event.put("type", "keyDown");
         event.put("key", key.name());
         event.put("windowsVirtualKeyCode", key.virtualCode());
-        event.put("text", withControl ? "" : key.text());
-        event.put("modifiers", withControl ? CONTROL_MODIFIER : 0);
+        event.put("text", modifier == 0 ? key.text() : "");
+        event.put("modifiers", modifier);
         tab.call("Input.dispatchKeyEvent", event);
         event.put("type", "keyUp");
         tab.call("Input.dispatchKeyEvent", event);

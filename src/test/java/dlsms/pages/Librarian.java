@@ -56,6 +56,19 @@ public final class Librarian {
         browser.find("nav");
     }
 
+    /** Shows the seats of all areas on "Seats and plans". */
+    public static void expandAreas(Browser browser) {
+        browser.find(".area-card");
+        browser.ask("document.querySelectorAll('.area-card [aria-expanded=false]').forEach(each => each.click())");
+    }
+
+    /** Waits until a dialog's button names the effect of a change, and presses it. */
+    public static void confirmEffect(Browser browser, String label) {
+        browser.await("dialog footer .main", label);
+        browser.rest();
+        browser.press("dialog footer .main");
+    }
+
     /** Makes "Today" show the timeline and all lists from its next render on, as if staff had chosen them. */
     public static void unfoldToday(Browser browser) {
         browser.ask("localStorage.setItem('dlsms.today', arguments[0])", "timeline\ndue\naway\nwaiting");

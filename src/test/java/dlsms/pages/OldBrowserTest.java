@@ -75,7 +75,7 @@ class OldBrowserTest {
             browser.find("#content h1");
         }
         browser.open(node.uri("/staff#seats"));
-        browser.pressText("Add seats");
+        browser.pressText("Add an area");
         browser.find("dialog[open] input");
         assertThat(browser.ask("return document.activeElement.closest('dialog') !== null"))
                 .isEqualTo(true);

@@ -97,7 +97,7 @@ class PhoneLayoutTest {
         checkShare("next-week");
         browser.press(".seat.free");
         browser.find(".sheet .day");
-        assertThat(browser.texts(".lengths, .slider")).isEmpty();
+        assertThat(browser.texts(".asks")).isEmpty();
         alice.check("phone-seat");
         checkOtherScreens("seat");
         browser.press(".retime");

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
@@ -106,16 +107,16 @@ class PicturePagesTest {
         assertThat(scan.get("width").getAsInt()).isBetween(2_000, 4_096);
         assertThat(typeOf(scan)).isEqualTo("image/jpeg");
         assertThat(firstPixel(scan)).as("a transparent pixel").isGreaterThan(250);
-        browser.await(".lead", "Drag each seat to its place on the picture");
+        browser.await(".tray", "2 seats to place");
         showStudent("Loft");
         alice.browser.await(".about-area [lang=de]", "Unter dem <b>Dach</b>");
         alice.browser.awaitNo(".backdrop, .room.plan");
 
-        browser.pressText("Smaller seats");
+        browser.find(".canvas svg").sendKeys(Keys.ENTER, Keys.ENTER);
         browser.drag(".item.seat", 333, 127);
         List<?> placed = centre(browser, ".item.seat rect");
         browser.pressText("Save");
-        browser.awaitNo(".lead");
+        browser.await(".said", "Plan saved.");
         showStudent("Loft");
         assertAt(alice.browser, seatCss(seat), placed);
 
@@ -155,6 +156,7 @@ class PicturePagesTest {
         int room = addSeat("{'area':'Studios','label':'G7','features':['group_room'],'people':6}");
         addSeat("{'area':'Studios','label':'G8','features':['group_room'],'people':4}");
         openStaff("seats");
+        Librarian.expandAreas(browser);
         browser.press(".seat-chip[aria-label^='Room G7']");
         browser.pressText("Photo and description");
         choose("photo.jpg", SamplePictures.photo());
@@ -275,6 +277,7 @@ class PicturePagesTest {
         addSeat("{'area':'East','label':'E1'}");
         addSeat("{'area':'West','label':'W1'}");
         openStaff("seats/East");
+        browser.find(".canvas svg").sendKeys(Keys.ENTER);
         browser.pressText("Table");
         browser.ask("""
                 const send = fetch;

@@ -70,12 +70,14 @@ class StaffEditingTest {
     void closingASeatMovesItsReservationToAnotherSeat() {
         reserve(1, 1);
         open("seats");
+        Librarian.expandAreas(browser);
         browser.press(".seat-chip[aria-label^='Seat 1,']");
         browser.pressText("Close seats");
+        browser.press("dialog .effects summary");
         browser.await("dialog .hit", "Alice Johnson");
         browser.fill("dialog [name=reason]", "The lamp is broken");
         checkLayout("close");
-        browser.pressText("Close seats");
+        Librarian.confirmEffect(browser, "Close seats and move 1 reservation");
         browser.find(".seat-chip.shut[aria-label*='The lamp is broken']");
         String reservations = node.send(node.byStaff("/v1/users/1/reservations?statuses=CONFIRMED"))
                 .body();
@@ -93,6 +95,7 @@ class StaffEditingTest {
         JsonCalls staff = JsonCalls.staff(node);
         staff.ok("PATCH /v1/seats/17", planned.formatted(day));
         open("seats");
+        Librarian.expandAreas(browser);
         closeDialogOfTwoSeats();
         browser.await("dialog .closures", "Painting");
         browser.pressText("Close seats");
@@ -126,6 +129,7 @@ class StaffEditingTest {
     @Test
     void seatCanBeEditedAndRetired() {
         open("seats");
+        Librarian.expandAreas(browser);
         browser.press(".seat-chip[aria-label^='Seat 25']");
         browser.pressText("Edit");
         browser.fill("dialog [name=label]", "<b>W</b>");
@@ -145,13 +149,14 @@ class StaffEditingTest {
     @Test
     void planCanBeDrawnWithTheKeyboard() {
         open("seats/Silent%20Study%20Zone");
+        browser.find(".canvas svg").sendKeys(Keys.ENTER, Keys.ENTER);
         browser.find(".item.seat[aria-label='Seat 2, column 3, row 2']").sendKeys(Keys.ARROW_DOWN, Keys.ARROW_DOWN);
         browser.find(".item.seat[aria-label='Seat 2, column 3, row 3']").sendKeys(Keys.CONTROL + "z");
         browser.find(".item.seat[aria-label='Seat 2, column 3, row 3']").sendKeys(Keys.CONTROL + "z");
         browser.find(".item.seat[aria-label='Seat 2, column 3, row 2']").sendKeys(Keys.ARROW_RIGHT);
         browser.pressText("Walls");
         browser.pressText("Table");
-        browser.press(".tools button:nth-last-child(2)");
+        browser.pressText("Edit text");
         browser.fill("dialog [name=text]", "<i>Maps</i>");
         checkLayout("plan-text");
         browser.pressText("Change");

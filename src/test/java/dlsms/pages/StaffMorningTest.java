@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
@@ -139,12 +140,14 @@ class StaffMorningTest {
 
     private void sixtySeatsOnAPlan() {
         browser.press(".area-card:last-of-type a.button");
-        browser.await(".lead", "20 unplaced seats");
+        browser.await(".tray", "20 seats to place");
         browser.pressText("Add seats");
-        browser.fill("dialog [name=rows]", "4");
-        browser.fill("dialog [name=columns]", "10");
+        browser.fill("dialog [name=count]", "40");
         browser.pressText("Add");
         browser.awaitNo("dialog");
+        browser.await(".tray", "60 seats to place");
+        browser.find(".canvas svg").sendKeys((Keys.SHIFT + Keys.ARROW_RIGHT).repeat(9), Keys.ENTER.repeat(6));
+        browser.await(".tray", "All seats are placed");
         browser.pressText("Save");
         browser.await(".said", "Plan saved.");
         browser.picture(Librarian.PICTURES.resolve("staff-plan.png"));

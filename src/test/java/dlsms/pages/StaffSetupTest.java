@@ -69,7 +69,8 @@ class StaffSetupTest {
         confirm();
         browser.find(".seat-chip[aria-label^='Room G1,']");
         browser.await(".area-card h2", "1 room");
-        browser.pressText("Add seats");
+        Librarian.expandAreas(browser);
+        browser.press(".area-card[aria-label=Hall] .row + .row button:last-child");
         confirm();
         browser.await(".seat-chip", "A20");
         checkLayout("seats");
@@ -128,6 +129,7 @@ class StaffSetupTest {
     @Order(5)
     void editorWarnsAboutOverlappingSeatsAndMovesThemApart() {
         browser.open(node.uri("/staff#seats/Hall"));
+        browser.find(".canvas svg").sendKeys(Keys.ENTER.repeat(20));
         browser.find(".item.seat[aria-label^='Seat A2,']").sendKeys(Keys.ARROW_RIGHT);
         browser.await(".overlaps", "A2 overlaps another seat");
         checkLayout("overlap");

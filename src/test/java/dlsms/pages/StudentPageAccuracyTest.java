@@ -220,6 +220,19 @@ class StudentPageAccuracyTest {
     }
 
     @Test
+    void reservationsThatStaffMovedTogetherAreNotShownAsASeries() {
+        reserveForAlice(tomorrow().minus(Duration.ofHours(4)), Duration.ofHours(1));
+        reserveForAlice(tomorrow(), Duration.ofHours(1));
+        int seat = alice.reservations().getFirst().get("seat_id").getAsInt();
+        alice.changeSeat(seat, "{\"closed\":true,\"move_reservations\":true}");
+
+        alice.signIn("/#mine");
+
+        browser.find(".mine + .mine");
+        assertThat(browser.texts(".dates")).isEmpty();
+    }
+
+    @Test
     void refusedChangeOffersWhatIsLeft() {
         alice.staff("/v1/bookingRules:set", "{\"day_minutes_max\":240}");
         Instant start = tomorrow();
@@ -227,7 +240,7 @@ class StudentPageAccuracyTest {
         reserveForAlice(start, Duration.ofHours(1));
         alice.signIn("/#mine");
         browser.press(".mine + .mine .next");
-        browser.press(".asks .lengths .chip:nth-child(3)");
+        browser.set("[name=end]", Long.toString(start.plus(Duration.ofHours(3)).toEpochMilli()));
 
         browser.press(".sheet .main");
 

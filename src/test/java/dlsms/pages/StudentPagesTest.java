@@ -65,8 +65,8 @@ class StudentPagesTest {
         browser.press(".seat.short");
         browser.await(".sheet", "free only until");
         browser.press(".retime");
-        browser.press(".lengths button:first-child");
-        browser.press(".lengths button:last-child");
+        browser.press("[name=end] option:first-child");
+        browser.press("[name=end] option:last-child");
         alice.check("short");
         browser.press(".sheet .main");
         browser.await(".mine", "Seat 38");

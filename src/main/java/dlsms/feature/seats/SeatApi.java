@@ -354,6 +354,12 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     }
 
     @Override
+    public void previewEndSeatReport(EndSeatReportRequest request, StreamObserver<ChangePreview> to) {
+        var command = new LibraryCommand.EndSeatReport(new SeatId(request.getSeatId()), request.getCloseForToday());
+        Replies.send(to, incoming -> seats.preview(incoming.read(), command), ChangePreviewProtos::toProto);
+    }
+
+    @Override
     public void watchSeats(WatchSeatsRequest request, StreamObserver<SeatsChange> to) {
         var watcher = new WatchSeatsApi((ServerCallStreamObserver<SeatsChange>) to, changeProtoCache);
         Replies.startStream(

@@ -351,6 +351,11 @@ public final class Seats {
                         result -> result.thenRead(changed -> get(call.withLocalRead(result.index()), command.seat())));
     }
 
+    /** Previews the effect of {@link #endReport} on reservations and loans. */
+    public CompletableFuture<Result<ChangePreview>> preview(Call call, LibraryCommand.EndSeatReport command) {
+        return ChangePreview.of(gateway, call, command);
+    }
+
     /**
      * Previews the effect of {@link #change} on reservations and loans. Affected reservations are treated as moved,
      * shortened or cancelled instead of causing a refusal.

@@ -43,7 +43,8 @@ export function planView({ places, shapes, width, height }, now, isOpen) {
         ${kind === 'closed' || kind === 'full' ? nothing : html`<span>${say('hall-of', counts)}</span>`}
         <span class="keys"><span class="key free">${say('hall-is-free')}</span>
           <span class="key taken">${say('hall-is-taken')}</span></span></p>
-      <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', counts)}>
+      <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', counts)}
+          class=${shapes.some((each) => each.picture) ? 'on-picture' : nothing}>
         ${shapes.map((each) => (each.picture ? backgroundPicture(each, each.picture) : outline(each)))}
         ${places.map(({ seat, x, y }, at) => seatPicture(seat, names[at], x, y, isOpen && isFree(seat, now)))}
         ${shapes.map((each) => caption(each, captionSizeMax))}</svg>

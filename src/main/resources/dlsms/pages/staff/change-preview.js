@@ -1,25 +1,28 @@
 /** Shows what a change of seats or opening hours would do to reservations, requests and loans, before staff make it. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { ask, Problem } from '../api.js';
 import { formatDatedPeriod } from '../times.js';
-import { say } from '../words.js';
+import { say, sayCount } from '../words.js';
 import { desk, sayOfSeat, seatName } from './desk.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
-/** @typedef {Partial<Schemas['ChangePreview']>} Preview */
+/**
+ * `lost_count` counts reservations that would be either shortened or cancelled, where the API doesn't say which.
+ * @typedef {Partial<Schemas['ChangePreview']> & {lost_count?: number}} Preview
+ */
 
-/** The effects that don't cause the API to refuse a change. */
-const nonBlockingEffects = /** @type {const} */ (['time_zone_changed', 'draw_entry', 'waitlist_entry', 'offer']);
+/** The effects on reservations, the most serious first. The API refuses a change with these unless it is confirmed. */
+const reservationEffects = /** @type {const} */ (['cancelled', 'lost', 'shortened', 'moved']);
 
-const effectNames = /** @type {const} */ (['shortened', 'moved', 'cancelled', 'loan', ...nonBlockingEffects]);
+const otherEffects = /** @type {const} */ (['loan', 'time_zone_changed', 'draw_entry', 'waitlist_entry', 'offer']);
+
+const effectNames = [...reservationEffects, ...otherEffects];
 
 /** @param {Preview[]} previews @param {typeof effectNames[number]} name */
 const sum = (previews, name) => previews.reduce((total, each) => total + (each[`${name}_count`] ?? 0), 0);
 
 /** @param {Preview[]} previews */
-export const affectedCount = (previews) =>
-  sum(previews, 'shortened') + sum(previews, 'moved') + sum(previews, 'cancelled');
+export const affectedCount = (previews) => reservationEffects.reduce((total, name) => total + sum(previews, name), 0);
 
 /**
  * Returns a text about a seat. The seat is looked up by name, because the preview doesn't include its id.
@@ -40,48 +43,53 @@ function describeEffect(each) {
   }
 }
 
-/** @param {Preview[]} previews */
-export const effectsView = (previews) => html`
-  <p role="status">${effectNames
-    .filter((name) => sum(previews, name))
-    .map((name) => say(`staff.preview-${name}`, { count: sum(previews, name) }))
-    .join(' · ')}</p>
-  ${
-    affectedCount(previews)
-      ? html`
-    <ul class="hit" tabindex="0">${previews
-      .flatMap((preview) => preview.reservations ?? [])
-      .map(
-        (each) => html`
-      <li>${each.user_name} <small>${seatText('staff.seat-named', each.seat)},
-        ${formatDatedPeriod(each.start_time, each.end_time)}</small>
-        <span class="turns">→</span> ${describeEffect(each)}</li>`,
-      )}</ul>`
-      : nothing
-  }`;
-
 /**
- * Returns a function that changes opening hours, and a view of the change's effects. A change that affects people is
- * made only after its effects have been shown.
- * @param {string} path
- * @param {string} previewPath
+ * Whether only the number of affected reservations is known. Seats are previewed one by one, so their reservations may
+ * all be shown as moving to the same seat, or to one that is being closed too.
+ * @param {Preview[]} previews
  */
-export function hoursChangeWithPreview(path, previewPath) {
-  /** @type {Preview[]} */
-  let previews = [];
-  const nonBlockingCounts = () => nonBlockingEffects.map((name) => sum(previews, name));
-  return {
-    view: () =>
-      desk.refusal === 'CLOSING_HITS_RESERVATIONS' || nonBlockingCounts().some(Boolean)
-        ? effectsView(previews)
-        : nothing,
-    send: async (/** @type {object} */ body) => {
-      const shownCounts = nonBlockingCounts().join();
-      previews = [await ask(previewPath, { verb: 'POST', body })];
-      if (!affectedCount(previews) && nonBlockingCounts().some(Boolean) && nonBlockingCounts().join() !== shownCounts) {
-        throw new Problem(400, { detail: say('staff.preview-confirm') });
-      }
-      await ask(path, { verb: 'POST', body });
-    },
-  };
+const areMovesUncertain = (previews) => previews.length > 1 && sum(previews, 'moved') > 0;
+
+/** Returns the number of each effect, or an empty string if nobody is affected. @param {Preview[]} previews */
+export function effectsText(previews) {
+  const isUncertain = areMovesUncertain(previews);
+  const counts = (isUncertain ? otherEffects : effectNames)
+    .filter((name) => sum(previews, name))
+    .map((name) => sayCount(`staff.preview-${name}`, sum(previews, name)));
+  return [...(isUncertain ? [sayCount('effect.uncertain', affectedCount(previews))] : []), ...counts].join(' · ');
+}
+
+/** Adds the most serious effect to the label of a button. @param {string} action @param {Preview[]} previews */
+export function actionWithEffect(action, previews) {
+  if (areMovesUncertain(previews)) {
+    return sayCount('effect.do-uncertain', affectedCount(previews), { action });
+  }
+  const name = reservationEffects.find((each) => sum(previews, each));
+  if (name) {
+    return sayCount(`effect.do-${name}`, sum(previews, name), { action });
+  }
+  return effectsText(previews) ? say('effect.do-notify', { action }) : action;
+}
+
+/** @param {Preview[]} previews */
+export function effectsView(previews) {
+  const reservations = previews.flatMap((preview) => preview.reservations ?? []);
+  const count = affectedCount(previews);
+  const line = (/** @type {Schemas['AffectedReservation']} */ each) => html`
+    <li>${each.user_name} <small>${seatText('staff.seat-named', each.seat)},
+      ${formatDatedPeriod(each.start_time, each.end_time)}</small>
+      ${areMovesUncertain(previews) ? nothing : html`<span class="turns">→</span> ${describeEffect(each)}`}</li>`;
+  return html`
+    <div class="warning effects">
+      ${count ? html`<p><b>${sayCount('staff.hits', count)}</b></p>` : nothing}
+      <p>${effectsText(previews)}</p>
+      <p>${say('effect.notified')}</p>
+      ${
+        reservations.length
+          ? html`
+        <details><summary>${say('effect.show-who')}</summary>
+          <ul class="hit" tabindex="0">${reservations.map(line)}
+            ${count > reservations.length ? html`<li>…</li>` : nothing}</ul></details>`
+          : nothing
+      }</div>`;
 }

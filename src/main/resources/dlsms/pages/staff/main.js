@@ -5,6 +5,7 @@ import { ask, Problem } from '../api.js';
 import '../prompts.js';
 import { loadLibrary } from '../library.js';
 import { handleSignInRedirect, signOutOfUniversity, mayHaveSession, watchActivity } from '../session.js';
+import { idleWarning } from './account/idle-warning.js';
 import { signInPage } from './account/sign-in.js';
 import { formatClock } from '../times.js';
 import { languages, language, say, switchLanguage } from '../words.js';
@@ -371,8 +372,8 @@ const workspace = () => html`
     <dialog aria-labelledby="dialog-title" @cancel=${(/** @type {Event} */ event) => {
       event.preventDefault();
       dismissDialog();
-    }}>${desk.dialog()}<p class="said" role="status">${desk.statusMessage}</p></dialog>`
-      : nothing
+    }}>${desk.dialog()}<p class="said" role="status">${desk.statusMessage}</p>${idleWarning()}</dialog>`
+      : idleWarning()
   }`;
 
 async function start() {

@@ -160,10 +160,6 @@ export const seatChoices = (predicate = () => true, note = () => '') =>
       text: [seatName(seat), areaName(seat.area), note(seat)].filter(Boolean).join(' · '),
     }));
 
-/** Renders the "cancel reservations" checkbox once the API has refused a change that conflicts with reservations. */
-export const cancelConflictsBox = () =>
-  desk.refusal === 'CLOSING_HITS_RESERVATIONS' ? checkbox(say('staff.cancel-those'), 'cancel_reservations') : nothing;
-
 /** Renders the reason field. Its hint says whether the reason is shown to the affected user or only audit-logged. */
 export const reasonField = (hint = say('staff.reason-hint')) => field(say('staff.reason'), 'reason', '', { hint });
 

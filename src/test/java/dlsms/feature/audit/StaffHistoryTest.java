@@ -12,6 +12,7 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.StateRecord;
 import dlsms.feature.loans.LoanScenario;
 import dlsms.http.WebNode;
+import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -228,6 +229,7 @@ class StaffHistoryTest {
             """)
     void staffSeeWhoSatAtASeat(String language, int width, String moved, String left, String nobody) {
         open("seats", language);
+        Librarian.expandAreas(browser);
         browser.find(".seat-chip").sendKeys(Keys.SPACE);
         browser.find(".actions button").sendKeys(Keys.ENTER);
         browser.resize(width, 900);
@@ -284,7 +286,7 @@ class StaffHistoryTest {
                 .isEqualTo("Gasse");
         checkLayout("staff-names");
         browser.keys(Keys.ESCAPE);
-        browser.press(".area-card button:nth-of-type(2)");
+        browser.press(".area-card .edit-area");
         browser.fill("dialog [name=name_zh]", "大厅");
         browser.enter();
         browser.awaitNo("dialog");

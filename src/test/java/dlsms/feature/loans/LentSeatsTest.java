@@ -127,6 +127,7 @@ class LentSeatsTest {
         browser.ask("document.querySelector('.block.lent').scrollIntoView({ block: 'center' })");
         at.check("lent-today");
         at.open("/staff#seats");
+        Librarian.expandAreas(browser);
         browser.find(".seat-chip[title*='On loan from']");
         browser.press(".seat-chip.lent");
         assertThat(browser.texts(".seat-chip.shut")).isEmpty();

@@ -105,8 +105,8 @@ class StaffLoansTest {
                 "dialog [name=last_day]",
                 LocalDate.ofInstant(now, ZoneOffset.UTC).plusDays(40).toString());
         browser.press("dialog button.main");
-        browser.await("dialog [role=alert]", "Reservations in this period: 1.");
-        browser.press("dialog [name=cancel_reservations]");
+        browser.await("dialog button.main", "and shorten or cancel 1 reservation");
+        browser.rest();
         checkLayout("lend");
         staff.confirm();
         staff.handOverKey(FOURTH, "K-4");

@@ -70,6 +70,8 @@ final class StudentLoansPage {
 
     /** Returns the value of a field on the application card, such as "ticket" or "rank". */
     String fact(String name) {
+        browser.find(".allocation");
+        browser.ask("document.querySelector('.allocation details').open = true");
         return browser.find("[data-fact=" + name + "]").getText().replaceFirst("\n(Copy|Kopieren|复制)$", "");
     }
 

@@ -136,10 +136,18 @@ class StaffDeskTest {
         JsonObject moved = WebNode.json(Librarian.ask(node, post(node.byStaff(path), "{\"kind\":\"BROKEN\"}")));
         Librarian.ask(node, post(node.byStaff("/v1/reservations/" + moved.get("id") + ":cancel"), "{}"));
 
+        reserve(7, 19);
+
         browser.press(".todo .report .row button:last-child");
+        Librarian.confirmEffect(browser, "Close for today and move 1 reservation");
 
         browser.await(".said", "Closed for the rest of the day.");
         assertThat(node.send(node.byStaff("/v1/seats/19")).body()).contains("closing");
+        var open = JsonCalls.staff(node).get("/v1/users/7/reservations?statuses=CONFIRMED");
+        for (var each : open.getAsJsonArray("reservations")) {
+            JsonCalls.staff(node)
+                    .ok("POST /v1/reservations/" + each.getAsJsonObject().get("id") + ":cancel", "{}");
+        }
     }
 
     @Test

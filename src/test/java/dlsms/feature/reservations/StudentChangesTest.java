@@ -238,7 +238,7 @@ class StudentChangesTest {
 
     @Test
     @Tier.Release
-    void pageSuggestsTheNextMorningWhenClosedAndDraggingSetsTheTime() {
+    void pageSuggestsTheNextMorningWhenClosedAndTheListsSetTheTime() {
         LocalDate day = soon.plusDays(2);
         alice.staff(
                 "/v1/openingHours:set",
@@ -251,10 +251,10 @@ class StudentChangesTest {
         browser.press(".none .then");
         pressSeat(A1 + 2);
         browser.press(".retime");
-        int width = browser.find(".asks .day").width();
-        browser.drag(".asks .day", width / 4, 0); // starts at the middle of the twelve-hour bar
+        browser.set("[name=start]", Long.toString(at(day, 14).toEpochMilli()));
+        browser.set("[name=end]", Long.toString(at(day, 17).toEpochMilli()));
         browser.await(".sheet .main", "5:00");
-        alice.check("dragged");
+        alice.check("time-sheet");
         browser.press(".sheet .main");
         browser.find(".mine");
         assertThat(held()).containsExactly(held(A1 + 2, at(day, 14), at(day, 17)));

@@ -234,7 +234,7 @@ class StudentRoomsTest {
         browser.awaitNo(".asks");
         browser.press("li[data-seat='41'] button");
         browser.press(".retime");
-        browser.press(".asks .lengths button:nth-child(2):last-child");
+        browser.press("[name=end] option:nth-child(2):last-child");
         alice.check("slots");
         browser.press(".sheet .main");
         browser.await(".mine", "Seat 41");

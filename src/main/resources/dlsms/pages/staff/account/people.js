@@ -5,7 +5,7 @@ import { ask } from '../../api.js';
 import { currentSuspensions } from '../../suspensions.js';
 import { say } from '../../words.js';
 import { toImportRequest } from '../imports/csv.js';
-import { dismissDialog, desk, loadOptional, may, showDialog } from '../desk.js';
+import { dismissDialog, desk, loadOptional, may, show, showDialog } from '../desk.js';
 import { field, form, formValues } from '../parts.js';
 import { codesView, hasCodes, showCodes } from './codes.js';
 import { openPerson } from './person.js';
@@ -80,7 +80,7 @@ export const peoplePage = {
     ${searchForm()}
     ${withPageData(
       state.loadedSearch ? results : loading,
-      state.loadedSearch && !state.users.length ? noResultsText(state.loadedSearch) : '',
+      state.loadedSearch === state.search && !state.users.length ? noResultsText(state.search) : '',
     )}`,
 };
 
@@ -111,7 +111,10 @@ function onSearchInput(event) {
   } = formValues(/** @type {HTMLFormElement} */ (event.currentTarget));
   state.search = Object.fromEntries(Object.entries({ query, role, group, suspended }).filter(([, text]) => text));
   clearTimeout(state.debounceTimer);
-  state.debounceTimer = setTimeout(refresh, debounceMillis);
+  state.debounceTimer = setTimeout(() => {
+    refresh();
+    show();
+  }, debounceMillis);
 }
 
 /** @param {Record<string, string>} search */
@@ -137,6 +140,7 @@ const table = (users, label) => html`
   </table></div>`;
 
 const results = () => html`
+  <div class="searching">${state.loadedSearch === state.search || desk.problem ? nothing : loading()}</div>
   ${table(state.users, say('staff.people'))}
   ${
     state.nextPageToken

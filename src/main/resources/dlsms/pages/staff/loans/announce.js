@@ -8,19 +8,11 @@ import { isoDate, dayMillis, libraryNow, toInstant, parseTime, currentZone } fro
 import { comparisonKey, say } from '../../words.js';
 import { termFacts } from './allocations.js';
 import { chosenGroups, resetPlaces, loadPlaces, placePicker } from './announce-places.js';
-import { dismissDialog, desk, showDialog, show } from '../desk.js';
-import {
-  daysAfter,
-  extensionField,
-  factList,
-  numberField,
-  post,
-  cancelConflictsBox,
-  termFields,
-  termError,
-} from './loan-parts.js';
+import { showChangeDialog } from '../change-dialog.js';
+import { dismissDialog, desk, show } from '../desk.js';
+import { daysAfter, extensionField, factList, numberField, post, termFields, termError } from './loan-parts.js';
 import { dateTimeField, parseDateTime, sourceFields, parseSource } from './number-source.js';
-import { field, submittedValues, form, select, formValues } from '../parts.js';
+import { field, submittedValues, select, formValues } from '../parts.js';
 import { withPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas['AllocationTerms']} Terms */
@@ -196,7 +188,7 @@ function openSummary(event) {
   if (desk.problem) {
     show();
   } else {
-    showDialog(() => summary(terms, groups));
+    showSummary(terms, groups);
     // Focus the top of the summary, so that reading starts there and a second Enter can't announce the allocation.
     /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();
   }
@@ -258,10 +250,11 @@ const groupFact = ({ name, places }) =>
   }</p>`;
 
 /** @param {Terms} terms @param {Group[]} groups */
-const summary = (terms, groups) =>
-  form(
-    terms.title,
-    html`
+const showSummary = (terms, groups) =>
+  showChangeDialog({
+    title: terms.title,
+    content: () =>
+      html`
   <p class="warning">${say('lending.is-final')}</p>
   ${terms.unconfirmed_accounts ? nothing : noApplicantsWarning()}
   ${
@@ -270,21 +263,18 @@ const summary = (terms, groups) =>
     <p class="warning">${say('lending.begins-early')}</p>`
       : nothing
   }
-  ${factList([['lending.places', html`${groups.map(groupFact)}`], ...termFacts(terms)])}
-  ${cancelConflictsBox()}`,
-    {
-      text: say('lending.announce-now'),
-      said: say('lending.said-announced'),
-      send: async (values) => {
-        const body = {
-          terms,
-          place_ids: groups.flatMap((group) => group.places.map((each) => each.id)),
-          cancel_reservations: Boolean(values.cancel_reservations),
-        };
-        const { id } = await post('/v1/allocations', body);
-        dismissDialog();
-        location.hash = `loans/allocations/${id}`;
-      },
+  ${factList([['lending.places', html`${groups.map(groupFact)}`], ...termFacts(terms)])}`,
+    action: () => say('lending.announce-now'),
+    said: say('lending.said-announced'),
+    send: async (_, displaces) => {
+      const body = {
+        terms,
+        place_ids: groups.flatMap((group) => group.places.map((each) => each.id)),
+        cancel_reservations: displaces,
+      };
+      const { id } = await post('/v1/allocations', body);
+      dismissDialog();
+      location.hash = `loans/allocations/${id}`;
     },
-    html`<button type="button" @click=${dismissDialog}>${say('staff.back')}</button>`,
-  );
+    extraButtons: html`<button type="button" @click=${dismissDialog}>${say('staff.back')}</button>`,
+  });

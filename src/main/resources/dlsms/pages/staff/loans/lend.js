@@ -1,21 +1,21 @@
 /** Lends a place to a user directly, without a draw. */
 
-import { html } from '../../lib/lit-html.js';
+import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { isoDate, libraryNow } from '../../times.js';
 import { say } from '../../words.js';
-import { attempt, desk, showDialog, branchPath } from '../desk.js';
+import { showChangeDialog } from '../change-dialog.js';
+import { attempt, desk, branchPath } from '../desk.js';
 import {
   submitChange,
   extensionField,
   groupPlaces,
   placeInArea,
   placeName,
-  cancelConflictsBox,
   termFields,
   termError,
 } from './loan-parts.js';
-import { form, reasonField } from '../parts.js';
+import { reasonField } from '../parts.js';
 import { choosePerson, chosenPerson, personPicker } from '../who.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
@@ -41,19 +41,14 @@ export const lendFreePlace = () =>
     }
   });
 
-/**
- * Renders either the "cancel reservations" checkbox or the reason field, never both. A reason entered for the loan
- * would otherwise also be shown to the users whose reservations are cancelled.
- */
-const reservationsOrReason = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS' ? cancelConflictsBox() : reasonField());
-
 /** @param {Place[]} places the places to choose from */
 export function openLendingForm(places) {
   const groups = groupPlaces(places);
   choosePerson(undefined);
-  showDialog(() =>
-    form(
-      say('lending.lend'),
+  showChangeDialog({
+    title: say('lending.lend'),
+    // A reason for the loan would also be shown to the users whose reservations are cancelled.
+    content: (displaces) =>
       html`
     ${personPicker()}
     <label class="field">${say('lending.place')}
@@ -66,14 +61,14 @@ export function openLendingForm(places) {
       )}</select></label>
     ${termFields(isoDate(libraryNow()))}
     ${extensionField()}
-    ${reservationsOrReason()}`,
-      { text: say('lending.lend-now'), send },
-    ),
-  );
+    ${displaces ? nothing : reasonField()}`,
+    action: () => say('lending.lend-now'),
+    send,
+  });
 }
 
-/** @param {Record<string, string>} values */
-async function send(values) {
+/** @param {Record<string, string>} values @param {boolean} displaces */
+async function send(values, displaces) {
   const user = chosenPerson();
   desk.problem = user ? termError(values) : say('lending.whom-missing');
   if (user && !desk.problem) {
@@ -84,7 +79,7 @@ async function send(values) {
       last_day: values.last_day,
       extension_days: Number(values.extension_days),
       reason: values.reason,
-      cancel_reservations: Boolean(values.cancel_reservations),
+      cancel_reservations: displaces,
     });
     desk.statusMessage = say('lending.said-lent', { name: loan.user_name, place: placeName(loan.place) });
   }

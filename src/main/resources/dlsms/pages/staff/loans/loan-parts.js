@@ -1,12 +1,12 @@
 /** Formatting helpers and UI components shared by the loan and allocation pages. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, Problem } from '../../api.js';
+import { ask } from '../../api.js';
 import { formatDate, formatClock, isoDate, dayMillis, shownDeadline, parseTime } from '../../times.js';
 import { byName, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, dismissDialog, desk, show } from '../desk.js';
-import { checkbox, field, inputValue } from '../parts.js';
+import { field, inputValue } from '../parts.js';
 import { reloadPageData, updatePageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -80,13 +80,7 @@ export async function submitChange(address, body = {}) {
 }
 
 /** @param {string} address @param {object} body */
-export const post = (address, body) =>
-  ask(address, { verb: 'POST', body }).catch((error) => {
-    if (error instanceof Problem && error.reason === 'SEAT_HAS_RESERVATIONS') {
-      error.message = say('lending.are-reserved', error.details); // the default message is about closing a seat
-    }
-    throw error;
-  });
+export const post = (address, body) => ask(address, { verb: 'POST', body });
 
 export function afterChange() {
   if (desk.dialog) {
@@ -125,12 +119,6 @@ export const termError = ({ first_day: first, last_day: last }) =>
   last < first || last >= daysAfter(first, loanDaysMax)
     ? say('lending.bad-term', { days: loanDaysMax, count: loanDaysMax })
     : '';
-
-/** Renders the "cancel reservations" checkbox once the API has refused a change that conflicts with reservations. */
-export const cancelConflictsBox = () =>
-  desk.refusal === 'SEAT_HAS_RESERVATIONS'
-    ? checkbox(say('lending.cancel-reservations'), 'cancel_reservations')
-    : nothing;
 
 /**
  * Renders a list of labels and values, omitting rows without a value.

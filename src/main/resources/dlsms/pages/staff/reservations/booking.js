@@ -26,6 +26,7 @@ import {
   unknownPeriodWarning,
   inputValue,
 } from '../parts.js';
+import { closeSeatButton } from '../seats/seat-forms.js';
 import { choosePerson, chosenPerson, personPicker } from '../who.js';
 
 /** @typedef {import('../desk.js').User} User */
@@ -46,6 +47,8 @@ const weeksMax = 20;
 
 const state = {
   seat: 0,
+  /** Whether the form was opened for a particular seat. */
+  wasSeatChosen: false,
   date: '',
   from: '',
   until: '',
@@ -59,6 +62,7 @@ export function openBookingForm(prefill) {
   const until = prefill.until ? parseTime(prefill.until) : new Date(from.getTime() + 2 * hour);
   Object.assign(state, {
     seat: prefill.seat ?? 0,
+    wasSeatChosen: Boolean(prefill.seat),
     date: isToday ? isoDate(from) : prefill.date,
     from: isoTime(from),
     until: isoTime(until),
@@ -173,6 +177,7 @@ function view() {
     }
     ${reasonField()}`,
     { text: say('staff.book'), send },
+    state.wasSeatChosen ? closeSeatButton(state.seat) : undefined,
   );
 }
 

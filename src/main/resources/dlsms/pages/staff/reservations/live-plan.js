@@ -14,7 +14,8 @@ import { isActive, openReservation, userName } from './reservation.js';
 /** @typedef {import('../desk.js').Reservation} Reservation */
 /** @typedef {import('../desk.js').Seat} Seat */
 
-const minute = 60_000;
+/** A free seat is marked if it is reserved or closed within this time. */
+const soonMillis = 30 * 60_000;
 
 /** The minimum scale at which seats can be read and clicked. A plan that doesn't fit at this scale scrolls. */
 const scaleMin = 0.6;
@@ -74,7 +75,7 @@ export function livePlan(today, reservations) {
         area,
       )}</div>
     <p class="plan-key small" aria-hidden="true">${
-      /** @type {const} */ (['free', 'taken', 'expected', 'closed']).map(
+      /** @type {const} */ (['free', 'short', 'taken', 'expected', 'reported', 'closed']).map(
         (kind) => html`<span><i class="seat ${kind}"></i>${say(`today.key-${kind}`)}</span>`,
       )
     }</p>`;
@@ -88,7 +89,7 @@ export function livePlan(today, reservations) {
  */
 function shownSeat(seat, holder, isAreaOpen) {
   const from = libraryNow();
-  const until = new Date(+from + minute);
+  const until = new Date(+from + soonMillis);
   const seatState = holder
     ? { kind: /** @type {const} */ ('taken'), until: parseTime(holder.end_time) }
     : availability(seat, { from, until, closing: isAreaOpen ? until : from }, []);

@@ -7,8 +7,10 @@ import { formatClock, libraryNow, parseTime } from '../../times.js';
 import { sayCount, say } from '../../words.js';
 import { currentAttention, loanAttention, overdueMax } from '../attention.js';
 import { approvalItems } from './approvals.js';
-import { areaName, attempt, desk, sayOfSeat, seatNameOf } from '../desk.js';
+import { showChangeDialog } from '../change-dialog.js';
+import { areaName, attempt, desk, dismissDialog, sayOfSeat, seatNameOf } from '../desk.js';
 import { dayAndTime, openReservation } from './reservation.js';
+import { reasonField } from '../parts.js';
 import { withSeats } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
@@ -81,21 +83,30 @@ const reporterButton = (each) =>
 /** @param {Seat} seat @param {Reservation[]} reservations */
 function reportItem({ id, report: openReport }, reservations) {
   const reservation = reservations.filter((each) => each.seat_id === id && each.seat_problem).pop();
-  const button = (/** @type {import('../../words.js').Text} */ action, /** @type {boolean} */ shouldCloseSeat) => html`
-    <button aria-label="${say(action)}: ${seatNameOf(id)}" @click=${() => endReport(id, shouldCloseSeat)}>
+  const button = (/** @type {import('../../words.js').Text} */ action, /** @type {typeof closeForToday} */ act) => html`
+    <button aria-label="${say(action)}: ${seatNameOf(id)}" @click=${() => act(id)}>
       ${say(action)}</button>`;
   return html`<li class="report">${heading(id, openReport)}${reservation ? reporterButton(reservation) : nothing}
-    <div class="row">${button('staff.end-report', false)}${button('staff.close-today', true)}</div></li>`;
+    <div class="row">${button('staff.end-report', endReport)}${button('staff.close-today', closeForToday)}</div></li>`;
 }
 
-/** @param {number} seat @param {boolean} shouldCloseSeat whether to close the seat for the rest of the day */
-const endReport = (seat, shouldCloseSeat) =>
-  attempt(
-    async () => {
-      await ask(`/v1/seats/${seat}:endReport`, { verb: 'POST', body: { close_for_today: shouldCloseSeat } });
+/** @param {number} seat */
+const endReport = (seat) =>
+  attempt(() => ask(`/v1/seats/${seat}:endReport`, { verb: 'POST', body: {} }), say('staff.said-report-ended'));
+
+/** @param {number} seat */
+const closeForToday = (seat) =>
+  showChangeDialog({
+    title: `${say('staff.close-today')} · ${sayOfSeat('staff.seat-named', seat)}`,
+    content: () => reasonField(),
+    action: () => say('staff.close-today'),
+    said: say('staff.said-closed-today'),
+    previewRequests: () => [{ path: `/v1/seats/${seat}:previewEndReport`, body: { close_for_today: true } }],
+    send: async ({ reason }) => {
+      await ask(`/v1/seats/${seat}:endReport`, { verb: 'POST', body: { close_for_today: true, reason } });
+      dismissDialog();
     },
-    say(shouldCloseSeat ? 'staff.said-closed-today' : 'staff.said-report-ended'),
-  );
+  });
 
 /**
  * Returns a list item for each checked-in user who has reported a problem with their seat. Seats in `reportedSeats` are

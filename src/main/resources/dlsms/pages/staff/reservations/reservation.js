@@ -17,6 +17,7 @@ import { sayCount, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, attempt, dismissDialog, desk, showDialog, sayOfSeat, seatKind } from '../desk.js';
 import { field, form, unavailableReason, reasonField, seatChoices, select, unknownPeriodWarning } from '../parts.js';
+import { closeSeatButton } from '../seats/seat-forms.js';
 import { initiatorFields, reasonForCut, typedReason } from './initiator.js';
 
 /** @typedef {import('../desk.js').Reservation} Reservation */
@@ -270,7 +271,8 @@ export function openReservation(
       runAction(
         () => postAction(reservation, 'cancel', { reason: reasonForCut() }),
         'staff.said-cancelled',
-      )}>${say('staff.cancel')}</button>`
+      )}>${say('staff.cancel')}</button>
+    ${closeSeatButton(reservation.seat_id)}`
           : nothing,
     ),
   );

@@ -16,7 +16,7 @@ import { labelAfter } from './labels.js';
  * A seat or a shape, positioned by its top left corner.
  * @typedef {object} Item
  * @property {string} key
- * @property {'SEAT' | 'WALL' | 'TABLE' | 'LABEL'} kind
+ * @property {'SEAT' | ShapeKind} kind
  * @property {number} x
  * @property {number} y
  * @property {number} width
@@ -27,9 +27,15 @@ import { labelAfter } from './labels.js';
  * @property {number} [people]
  */
 
+/** @typedef {'WALL' | 'TABLE' | 'LABEL'} ShapeKind */
 /** @typedef {import('../../plan-picture.js').Picture} Picture */
 
+/** @typedef {import('../../room.js').Point} Point */
+
 const undoStepsMax = 200;
+
+/** The fraction of a seat by which a drag may fall short and still place that seat. */
+const rowTolerance = 0.25;
 
 const byNumber = new Intl.Collator(undefined, { numeric: true });
 
@@ -70,25 +76,44 @@ export class PlanDraft {
      * @type {Set<string>}
      */
     this.selectedKeys = new Set();
-    const unplacedSeats = seats.filter((seat) => !seat.position);
-    this.addedCount = unplacedSeats.length;
-    const { width, height } = this.extent;
-    const columns = Math.max(
-      1,
-      Math.min(
-        Math.max(10, Math.ceil(Math.sqrt((unplacedSeats.length * width) / height))),
-        Math.floor(width / this.cell) - 1,
-      ),
-    );
-    if (unplacedSeats.length) {
-      this.items = [
-        ...this.items,
-        ...this.arrangeInRows(
-          unplacedSeats.map((seat) => this.seatItem(seat, 0, 0)),
-          columns,
-        ),
-      ];
-    }
+    /** All seats of the area, as the server last reported them. */
+    this.seats = seats;
+  }
+
+  /** The seats that are not on the plan. */
+  get unplacedSeats() {
+    const placedIds = new Set(this.items.map((each) => each.id));
+    return this.seats.filter((seat) => !placedIds.has(seat.id));
+  }
+
+  /**
+   * Returns the top left corners of a row of seats that runs from one centre to another. A row that is nearly
+   * horizontal or vertical is straightened. On a picture the seats are spread evenly, to match the desks in it.
+   * @param {Point} from @param {Point} to
+   * @returns {Point[]}
+   */
+  rowBetween(from, to) {
+    const [first, last] = [from, to].map((centre) => this.cornerOfSeatAt(centre));
+    const [x, y] = [last.x - first.x, last.y - first.y].map((each) => (Math.abs(each) > this.cell / 2 ? each : 0));
+    const length = Math.max(Math.abs(x), Math.abs(y)) / this.cell;
+    const gapCount = Math.floor(length + rowTolerance);
+    const divisor = (this.picture ? Math.min(gapCount, length) : length) || 1;
+    return Array.from({ length: gapCount + 1 }, (_, at) => ({
+      x: first.x + (x * at) / divisor,
+      y: first.y + (y * at) / divisor,
+    }));
+  }
+
+  /** Returns the top left corner of a seat, kept within the plan. @param {Point} centre */
+  cornerOfSeatAt({ x, y }) {
+    const corner = (/** @type {number} */ middle, /** @type {number} */ limit) =>
+      Math.min(Math.max(this.snapToGrid(middle - this.cell / 2), 0), limit - this.cell);
+    return { x: corner(x, this.extent.width), y: corner(y, this.extent.height) };
+  }
+
+  /** @param {(Point & {seat: import('../desk.js').Seat})[]} row */
+  place(row) {
+    this.setItems([...this.items, ...row.map(({ seat, x, y }) => this.clampToPlan(this.seatItem(seat, x, y)))]);
   }
 
   /**
@@ -105,10 +130,10 @@ export class PlanDraft {
   /**
    * Changes the size at which the editor draws seats, so that they fit the desks in the picture. The size isn't saved:
    * the other pages derive it from the distances between the seats.
-   * @param {number} factor
+   * @param {number} size
    */
-  scaleSeats(factor) {
-    this.cell = Math.min(Math.max(Math.round(this.cell * factor), cellMin), cellOnPictureMax);
+  setSeatSize(size) {
+    this.cell = Math.min(Math.max(Math.round(size), cellMin), cellOnPictureMax);
     this.transformAllVersions((each) => each);
   }
 
@@ -165,18 +190,19 @@ export class PlanDraft {
     };
   }
 
-  /**
-   * Arranges the items in a grid with the given number of columns, below all other items.
-   * @param {Item[]} items @param {number} columns
-   */
-  arrangeInRows(items, columns) {
-    const bottom = Math.max(0, ...this.items.map((each) => each.y + each.height));
-    const top = bottom ? bottom + this.cell : this.cell;
-    return items.map((each, at) => ({
-      ...each,
-      x: this.cell * (1 + (at % columns)),
-      y: Math.min(this.extent.height - this.cell, top + this.cell * Math.floor(at / columns)),
-    }));
+  /** The lower edge of the lowest item. */
+  get bottom() {
+    return Math.max(0, ...this.items.map((each) => each.y + each.height));
+  }
+
+  /** Adds a shape below all items, or walls around them. @param {ShapeKind} kind @param {string} text */
+  addShape(kind, text) {
+    const { cell } = this;
+    const [width, height] = { WALL: [10, 6], TABLE: [4, 1], LABEL: [5, 1] }[kind].map((each) => each * cell);
+    const place = kind === 'WALL' ? { y: cell, ...this.enclosingBounds() } : { y: this.bottom + cell };
+    const shape = this.clampToPlan({ key: this.newKey(), kind, text, x: cell, width, height, ...place });
+    this.setItems([...this.items, shape]);
+    this.selectItems([shape]);
   }
 
   /**
@@ -236,7 +262,6 @@ export class PlanDraft {
     this.items = isCurrentVersion ? this.saved : withNewIds(this.items);
     this.undoStack = isCurrentVersion ? [] : this.undoStack.map(withNewIds);
     this.redoStack = [];
-    this.addedCount = 0;
   }
 
   /**
@@ -371,45 +396,24 @@ export class PlanDraft {
     this.selectItems(copies);
   }
 
-  get nextLabel() {
-    return this.lastLabel ? labelAfter(this.lastLabel, 1) : 'A1';
-  }
-
-  /**
-   * Adds rows of new seats below all existing items.
-   * @param {number} rows
-   * @param {number} columns
-   * @param {string} label
-   */
-  addRows(rows, columns, label, /** @type {string[]} */ features) {
-    const seats = Array.from({ length: rows * columns }, (_, at) =>
-      this.seatItem({ label: labelAfter(label, at), features }, 0, 0),
-    );
-    this.add(this.arrangeInRows(seats, columns));
-  }
-
   get lastLabel() {
     return (
       this.items
         .filter((each) => each.kind === 'SEAT')
         .map((each) => each.text)
+        .concat(this.unplacedSeats.map((seat) => seat.label ?? ''))
         .sort(byNumber.compare)
         .pop() ?? ''
     );
   }
 
   /**
-   * Numbers the selected seats row by row, or all seats if none is selected.
+   * Numbers the selected seats row by row.
    * @param {string} first
    */
   numberSeats(first) {
-    const previousSelection = new Set(this.selectedKeys);
-    if (!previousSelection.size) {
-      this.selectItems(this.items);
-    }
     let at = 0;
     this.changeSelection((each) => (each.kind === 'SEAT' ? { text: labelAfter(first, at++) } : {}));
-    this.selectedKeys = previousSelection;
   }
 
   /** @param {Item[]} items */
@@ -417,15 +421,9 @@ export class PlanDraft {
     this.selectedKeys = new Set(items.map((each) => each.key));
   }
 
-  /** @param {Item[]} items */
-  add(items) {
-    this.setItems([...this.items, ...items.map((each) => this.clampToPlan(each))]);
-    this.selectItems(items);
-  }
-
-  /** Removes the selected items, except existing seats, which must be retired on the seats page. */
+  /** Removes the selected items from the plan. Existing seats become unplaced. */
   remove() {
-    const remainingItems = this.items.filter((each) => !this.selectedKeys.has(each.key) || each.id);
+    const remainingItems = this.items.filter((each) => !this.selectedKeys.has(each.key));
     if (remainingItems.length < this.items.length) {
       this.setItems(remainingItems);
     }

@@ -37,7 +37,7 @@ export class UnusableFileError extends Error {
 }
 
 /**
- * Returns a small SVG file unchanged. Other files are re-encoded, which also removes a photo's location data.
+ * Keeps a small SVG file as SVG. Other files are re-encoded, which also removes a photo's location data.
  * @param {Blob} file
  * @param {Budget} budget
  * @returns {Promise<Blob>}
@@ -48,12 +48,25 @@ export async function prepareUpload(file, budget) {
     throw new UnusableFileError('too-large');
   }
   const start = await file.slice(0, 10_000).text().catch(throwUnreadable);
-  const typedFile = /^\s*</.test(start) ? new Blob([file], { type: svgType }) : file;
+  const typedFile = /^\s*</.test(start) ? await withLightColours(file) : file;
   if (typedFile.type === svgType && typedFile.size <= uploadBytesMax) {
     await decodeImage(typedFile).catch(throwUnreadable);
     return typedFile;
   }
   return rasterise(typedFile, budget);
+}
+
+/**
+ * Disables the dark colours of an SVG file that adapts to the colour scheme. They would vanish on the white background.
+ * @param {Blob} file
+ */
+async function withLightColours(file) {
+  const text = await file.text().catch(throwUnreadable);
+  const lightText = text
+    .replace(/prefers-color-scheme\s*:\s*dark/gi, 'max-width: 0')
+    .replace(/prefers-color-scheme\s*:\s*light/gi, 'min-width: 0')
+    .replace(/color-scheme\s*:\s*(light\s+dark|dark\s+light)/gi, 'color-scheme: light');
+  return new Blob([lightText === text ? file : lightText], { type: svgType });
 }
 
 /** @returns {never} */

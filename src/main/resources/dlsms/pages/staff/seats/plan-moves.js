@@ -1,40 +1,101 @@
-/** Moves the items of a plan with a pointer or the keyboard. */
+/** Places and moves the items of a plan with a pointer or the keyboard. */
 
 import { show } from '../desk.js';
 
 /** @typedef {import('./draft.js').PlanDraft} PlanDraft */
+/** @typedef {import('./placement.js').Placement} Placement */
 
 /** @param {Event} event @returns {SVGElement | null} */
 const itemAt = (event) => /** @type {Element} */ (event.target).closest('[data-key]');
+
+let isPointerDown = false;
+
+export const isDragging = () => isPointerDown;
+
+/** Returns the pointer's position on the plan. @param {SVGSVGElement} canvas @param {PointerEvent} event */
+const pointAt = (canvas, { clientX, clientY }) =>
+  new DOMPoint(clientX, clientY).matrixTransform(canvas.getScreenCTM()?.inverse());
+
+/**
+ * Calls `onMove` until the pointer is released or the browser cancels the gesture, and then calls `onEnd`.
+ * @param {PointerEvent} event @param {(event: PointerEvent) => void} onMove @param {(event: Event) => void} [onEnd]
+ */
+function trackDrag(event, onMove, onEnd) {
+  const canvas = /** @type {SVGSVGElement} */ (event.currentTarget);
+  canvas.setPointerCapture(event.pointerId);
+  isPointerDown = true;
+  canvas.onpointermove = (moveEvent) => {
+    onMove(moveEvent);
+    show();
+  };
+  const end = (/** @type {Event} */ endEvent) => {
+    Object.assign(canvas, { onpointermove: null, onpointerup: null, onpointercancel: null });
+    isPointerDown = false;
+    onEnd?.(endEvent);
+    show();
+  };
+  Object.assign(canvas, { onpointerup: end, onpointercancel: end });
+}
+
+/** @param {PointerEvent} event @param {Placement} placement */
+export function onPointerDown(event, placement) {
+  if (event.button !== 0 || !event.isPrimary) {
+    return;
+  }
+  placement.cursor = undefined;
+  if (placement.isActive && !itemAt(event)?.classList.contains('seat')) {
+    dragRow(event, placement);
+  } else {
+    dragItems(event, placement.draft);
+  }
+  show();
+}
+
+/** @param {PointerEvent} event @param {Placement} placement */
+function dragRow(event, placement) {
+  const canvas = /** @type {SVGSVGElement} */ (event.currentTarget);
+  const from = pointAt(canvas, event);
+  const { width, height } = placement.draft.extent;
+  placement.draft.selectItems([]);
+  if (from.x < 0 || from.y < 0 || from.x > width || from.y > height) {
+    return;
+  }
+  placement.setCursor(from);
+  trackDrag(
+    event,
+    (moveEvent) => placement.setCursor(from, pointAt(canvas, moveEvent)),
+    ({ type }) => {
+      if (type === 'pointerup') {
+        placement.place();
+      }
+      placement.cursor = undefined;
+    },
+  );
+}
 
 /**
  * Moves or resizes the item under the pointer. Dragging on the background makes a rectangular selection.
  * @param {PointerEvent} event
  * @param {PlanDraft} draft
  */
-export function onPointerDown(event, draft) {
+function dragItems(event, draft) {
   const item = itemAt(event);
   const key = item?.dataset.key ?? '';
   const isHandle = /** @type {Element} */ (event.target).classList.contains('handle');
   const canvas = /** @type {SVGSVGElement} */ (event.currentTarget);
-  if (event.button !== 0) {
-    return;
-  }
   if (event.shiftKey || event.ctrlKey || event.metaKey) {
     toggle(key, draft);
   } else if (!draft.selectedKeys.has(key)) {
     draft.selectedKeys = new Set(key ? [key] : []);
   }
-  show();
   if (!item && event.pointerType === 'touch') {
     return; // touching the background scrolls
   }
-  canvas.setPointerCapture(event.pointerId);
-  const scale = canvas.viewBox.baseVal.width / canvas.getBoundingClientRect().width;
+  const from = pointAt(canvas, event);
   const [items, undoHistory] = [draft.items, draft.undoStack];
-  const move = (/** @type {PointerEvent} */ moveEvent) => {
-    const x = (moveEvent.clientX - event.clientX) * scale;
-    const y = (moveEvent.clientY - event.clientY) * scale;
+  trackDrag(event, (moveEvent) => {
+    const to = pointAt(canvas, moveEvent);
+    const [x, y] = [to.x - from.x, to.y - from.y];
     if (!item) {
       selectWithin(canvas, event, moveEvent, draft);
     } else if (draft.snapToGrid(x) || draft.snapToGrid(y) || draft.items !== items) {
@@ -42,16 +103,7 @@ export function onPointerDown(event, draft) {
       Object.assign(draft, { items, undoStack: undoHistory });
       draft[isHandle ? 'resize' : 'move'](draft.snapToGrid(x), draft.snapToGrid(y));
     }
-    show();
-  };
-  const end = () => {
-    canvas.removeEventListener('pointermove', move);
-    canvas.removeEventListener('pointerup', end);
-    canvas.removeEventListener('pointercancel', end);
-  };
-  canvas.addEventListener('pointermove', move);
-  canvas.addEventListener('pointerup', end);
-  canvas.addEventListener('pointercancel', end);
+  });
 }
 
 /** @param {string} key @param {PlanDraft} draft */
@@ -79,17 +131,24 @@ const arrows = /** @type {Record<string, [number, number]>} */ ({
   ArrowDown: [0, 1],
 });
 
-/** @param {KeyboardEvent} event @param {PlanDraft} draft */
-export function onKeyDown(event, draft) {
+/** @param {KeyboardEvent} event @param {Placement} placement */
+export function onKeyDown(event, placement) {
+  const { draft } = placement;
   const focusedKey = itemAt(event)?.dataset.key ?? '';
   const arrow = arrows[event.key];
   const command = event.ctrlKey || event.metaKey ? event.key.toLowerCase() : '';
-  if (arrow) {
-    if (!draft.selectedKeys.has(focusedKey)) {
-      draft.selectedKeys = new Set([focusedKey]);
-    }
+  const isPress = event.key === ' ' || event.key === 'Enter';
+  if (arrow && focusedKey && !draft.selectedKeys.has(focusedKey)) {
+    draft.selectedKeys = new Set([focusedKey]);
+  }
+  if (arrow && draft.selection.length) {
     draft[event.shiftKey ? 'resize' : 'move'](arrow[0] * draft.step, arrow[1] * draft.step);
-  } else if (event.key === ' ' || event.key === 'Enter') {
+  } else if (arrow && placement.isActive) {
+    const step = event.shiftKey ? draft.cell : draft.step;
+    placement[event.shiftKey ? 'resize' : 'move'](arrow[0] * step, arrow[1] * step);
+  } else if (isPress && !focusedKey && placement.isActive) {
+    placement.place();
+  } else if (isPress) {
     toggle(focusedKey, draft);
   } else if (event.key === 'Delete' || event.key === 'Backspace') {
     draft.remove();
@@ -97,7 +156,7 @@ export function onKeyDown(event, draft) {
     draft.selectedKeys = new Set();
   } else if (command === 'a') {
     draft.selectItems(draft.items);
-  } else if (command === 'd' && draft.selectedKeys.size) {
+  } else if (command === 'd' && draft.selection.length) {
     draft.copy();
   } else if (command === 'z') {
     draft[event.shiftKey ? 'redo' : 'undo']();
@@ -107,5 +166,9 @@ export function onKeyDown(event, draft) {
     return;
   }
   event.preventDefault();
+  const canvas = /** @type {SVGSVGElement} */ (event.currentTarget);
   show();
+  if (focusedKey && !draft.items.some(({ key }) => key === focusedKey)) {
+    canvas.focus();
+  }
 }

@@ -1,10 +1,8 @@
 /** The plan editor, in which staff position an area's seats and draw rooms and tables around them. */
 
-import { html, nothing, svg } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { planBackground, planExtent, rescaled, apiPlanSize } from '../../plan-picture.js';
-import { shortNames } from '../../room.js';
-import { textContext, labelCharsMax } from '../../standing.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { cellMin, cellOnPictureMax } from '../../room.js';
+import { labelCharsMax } from '../../standing.js';
 import { sayCount, say } from '../../words.js';
 import {
   areaName,
@@ -12,17 +10,18 @@ import {
   dismissDialog,
   desk,
   showDialog,
-  branchPath,
   refreshAreas,
   branchSeats,
+  seatName,
   show,
 } from '../desk.js';
+import { field, form, inputValue } from '../parts.js';
 import { PlanDraft } from './draft.js';
-import { createSeats } from './new-seats.js';
 import { editAreaPicture } from './picture-form.js';
-import { onPointerDown, onKeyDown } from './plan-moves.js';
-import { field, form } from '../parts.js';
-import { updateSeat, featureBoxes, features } from './seat-forms.js';
+import { Placement } from './placement.js';
+import { planCanvas, seatNameOf } from './plan-canvas.js';
+import { savePlan } from './plan-save.js';
+import { addSeats } from './seat-forms.js';
 
 /** @typedef {import('./draft.js').Item} Item */
 
@@ -32,39 +31,56 @@ import { updateSeat, featureBoxes, features } from './seat-forms.js';
  */
 const drafts = new Map();
 
-/** The factor by which one press changes the size of the seats. */
-const seatScaleFactor = 1.25;
+const zoomFactor = 1.5;
+const zoomMax = 8;
 
 let area = '';
+let zoom = 1;
 
 /** @type {PlanDraft} */
 let draft;
 
+/** @type {Placement} */
+let placement;
+
 /** @param {string} id */
 export function openPlan(id) {
   const draftKey = JSON.stringify([desk.branch, id]);
-  const existingDraft = drafts.get(draftKey);
-  area = id;
-  // An unchanged draft is outdated if seats have been added since it was created.
-  const isOutdated =
-    existingDraft
-    && !existingDraft.isChanged
-    && branchSeats(id).some((seat) => !existingDraft.items.some((each) => each.id === seat.id));
+  const seats = branchSeats(id);
   const { plan, picture } = desk.areas.find((each) => each.id === id) ?? {};
-  const hasNewPicture = existingDraft && (existingDraft.picture?.hash ?? '') !== (picture?.hash ?? '');
-  if (existingDraft && !isOutdated && (!hasNewPicture || existingDraft.undoStack.length)) {
-    draft = existingDraft;
+  const existingDraft = drafts.get(draftKey);
+  const hasNewPicture = (existingDraft?.picture?.hash ?? '') !== (picture?.hash ?? '');
+  if (existingDraft && (existingDraft.isChanged || !(hasNewPicture || isOutdated(existingDraft, seats)))) {
+    draft = Object.assign(existingDraft, { seats });
     if (hasNewPicture) {
       draft.usePicture(picture);
     }
-    return;
+  } else {
+    draft = new PlanDraft(seats, plan?.shapes ?? [], picture);
+    drafts.set(draftKey, draft);
   }
-  draft = new PlanDraft(branchSeats(id), plan?.shapes ?? [], picture);
-  drafts.set(draftKey, draft);
+  if (placement?.draft !== draft) {
+    placement = new Placement(draft);
+    zoom = 1;
+  }
+  area = id;
+}
+
+/**
+ * Returns whether somebody else has placed or removed a seat. The seats' stream can lag behind a save, so a seat counts
+ * only if it differs both from its previous report and from the saved plan.
+ * @param {PlanDraft} plan @param {import('../desk.js').Seat[]} seats
+ */
+function isOutdated(plan, seats) {
+  const [before, now] = [plan.seats, seats].map(
+    (list) => new Set(list.filter((seat) => seat.position).map(({ id }) => id)),
+  );
+  const saved = new Set(plan.saved.map(({ id }) => id));
+  return [...before, ...now].some((id) => now.has(id) !== before.has(id) && now.has(id) !== saved.has(id));
 }
 
 addEventListener('beforeunload', (event) => {
-  if ([...drafts.values()].some((each) => each.undoStack.length && each.isChanged)) {
+  if ([...drafts.values()].some((each) => each.isChanged)) {
     event.preventDefault();
   }
 });
@@ -75,45 +91,12 @@ const withRender = (work) => () => {
   show();
 };
 
-/** @param {Item['kind']} kind */
-function add(kind) {
-  const { cell } = draft;
-  const text = kind === 'LABEL' ? say('staff.new-text') : '';
-  const [width, height] = { SEAT: [1, 1], WALL: [10, 6], TABLE: [4, 1], LABEL: [5, 1] }[kind];
-  const item = { key: draft.newKey(), kind, x: cell, y: cell, width: width * cell, height: height * cell, text };
-  draft.add(kind === 'WALL' ? [{ ...item, ...draft.enclosingBounds() }] : draft.arrangeInRows([item], 1));
-}
-
-const addSeats = () =>
-  showDialog(() =>
-    form(
-      say('staff.add-seats'),
-      html`
-  <div class="pair">${field(say('staff.rows'), 'rows', 2, { type: 'number', least: 1, focus: true })}
-    ${field(say('staff.in-a-row'), 'columns', 10, { type: 'number', least: 1 })}</div>
-  ${field(say('staff.first-label'), 'label', draft.nextLabel, { max: labelCharsMax })}
-  ${featureBoxes()}`,
-      {
-        text: say('staff.add'),
-        send: async (values) => {
-          draft.addRows(
-            Number(values.rows),
-            Number(values.columns),
-            values.label,
-            features.filter((each) => values[each]),
-          );
-          dismissDialog();
-        },
-      },
-    ),
-  );
-
 const openNumbering = () =>
   showDialog(() =>
     form(
       say('staff.number'),
       html`
-  <p>${say('staff.number-how')}</p>
+  <p>${say('plan.number-how')}</p>
   ${field(say('staff.first-label'), 'label', 'A1', { max: labelCharsMax, isNeeded: true, focus: true })}`,
       {
         text: say('staff.number'),
@@ -141,188 +124,149 @@ const editText = () =>
     ),
   );
 
-/** Returns a seat's centre in API units. @param {Item} item @param {PlanDraft} plan */
-function positionOf(item, plan) {
-  const { x, y, width, height } = rescaled(item, planExtent(), plan.extent);
-  return { x: Math.max(1, Math.round(x + width / 2)), y: Math.max(1, Math.round(y + height / 2)) };
-}
-
-/** Returns a shape in API units. @param {Item} item @param {PlanDraft} plan */
-function shapeOf(item, plan) {
-  const box = rescaled(item, planExtent(), plan.extent);
-  const [x, y, width, height] = [box.x, box.y, box.width, box.height].map(Math.round);
-  return {
-    kind: item.kind,
-    x,
-    y,
-    width: Math.min(width, apiPlanSize - x),
-    height: Math.min(height, apiPlanSize - y),
-    text: item.text,
-  };
-}
-
-/** Saves the plan. Only changes are sent. */
-const save = () =>
-  attempt(async () => {
-    const plan = draft;
-    const place = { branch: desk.branch, area }; // staff may open another plan before the requests are answered
-    const { items } = plan;
-    const savedItemsByKey = new Map(plan.saved.map((each) => [each.key, each]));
-    const seats = items.filter((each) => each.kind === 'SEAT');
-    await Promise.all(
-      seats.map((each) => {
-        const savedItem = savedItemsByKey.get(each.key);
-        const isUnchanged = savedItem?.x === each.x && savedItem.y === each.y && savedItem.text === each.text;
-        return each.id && !isUnchanged
-          ? updateSeat(each, { label: each.text, position: positionOf(each, plan) })
-          : undefined;
-      }),
-    );
-    const newSeats = seats.filter((each) => !each.id);
-    const labels = newSeats.map((each) => each.text);
-    const createdSeats = newSeats.length
-      ? await createSeats(place, labels, (at) => ({
-          ...Object.fromEntries((newSeats[at].features ?? []).map((each) => [each, true])),
-          people: newSeats[at].people,
-          position: positionOf(newSeats[at], plan),
-        }))
-      : [];
-    await saveShapes(items, plan, place);
-    plan.markSaved(items, new Map(newSeats.map((each, at) => [each.key, createdSeats[at].id ?? 0])));
+function save() {
+  const [plan, place] = [draft, { branch: desk.branch, area }]; // staff may open another plan meanwhile
+  return attempt(async () => {
+    await savePlan(plan, place);
     await refreshAreas();
   }, say('staff.said-plan'));
-
-/** @param {Item[]} items @param {PlanDraft} plan @param {{branch: string, area: string}} place */
-async function saveShapes(items, plan, place) {
-  const shapes = (/** @type {Item[]} */ from) =>
-    from.filter((each) => each.kind !== 'SEAT').map((each) => shapeOf(each, plan));
-  if (JSON.stringify(shapes(items)) !== JSON.stringify(shapes(plan.saved))) {
-    const body = { plan: { shapes: shapes(items) } };
-    await ask(`${branchPath(place.branch)}/areas/${encodeURIComponent(place.area)}`, { verb: 'PATCH', body });
-  }
 }
 
-// Drawing -------------------------------------------------------------------------------------------------------------
+/** @param {import('./draft.js').ShapeKind} kind */
+function addShape(kind) {
+  placement.isChosen = false;
+  draft.addShape(kind, kind === 'LABEL' ? say('staff.new-text') : '');
+}
+
+function startPlacing() {
+  placement.isChosen = true;
+  draft.selectItems([]);
+}
+
+/** Zooms around the middle of the visible part. @param {number} wanted */
+function setZoom(wanted) {
+  const frame = /** @type {HTMLElement} */ (document.querySelector('.canvas'));
+  const { scrollLeft, scrollTop, clientWidth, clientHeight } = frame;
+  const before = zoom;
+  zoom = Math.min(Math.max(wanted, 1), zoomMax);
+  show();
+  const centred = (/** @type {number} */ offset, /** @type {number} */ size) =>
+    ((offset + size / 2) * zoom) / before - size / 2;
+  frame.scrollTo(centred(scrollLeft, clientWidth), centred(scrollTop, clientHeight));
+}
+
+/** @param {string} selector */
+const focus = (selector) => /** @type {SVGElement | null} */ (document.querySelector(selector))?.focus();
 
 /** @param {import('../../words.js').Text} text @param {() => void} work @param {boolean} [isDisabled] */
 const toolButton = (text, work, isDisabled = false) => html`
   <button ?disabled=${isDisabled} @click=${withRender(work)}>${say(text)}</button>`;
 
 export function planEditor() {
-  const { selection: selectedItems } = draft;
-  const singleItem = selectedItems.length === 1 ? selectedItems[0] : undefined;
-  const tooFewSelected = selectedItems.length < 2;
   const overlapping = [...draft.overlapFixes().keys()];
+  const title = say('staff.plan-of', { area: areaName(area) });
   return html`
     <div class="title"><a class="button" href="#seats">${say('staff.back')}</a>
-      <h1>${say('staff.plan-of', { area: areaName(area) })}</h1>
-      <button class="edit-picture" @click=${() => editAreaPicture(area)}>${say('picture.title-plan')}</button>
+      <h1>${title}</h1>
       ${toolButton('staff.undo', () => draft.undo(), !draft.undoStack.length)}
       ${toolButton('staff.redo', () => draft.redo(), !draft.redoStack.length)}
+      <button class="edit-picture" @click=${() => editAreaPicture(area)}>${say('picture.title-plan')}</button>
       <button class="main" ?disabled=${!draft.isChanged} @click=${save}>${say('staff.save')}</button></div>
-    ${
-      draft.addedCount
-        ? html`
-      <p class="lead">${draft.picture ? say('picture.unplaced') : sayCount('staff.unplaced', draft.addedCount)}</p>`
-        : nothing
-    }
-    <div class="tools" role="group" aria-label=${say('staff.tools')}>
-      <button @click=${addSeats}>${say('staff.add-seats')}</button>
-      ${toolButton('staff.add-room', () => add('WALL'))}${toolButton('staff.add-table', () => add('TABLE'))}
-      ${toolButton('staff.add-text', () => add('LABEL'))}<i></i>
-      ${toolButton('staff.copy', () => draft.copy(), !selectedItems.length)}
-      ${toolButton('staff.one-row', () => draft.align('y'), tooFewSelected)}${toolButton(
-        'staff.one-column',
-        () => draft.align('x'),
-        tooFewSelected,
-      )}
-      ${toolButton('staff.spread', () => draft.spaceEvenly(), selectedItems.length < 3)}
-      <button @click=${openNumbering}>${say('staff.number')}</button>
-      <button ?disabled=${!singleItem} @click=${editText}>${say('staff.edit-text')}</button>
-      ${toolButton('staff.remove', () => draft.remove(), !selectedItems.some((each) => !each.id))}
+    <div class="editor">
+      ${tray()}
+      <div class="board">
+        ${mainTools()}
+        <div class="canvas">${planCanvas(placement, { label: title, zoom, overlapping: new Set(overlapping) })}</div>
+        ${draft.selection.length ? selectionTools() : nothing}
+        <p class="small">${say(placement.isActive && !draft.selection.length ? 'plan.keys' : 'staff.plan-keys')}</p>
+        <div class="overlaps" role="status">${overlapping.length ? overlapWarning(overlapping) : nothing}</div>
+      </div>
+    </div>`;
+}
+
+const mainTools = () => html`
+  <div class="tools" role="group" aria-label=${say('staff.tools')}>
+    <button aria-pressed=${!placement.isActive}
+      @click=${withRender(() => {
+        placement.isChosen = false;
+      })}>${say('plan.select')}</button>
+    <button aria-pressed=${placement.isActive} ?disabled=${!draft.unplacedSeats.length}
+      @click=${withRender(startPlacing)}>${say('plan.place')}</button><i></i>
+    ${toolButton('staff.add-room', () => addShape('WALL'))}
+    ${toolButton('staff.add-table', () => addShape('TABLE'))}
+    ${toolButton('staff.add-text', () => addShape('LABEL'))}
+    <span class="row zoom">
+      <button aria-label=${say('seats.further')} @click=${() => setZoom(zoom / zoomFactor)}>−</button>
+      <button @click=${() => setZoom(1)}>${say('plan.fit')}</button>
+      <button aria-label=${say('seats.closer')} @click=${() => setZoom(zoom * zoomFactor)}>+</button></span></div>`;
+
+function selectionTools() {
+  const { selection } = draft;
+  const remove = () => {
+    draft.remove();
+    focus('.canvas svg');
+  };
+  return html`
+    <div class="tools selection" role="group" aria-label=${say('plan.selection')}>
       ${
-        draft.picture
-          ? html`<i></i>${toolButton('picture.smaller-seats', () => draft.scaleSeats(1 / seatScaleFactor), desk.isBusy)}
-        ${toolButton('picture.larger-seats', () => draft.scaleSeats(seatScaleFactor), desk.isBusy)}`
+        selection.length > 1
+          ? [
+              toolButton('staff.one-row', () => draft.align('y')),
+              toolButton('staff.one-column', () => draft.align('x')),
+            ]
+          : toolButton('staff.edit-text', editText)
+      }
+      ${selection.length > 2 ? toolButton('staff.spread', () => draft.spaceEvenly()) : nothing}
+      ${toolButton('staff.copy', () => draft.copy())}
+      ${selection.some((each) => each.kind === 'SEAT') ? toolButton('staff.number', openNumbering) : nothing}
+      ${toolButton('staff.remove', remove)}</div>`;
+}
+
+function tray() {
+  const { unplacedSeats } = draft;
+  const [nextSeat] = placement.queue;
+  return html`
+    <section class="card tray" aria-labelledby="tray-title">
+      <h2 id="tray-title" aria-live="polite">
+        ${nextSeat ? sayCount('plan.to-place', unplacedSeats.length) : say('plan.all-placed')}</h2>
+      ${
+        nextSeat
+          ? html`
+        <p class="small">${say(placement.isActive ? 'plan.place-how' : 'plan.choose-how', { seat: seatName(nextSeat) })}
+          ${say('plan.unpublished')}</p>
+        <div class="unplaced" role="radiogroup" aria-labelledby="tray-title">
+          ${unplacedSeats.map((seat) => trayItem(seat, seat === nextSeat))}</div>`
           : nothing
-      }</div>
-    <div class="canvas">${planSvg(new Set(overlapping))}</div>
-    <div class="overlaps" role="status">${overlapping.length ? overlapWarning(overlapping) : nothing}</div>
-    <p class="small">${say('staff.plan-keys')}</p>`;
+      }
+      <button @click=${() => addSeats(area)}>${say('staff.add-seats')}</button>
+      <label class="field">${say('plan.seat-size')}
+        <input type="range" min=${cellMin} max=${cellOnPictureMax} step="10" .value=${String(draft.cell)}
+          ?disabled=${desk.isBusy} @input=${onSeatSizeInput}></label>
+    </section>`;
+}
+
+/** @param {Event} event */
+function onSeatSizeInput(event) {
+  draft.setSeatSize(Number(inputValue(event)));
+  show();
+}
+
+/** @param {import('../desk.js').Seat} seat @param {boolean} isNext */
+function trayItem(seat, isNext) {
+  const choose = withRender(() => {
+    placement.chosenSeatId = seat.id;
+    startPlacing();
+  });
+  return html`
+    <label><input type="radio" name="next-seat" .checked=${isNext} @click=${choose}>
+      <span>${seatName(seat)}</span></label>`;
 }
 
 /** @param {Item[]} overlappingItems */
 const overlapWarning = (overlappingItems) => html`
   <div class="warning row"><span class="grow">
-    ${sayCount('staff.overlap', overlappingItems.length, {
-      seat: overlappingItems[0].text || String(overlappingItems[0].id ?? ''),
-    })}</span>
+    ${sayCount('staff.overlap', overlappingItems.length, { seat: seatNameOf(overlappingItems[0]) })}</span>
     ${toolButton('staff.move-apart', () => {
       draft.moveApart();
-      /** @type {SVGElement | null} */ (document.querySelector(`[data-key=${overlappingItems[0].key}]`))?.focus();
+      focus(`[data-key=${overlappingItems[0].key}]`);
     })}</div>`;
-
-/** @param {Set<Item>} overlapping */
-function planSvg(overlapping) {
-  const bottom = Math.max(...draft.items.map((each) => each.y + each.height), 0) + draft.cell * 2;
-  const { width, height } = draft.picture
-    ? draft.extent
-    : { width: apiPlanSize, height: Math.min(apiPlanSize, Math.max(bottom, apiPlanSize * 0.45)) };
-  const seatItems = draft.items.filter((each) => each.kind === 'SEAT');
-  const names = shortNames(seatItems.map((each) => each.text || String(each.id ?? '')));
-  const captions = new Map(seatItems.map((each, at) => [each, names[at]]));
-  // All seat labels use one font size, chosen so that the longest label fits.
-  const labelSize = draft.cell * Math.min(0.34, ...names.map((name) => 1 / name.length));
-  const order = { WALL: 0, TABLE: 1, LABEL: 2, SEAT: 3 };
-  const items = [...draft.items].sort((one, other) => order[one.kind] - order[other.kind]);
-  return html`
-    <svg viewBox="0 0 ${width} ${height}" role="application" class=${draft.picture ? 'on-picture' : nothing}
-        aria-label=${say('staff.plan-of', { area: areaName(area) })}
-        @pointerdown=${(/** @type {PointerEvent} */ event) => onPointerDown(event, draft)}
-        @keydown=${(/** @type {KeyboardEvent} */ event) => onKeyDown(event, draft)}>
-      <defs><pattern id="dots" width=${draft.cell} height=${draft.cell} patternUnits="userSpaceOnUse">
-        <circle cx="0" cy="0" r=${draft.cell / 20}></circle></pattern></defs>
-      ${
-        draft.picture
-          ? planBackground(draft.picture)
-          : svg`<rect class="ground" width=${width} height=${height} fill="url(#dots)"></rect>`
-      }
-      ${items.map((each) => itemPicture(each, captions.get(each) ?? each.text, labelSize, overlapping.has(each)))}
-    </svg>`;
-}
-
-/** @param {Item} item @param {string} caption @param {number} labelSize @param {boolean} overlaps */
-function itemPicture(item, caption, labelSize, overlaps) {
-  const { key: id, kind, width, height, text } = item;
-  const gap = draft.cell * 0.07;
-  const isChosen = draft.selectedKeys.has(id);
-  const context = textContext(Boolean(item.features?.includes('group_room')));
-  const name =
-    kind === 'SEAT'
-      ? say('staff.seat-named', { seat: text || String(item.id ?? ''), context })
-      : `${say(
-          {
-            WALL: /** @type {const} */ ('staff.room'),
-            TABLE: /** @type {const} */ ('staff.table'),
-            LABEL: /** @type {const} */ ('staff.text'),
-          }[kind],
-        )} ${text}`;
-  // A room's name goes at the top, because seats occupy the middle.
-  const [left, top] = kind === 'WALL' ? [draft.cell * 0.2, draft.cell * 0.3] : [width / 2, height / 2];
-  const [column, row] = [item.x, item.y].map((each) => Math.round(each / draft.cell) + 1);
-  return svg`
-    <g class="item ${kind.toLowerCase()} ${overlaps ? 'overlapping' : ''}" data-key=${id}
-        role="button" tabindex="0" aria-pressed=${isChosen}
-        aria-label=${say('staff.stands-at', { name, column, row })} transform="translate(${item.x} ${item.y})">
-      <rect x=${gap} y=${gap} width=${width - 2 * gap} height=${height - 2 * gap} rx=${draft.cell / 6}></rect>
-      <text x=${left} y=${top} font-size=${kind === 'SEAT' ? labelSize : draft.cell * 0.36}>${caption}</text>
-      ${text && text !== caption ? svg`<title>${text}</title>` : nothing}
-      ${
-        isChosen && kind !== 'SEAT'
-          ? svg`
-        <rect class="handle" x=${width - draft.cell / 2} y=${height - draft.cell / 2} width=${draft.cell / 2}
-          height=${draft.cell / 2}></rect>`
-          : nothing
-      }
-    </g>`;
-}

@@ -4,13 +4,13 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, parseTime, isoTime } from '../../times.js';
 import { sayCount, say } from '../../words.js';
-import { affectedCount, effectsView } from '../change-preview.js';
+import { showChangeDialog } from '../change-dialog.js';
 import {
   areaName,
   attempt,
   dismissDialog,
   desk,
-  refreshInBackground,
+  may,
   showDialog,
   refreshAreas,
   sayOfSeat,
@@ -107,20 +107,36 @@ export async function createSeatsFromForm(place, values) {
   desk.statusMessage = sayCount(values.people ? 'staff.said-rooms-added' : 'staff.said-added', labels.length);
 }
 
+/** @typedef {(area: string) => void} OnAdded is called with the id of the area that got new seats */
+
+/** @param {string} area the area's id */
+export const addSeats = (area) =>
+  openNewSeatsForm('staff.add-seats', areaName(area), nextLabel(branchSeats(area), 'A1'));
+
+/** @param {OnAdded} onAdded */
+export const addArea = (onAdded) => openNewSeatsForm('staff.add-area', '', 'A1', onAdded);
+
+/** Opens the form for new group rooms, which suggests the area of the last existing room. @param {OnAdded} onAdded */
+export function addRooms(onAdded) {
+  const rooms = branchSeats().filter(isRoom);
+  const area = rooms.length ? areaName(rooms[rooms.length - 1].area) : say('staff.rooms-area');
+  openNewSeatsForm('staff.add-rooms', area, nextLabel(rooms, 'G1'), onAdded);
+}
+
+/** Continues the seats' numbering: A10 after A9, for example. @param {Seat[]} seatList @param {string} first */
+const nextLabel = (seatList, first) => labelAfter(seatList[seatList.length - 1]?.label ?? '', 1) || first;
+
 /**
- * Opens the form for new seats or group rooms. The form suggests the area of the last existing seat or room, and the
- * next label: A10 after A9, for example.
- * @param {boolean} areRooms
+ * @param {import('../../words.js').Text} title
+ * @param {string} area the suggested area's name
+ * @param {string} label
+ * @param {OnAdded} [onAdded]
  */
-export function addSeats(areRooms) {
-  const lastSeat = branchSeats()
-    .filter((seat) => isRoom(seat) === areRooms)
-    .pop();
-  const area = lastSeat ? areaName(lastSeat.area) : areRooms ? say('staff.rooms-area') : '';
-  const label = lastSeat?.label ? labelAfter(lastSeat.label, 1) : areRooms ? 'G1' : 'A1';
+function openNewSeatsForm(title, area, label, onAdded) {
+  const areRooms = title === 'staff.add-rooms';
   showDialog(() =>
     form(
-      say(areRooms ? 'staff.add-rooms' : 'staff.add-seats'),
+      say(title),
       html`
     ${areRooms ? field(say('staff.room-size'), 'people', 6, { type: 'number', least: 2, isNeeded: true }) : nothing}
     ${newSeatFields(area, label, areRooms)}`,
@@ -129,6 +145,7 @@ export function addSeats(areRooms) {
         send: async (values) => {
           await createSeatsFromForm({ branch: desk.branch, area: areaId(values.area) }, values);
           await refreshAreas();
+          onAdded?.(areaId(values.area));
           dismissDialog();
         },
       },
@@ -152,13 +169,12 @@ export function editSeats(seatList, onDone) {
   const mixedFeatures = new Set(presentFeatures.filter((each) => !commonFeatures.includes(each)));
   const people = commonValue(seatList.map((seat) => String(seat.people ?? 1)));
   const area = areaName(commonValue(seatList.map((seat) => seat.area)));
-  let targetArea = area;
-  let isTargetPreviewed = false;
-  const preview = changePreview(seatList, () => ({ area: areaId(targetArea) }));
-  showDialog(() =>
-    form(
-      titleOf(seatList),
-      html`
+  // The new area may have different opening hours.
+  const areaChange = (/** @type {Record<string, string>} */ values) =>
+    values.area === area ? undefined : { area: areaId(values.area) };
+  showChangeDialog({
+    title: titleOf(seatList),
+    content: (displaces) => html`
     ${singleSeat ? field(say('staff.label'), 'label', singleSeat.label, { max: labelCharsMax, focus: true }) : nothing}
     ${featureBoxes(commonFeatures, features, mixedFeatures)}
     ${field(say('staff.people-each'), 'people', people, { type: 'number', least: 1 })}
@@ -166,152 +182,101 @@ export function editSeats(seatList, onDone) {
     ${singleSeat ? field(say('staff.note'), 'note', singleSeat.note) : nothing}
     ${areaField(area, area !== '')}
     ${reasonField()}
-    ${preview.affected() ? preview.view() : nothing}`,
-      {
-        text: say('staff.save'),
-        send: async (values) => {
-          // The seats' new area may have different opening hours. If that affects reservations, show the effects first.
-          // Staff then confirm by saving a second time.
-          const isAreaChanged = values.area !== area;
-          isTargetPreviewed = isTargetPreviewed && values.area === targetArea;
-          if (isAreaChanged && !isTargetPreviewed) {
-            targetArea = values.area;
-            await preview.refresh();
-            isTargetPreviewed = true;
-            if (preview.affected()) {
-              return;
-            }
-          }
-          /**
-           * Holds only the changed fields, because the other fields may differ between the selected seats.
-           * @type {Record<string, unknown>}
-           */
-          const body = Object.fromEntries(
-            features
-              .filter((each) => !mixedFeatures.has(each))
-              .filter((each) => (values[each] ? !commonFeatures.includes(each) : presentFeatures.includes(each)))
-              .map((each) => [each, Boolean(values[each])]),
-          );
-          Object.assign(
-            body,
-            singleSeat && { label: values.label },
-            singleSeat && values.note !== (singleSeat.note ?? '') && { note: values.note },
-            values.people !== people && { people: Number(values.people) },
-            isAreaChanged && { area: areaId(values.area), ...preview.reservationOptions() },
-            { reason: values.reason },
-          );
-          for (const seat of seatList) {
-            await updateSeat(seat, body);
-          }
-          desk.statusMessage = say('staff.said-seats-changed');
-          await refreshAreas();
-          onDone();
-          dismissDialog();
-        },
-      },
-    ),
-  );
+    ${moveChoice(displaces)}`,
+    action: () => say('staff.save'),
+    previewRequests: (values) => previewRequests(seatList, areaChange(values), values),
+    send: async (values, displaces) => {
+      /**
+       * Holds only the changed fields, because the other fields may differ between the selected seats.
+       * @type {Record<string, unknown>}
+       */
+      const body = Object.fromEntries(
+        features
+          .filter((each) => !mixedFeatures.has(each))
+          .filter((each) => (values[each] ? !commonFeatures.includes(each) : presentFeatures.includes(each)))
+          .map((each) => [each, Boolean(values[each])]),
+      );
+      Object.assign(
+        body,
+        singleSeat && { label: values.label },
+        singleSeat && values.note !== (singleSeat.note ?? '') && { note: values.note },
+        values.people !== people && { people: Number(values.people) },
+        areaChange(values),
+      );
+      await updateSeats(seatList, body, values, displaces);
+      desk.statusMessage = say('staff.said-seats-changed');
+      await refreshAreas();
+      onDone();
+      dismissDialog();
+    },
+  });
 }
 
 /** @param {Seat[]} seatList */
 const titleOf = (seatList) =>
   seatList.length === 1 ? sayOfSeat('staff.seat-named', seatList[0].id) : seatCountText(seatList);
 
-/**
- * Holds the preview of a seat change, and whether staff want the affected reservations to be moved.
- * @param {Seat[]} seatList
- * @param {() => object} body returns the change
- */
-function changePreview(seatList, body) {
-  /** @type {import('../change-preview.js').Preview[]} */
-  let previews = [];
-  let shouldMove = true;
-  let requestCount = 0;
-  const countAffected = () => affectedCount(previews);
-  const reservationOptions = () =>
-    countAffected() ? { move_reservations: shouldMove, cancel_reservations: !shouldMove } : {};
-  const refresh = async () => {
-    const request = { verb: 'POST', body: { ...body(), move_reservations: shouldMove } };
-    const requestNumber = ++requestCount;
-    const newPreviews = [];
-    for (const seat of seatList) {
-      newPreviews.push(await ask(`/v1/seats/${seat.id}:preview`, request));
-    }
-    previews = requestNumber === requestCount ? newPreviews : previews;
-  };
-  const choice = (/** @type {boolean} */ value, /** @type {string} */ text) => html`
-    <label class="box"><input type="radio" name="reservations" value=${
-      value ? 'move' : 'cancel'
-    } .checked=${shouldMove === value}
-      @change=${() => {
-        shouldMove = value;
-        return refreshInBackground(refresh);
-      }}> ${text}</label>`;
-  const view = () =>
-    countAffected()
-      ? html`
-    <fieldset><legend>${sayCount('staff.hits', countAffected())}</legend>
-      ${effectsView(previews)}${choice(true, say('staff.move-them'))}${choice(false, say('staff.cancel-them'))}
-    </fieldset>`
-      : html`<p class="small">${say('staff.hits-nobody')}</p>${effectsView(previews)}`;
-  return { affected: countAffected, reservationOptions, refresh, view };
+/** Lets staff choose whether the affected reservations are moved. @param {boolean} displaces */
+const moveChoice = (displaces) => html`
+  <div role="radiogroup" aria-label=${say('staff.seats-of')} ?hidden=${!displaces}>
+    <label class="box"><input type="radio" name="reservations" value="move" checked> ${say('effect.move')}</label>
+    <label class="box"><input type="radio" name="reservations" value="cancel"> ${say('effect.cancel')}</label></div>`;
+
+/** @param {Seat[]} seatList @param {object | undefined} change @param {Record<string, string>} values */
+function previewRequests(seatList, change, values) {
+  const body = { ...change, move_reservations: values.reservations === 'move' };
+  return change ? seatList.map(({ id }) => ({ path: `/v1/seats/${id}:preview`, body })) : [];
+}
+
+/** @param {Seat[]} seatList @param {object} change @param {Record<string, string>} values @param {boolean} displaces */
+async function updateSeats(seatList, change, values, displaces) {
+  for (const seat of seatList) {
+    await updateSeat(seat, { ...change, reason: values.reason, [`${values.reservations}_reservations`]: displaces });
+  }
 }
 
 /**
  * Opens the dialog that closes seats for a period or indefinitely. It shows the effects on reservations and loans.
  * @param {Seat[]} seatList
- * @param {() => void} onDone
+ * @param {() => void} [onDone]
  */
-export const closeSeats = (seatList, onDone) =>
-  attempt(async () => {
-    const now = libraryNow();
-    const defaultEnd = new Date(now.getTime() + 24 * hour);
-    const times = {
-      day: isoDate(now),
-      from: isoTime(now),
-      lastDay: isoDate(defaultEnd),
-      until: isoTime(defaultEnd),
-      isUntilReopened: false,
-    };
-    const fieldSetter = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
-      times[name] = /** @type {HTMLInputElement} */ (event.target).value;
-      show();
-      return update();
-    };
-    const input = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name, /** @type {string} */ label) => html`
+export function closeSeats(seatList, onDone) {
+  const now = libraryNow();
+  const defaultEnd = new Date(now.getTime() + 24 * hour);
+  const times = {
+    day: isoDate(now),
+    from: isoTime(now),
+    lastDay: isoDate(defaultEnd),
+    until: isoTime(defaultEnd),
+    isUntilReopened: false,
+  };
+  const fieldSetter = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
+    times[name] = /** @type {HTMLInputElement} */ (event.target).value;
+    show();
+  };
+  const input = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name, /** @type {string} */ label) => html`
     <label class="field">${label} <input name=${name} required value=${times[name]} @change=${fieldSetter(name)}
-      type=${name === 'from' || name === 'until' ? 'time' : 'date'}></label>`;
-    const closureRequest = (reason = '') =>
-      times.isUntilReopened
-        ? { closed: true }
-        : {
-            closing: {
-              start_time: toInstant(times.day, times.from).toISOString(),
-              end_time: toInstant(times.lastDay, times.until).toISOString(),
-              reason,
-            },
-          };
-    const preview = changePreview(seatList, closureRequest);
-    // Refresh the preview only if the period is valid. While staff are typing, it may be incomplete or end before it
-    // starts.
-    const update = () =>
-      times.isUntilReopened
-      || (Object.values(times).every((each) => each !== '')
-        && `${times.day} ${times.from}` < `${times.lastDay} ${times.until}`
-        && times.day > '2000')
-        ? refreshInBackground(preview.refresh)
-        : undefined;
-    const replacedClosures = () =>
-      times.isUntilReopened || times.day < '2000' || !times.from
-        ? []
-        : closuresOf(seatList).filter(
-            ({ closure }) => +parseTime(closure.start_time) === +toInstant(times.day, times.from),
-          );
-    await preview.refresh();
-    showDialog(() =>
-      form(
-        `${say('staff.close-seats')} · ${titleOf(seatList)}`,
-        html`
+      type=${name === 'from' || name === 'until' ? 'time' : 'date'} min="2000-01-01" max="9999-12-31"></label>`;
+  const closureRequest = (reason = '') =>
+    times.isUntilReopened
+      ? { closed: true }
+      : {
+          closing: {
+            start_time: toInstant(times.day, times.from).toISOString(),
+            end_time: toInstant(times.lastDay, times.until).toISOString(),
+            reason,
+          },
+        };
+  const replacedClosures = () =>
+    times.isUntilReopened || times.day < '2000' || !times.from
+      ? []
+      : closuresOf(seatList).filter(
+          ({ closure }) => +parseTime(closure.start_time) === +toInstant(times.day, times.from),
+        );
+  showChangeDialog({
+    title: `${say('staff.close-seats')} · ${titleOf(seatList)}`,
+    content: (displaces) =>
+      html`
     ${
       times.isUntilReopened
         ? nothing
@@ -323,34 +288,25 @@ export const closeSeats = (seatList, onDone) =>
       @change=${() => {
         times.isUntilReopened = !times.isUntilReopened;
         show();
-        return update();
       }}>
       ${say('staff.until-opened')}</label>
     ${reasonField()}
-    ${preview.view()}
     ${closureList(seatList)}
     ${replacedClosures().map(
       ({ closure, closed: closedSeats }) => html`<p class="warning replaces" role="status">
       ${say('staff.closure-replaces', { closure: `${seatNamesText(closedSeats)} · ${periodOf(closure)}` })}</p>`,
-    )}`,
-        {
-          text: say(replacedClosures().length ? 'staff.replace-closure' : 'staff.close-seats'),
-          said: say('staff.said-closed'),
-          send: async (values) => {
-            for (const seat of seatList) {
-              await updateSeat(seat, {
-                ...closureRequest(values.reason),
-                reason: values.reason,
-                ...preview.reservationOptions(),
-              });
-            }
-            onDone();
-            dismissDialog();
-          },
-        },
-      ),
-    );
+    )}
+    ${moveChoice(displaces)}`,
+    action: () => say(replacedClosures().length ? 'staff.replace-closure' : 'staff.close-seats'),
+    said: say('staff.said-closed'),
+    previewRequests: (values) => previewRequests(seatList, closureRequest(), values),
+    send: async (values, displaces) => {
+      await updateSeats(seatList, closureRequest(values.reason), values, displaces);
+      onDone?.();
+      dismissDialog();
+    },
   });
+}
 
 /**
  * Returns the seats' current and planned closures, sorted by start time. A closure that several seats share is listed
@@ -439,26 +395,25 @@ export const reopenSeats = (seatList, onDone) =>
 
 /** @param {Seat[]} seatList @param {() => void} onDone */
 export const retireSeats = (seatList, onDone) =>
-  attempt(async () => {
-    const preview = changePreview(seatList, () => ({ retired: true }));
-    await preview.refresh();
-    showDialog(() =>
-      form(
-        `${say('staff.retire')} · ${titleOf(seatList)}`,
-        html`
-    <p>${say('staff.retire-what')}</p>${reasonField()}${preview.view()}`,
-        {
-          text: say('staff.retire'),
-          said: say('staff.said-retired'),
-          send: async (values) => {
-            for (const seat of seatList) {
-              await updateSeat(seat, { retired: true, reason: values.reason, ...preview.reservationOptions() });
-            }
-            await refreshAreas();
-            onDone();
-            dismissDialog();
-          },
-        },
-      ),
-    );
+  showChangeDialog({
+    title: `${say('staff.retire')} · ${titleOf(seatList)}`,
+    content: (displaces) => html`<p>${say('staff.retire-what')}</p>${reasonField()}${moveChoice(displaces)}`,
+    action: () => say('staff.retire'),
+    said: say('staff.said-retired'),
+    previewRequests: (values) => previewRequests(seatList, { retired: true }, values),
+    send: async (values, displaces) => {
+      await updateSeats(seatList, { retired: true }, values, displaces);
+      await refreshAreas();
+      onDone();
+      dismissDialog();
+    },
   });
+
+/** Renders the button that closes a seat from its dialog on "Today". @param {number} id */
+export function closeSeatButton(id) {
+  const seat = desk.live?.seats.get(id);
+  return seat && may('manage')
+    ? html`<button type="button" class="close-seat" @click=${() => closeSeats([seat])}>
+      ${sayOfSeat('today.close-seat', id)}</button>`
+    : nothing;
+}

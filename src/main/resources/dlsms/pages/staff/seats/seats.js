@@ -5,7 +5,18 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { isClosed, isRoom, loanPeriodAt } from '../../standing.js';
 import { formatFullDate, formatLastDay, libraryNow, parseTime } from '../../times.js';
 import { sayCount, say } from '../../words.js';
-import { addSeats, canReopen, closeSeats, editSeats, seatNamesText, reopenSeats, retireSeats } from './seat-forms.js';
+import { areaSummary, areaThumbnail, featureIcons } from './area-summary.js';
+import {
+  addArea,
+  addRooms,
+  addSeats,
+  canReopen,
+  closeSeats,
+  editSeats,
+  seatNamesText,
+  reopenSeats,
+  retireSeats,
+} from './seat-forms.js';
 import { areaName, desk, sayOfSeat, seatCountText, seatName, branchSeats, show, worksEverywhere } from '../desk.js';
 import { editRoomPhoto } from './picture-form.js';
 import { addBranch, editArea, editBranch } from './place-forms.js';
@@ -23,16 +34,14 @@ import { withSeats } from '../view-state.js';
  */
 const selectedIds = new Set();
 
-/** @type {Record<string, string>} */
-const featureSymbols = {
-  power: '⚡',
-  monitor: '▭',
-  window: '☼',
-  quiet: '♪̸',
-  accessible: '♿︎',
-  standing: '↥',
-  group_room: '⌂',
-};
+/**
+ * Whether staff have expanded or collapsed an area's seats. A branch's only area starts expanded.
+ * @type {Map<string, boolean>}
+ */
+const expandedAreas = new Map();
+
+/** @param {string} area */
+const expand = (area) => expandedAreas.set(area, true);
 
 const editedArea = () => decodeURIComponent(location.hash.split('/')[1] ?? '');
 
@@ -41,6 +50,7 @@ export const seatsPage = {
   enter() {
     watchNotificationCounts();
     selectedIds.clear();
+    expandedAreas.clear();
     if (!desk.branch && location.hash === '#seats/new') {
       // opened from the link in the setup checklist
       history.replaceState(null, '', '#seats');
@@ -58,8 +68,8 @@ export const seatsPage = {
         ${
           desk.branch
             ? html`
-          <button @click=${() => addSeats(true)}>${say('staff.add-rooms')}</button>
-          <button class="main" @click=${() => addSeats(false)}>${say('staff.add-seats')}</button>`
+          <button @click=${() => addRooms(expand)}>${say('staff.add-rooms')}</button>
+          <button class="main" @click=${() => addArea(expand)}>${say('staff.add-area')}</button>`
             : nothing
         }</div>
       <div class="tools">
@@ -79,11 +89,7 @@ export const seatsPage = {
             ${say('staff.desk-codes')}</a>`
             : nothing
         }</div>
-      ${
-        desk.branch
-          ? html`<p class="lead">${say('staff.seats-how')}</p>`
-          : html`<p class="lead">${say('staff.branch-how')}</p>`
-      }
+      ${desk.branch ? nothing : html`<p class="lead">${say('staff.branch-how')}</p>`}
       ${notificationCounts()}
       ${withSeats(() => html`${desk.areas.map(section)}`)}
       ${selectedIds.size ? actions() : nothing}`;
@@ -100,29 +106,46 @@ function toggle(seat) {
 }
 
 /** @param {import('../desk.js').Schemas['Area']} place */
-function section({ id: area = '', floor = '', seat_count: size = 0 }) {
+function section(place) {
+  const { id: area = '', floor = '', seat_count: size = 0 } = place;
   const areaSeats = branchSeats(area);
-  const areAllSelected = areaSeats.length > 0 && areaSeats.every((seat) => selectedIds.has(seat.id ?? 0));
+  const isExpanded = expandedAreas.get(area) ?? desk.areas.length === 1;
+  const toggleSeats = () => {
+    expandedAreas.set(area, !isExpanded);
+    show();
+  };
   return html`
     <section class="card area-card" aria-label=${areaName(area)}>
-      <div class="row"><h2 class="grow">${areaName(area)}
-        <small>${areaSeats.length ? seatCountText(areaSeats) : sayCount('staff.seat-count', size)}
-          ${floor && `· ${floorName(floor)}`}</small></h2>
-        <button class="quiet" @click=${() => {
-          areaSeats.forEach((seat) => selectedIds[areAllSelected ? 'delete' : 'add'](seat.id ?? 0));
-          show();
-        }}>${say(areAllSelected ? 'staff.choose-none' : 'staff.choose-all')}</button>
-        <button class="quiet" @click=${() => editArea(area)}>${say('staff.edit-area')}</button>
+      <div class="row">${areaThumbnail(place, areaSeats)}
+        <div class="grow about"><h2>${areaName(area)}
+          <small>${areaSeats.length ? seatCountText(areaSeats) : sayCount('staff.seat-count', size)}
+            ${floor && `· ${floorName(floor)}`}</small></h2>
+          ${areaSummary(place, areaSeats)}</div>
+        <button class="quiet edit-area" @click=${() => editArea(area)}>${say('staff.edit-area')}</button>
+        <button aria-expanded=${isExpanded} @click=${toggleSeats}>${say('staff.seats-open')}</button>
         <a class="button" href="#seats/${encodeURIComponent(area)}">${say('staff.plan')}</a></div>
-      <ul class="chips">${areaSeats.map(
-        (seat) => html`<li><button class="seat-chip ${seatClass(seat)}"
-        aria-pressed=${selectedIds.has(seat.id ?? 0)} aria-label=${seatDescription(seat)} title=${seatDescription(seat)}
-        @click=${() => toggle(seat)}>${seatName(seat)}<small>${seat.features?.map(
-          (each) => featureSymbols[each] ?? '',
-        )}</small>
-        </button></li>`,
-      )}</ul>
+      ${isExpanded ? seatList(area, areaSeats) : nothing}
     </section>`;
+}
+
+/** @param {string} area @param {Seat[]} areaSeats */
+function seatList(area, areaSeats) {
+  const areAllSelected = areaSeats.length > 0 && areaSeats.every((seat) => selectedIds.has(seat.id ?? 0));
+  const toggleAll = () => {
+    areaSeats.forEach((seat) => selectedIds[areAllSelected ? 'delete' : 'add'](seat.id ?? 0));
+    show();
+  };
+  return html`
+    <div class="row"><p class="small grow about">${say('staff.select-how')}</p>
+      <button class="quiet" @click=${toggleAll}>
+        ${say(areAllSelected ? 'staff.choose-none' : 'staff.choose-all')}</button>
+      <button class="quiet" @click=${() => addSeats(area)}>${say('staff.add-seats')}</button></div>
+    <ul class="chips">${areaSeats.map(
+      (seat) => html`
+      <li><button class="seat-chip ${seatClass(seat)}" aria-pressed=${selectedIds.has(seat.id ?? 0)}
+        aria-label=${seatDescription(seat)} title=${seatDescription(seat)}
+        @click=${() => toggle(seat)}>${seatName(seat)}<small>${featureIcons(seat)}</small></button></li>`,
+    )}</ul>`;
 }
 
 /** @param {Seat} seat */

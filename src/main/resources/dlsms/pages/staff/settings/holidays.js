@@ -4,8 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { toInstant, formatShortDay } from '../../times.js';
 import { sayCount, say } from '../../words.js';
-import { attempt, dismissDialog, showDialog, show } from '../desk.js';
-import { cancelConflictsBox, form, toBase64 } from '../parts.js';
+import { showChangeDialog } from '../change-dialog.js';
+import { attempt, dismissDialog, show } from '../desk.js';
+import { toBase64 } from '../parts.js';
 
 /** @typedef {import('../desk.js').Schemas['Holiday']} Holiday */
 
@@ -56,9 +57,10 @@ export function importHolidays(place, onImported) {
     <li><label class="box"><input type="checkbox" .checked=${selectedDates.has(date)} @change=${() => toggleDate(date)}>
       <span>${formatShortDay(toInstant(date, '12:00'))} ${date.slice(0, 4)} <b>${reason}</b>
         ${kindExplanations[kind] ? html`<small>${say(kindExplanations[kind])}</small>` : nothing}</span></label></li>`;
-  showDialog(() =>
-    form(
-      say('staff.holidays'),
+  const closedDays = () => days.filter(({ date }) => selectedDates.has(date)).map(({ date }) => ({ date }));
+  showChangeDialog({
+    title: say('staff.holidays'),
+    content: () =>
       html`
     <p>${say('staff.holidays-how')}</p>
     <label class="field">${say('staff.ics')}
@@ -69,25 +71,18 @@ export function importHolidays(place, onImported) {
       <ul class="holidays" tabindex="0" aria-label=${say('staff.holidays')}>${days.map(row)}</ul>`
         : nothing
     }
-    ${days.length && omittedCount ? html`<p class="small">${sayCount('staff.left-out', omittedCount)}</p>` : nothing}
-    ${cancelConflictsBox()}`,
-      selectedDates.size && days.length
-        ? {
-            text: say('staff.import'),
-            said: say('staff.said-hours'),
-            send: async (values) => {
-              const body = {
-                ...place,
-                file,
-                dates: [...selectedDates],
-                cancel_reservations: Boolean(values.cancel_reservations),
-              };
-              await ask('/v1/openingHours:importHolidays', { verb: 'POST', body });
-              await onImported();
-              dismissDialog();
-            },
-          }
-        : undefined,
-    ),
-  );
+    ${days.length && omittedCount ? html`<p class="small">${sayCount('staff.left-out', omittedCount)}</p>` : nothing}`,
+    action: () => (closedDays().length ? say('staff.import') : ''),
+    said: say('staff.said-hours'),
+    previewRequests: () =>
+      closedDays().length
+        ? [{ path: '/v1/openingHours:previewSpecialDays', body: { ...place, special_days: closedDays() } }]
+        : [],
+    send: async (_, displaces) => {
+      const body = { ...place, file, dates: [...selectedDates], cancel_reservations: displaces };
+      await ask('/v1/openingHours:importHolidays', { verb: 'POST', body });
+      await onImported();
+      dismissDialog();
+    },
+  });
 }

@@ -14,10 +14,10 @@ import {
   currentZone,
 } from '../../times.js';
 import { locale, say } from '../../words.js';
-import { hoursChangeWithPreview } from '../change-preview.js';
-import { areaName, dismissDialog, desk, refreshInBackground, showDialog, branchPath, show, zoneOf } from '../desk.js';
+import { showChangeDialog } from '../change-dialog.js';
+import { areaName, dismissDialog, desk, refreshInBackground, branchPath, show, zoneOf } from '../desk.js';
 import { importHolidays } from './holidays.js';
-import { areaChoices, cancelConflictsBox, field, form, select, inputValue } from '../parts.js';
+import { areaChoices, field, select, inputValue } from '../parts.js';
 import { addButton, spanFields } from './spans.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
@@ -236,11 +236,16 @@ function editDay(each, isSpecial) {
   };
   const title = formatDay(toInstant(first, '12:00'));
   const areaSuffix = state.area ? ` · ${areaName(state.area)}` : '';
-  const change = hoursChangeWithPreview('/v1/openingHours:setSpecialDays', '/v1/openingHours:previewSpecialDays');
-  showDialog(() =>
-    form(
-      formatShortDay(toInstant(first, '12:00')) + areaSuffix,
-      html`
+  const request = (/** @type {Record<string, string>} */ { last, reason }) => {
+    const dates = datesBetween(first, last);
+    const openTimes = kind === 'open' ? spans : [];
+    return kind === 'usual'
+      ? { ...place(), usual_dates: dates }
+      : { ...place(), special_days: dates.map((date) => ({ date, open_times: openTimes, reason })) };
+  };
+  showChangeDialog({
+    title: formatShortDay(toInstant(first, '12:00')) + areaSuffix,
+    content: () => html`
     <fieldset><legend>${say('staff.on-this-day')}</legend>
       ${choice('closed', 'staff.is-closed')}${choice('open', 'staff.other-hours')}
       ${isSpecial ? choice('usual', 'staff.as-usual') : nothing}</fieldset>
@@ -251,37 +256,28 @@ function editDay(each, isSpecial) {
         : nothing
     }
     ${field(say('staff.last-day'), 'last', first, { type: 'date', isNeeded: true })}
-    ${kind === 'usual' ? nothing : field(say('staff.why'), 'reason', each.reason, { hint: say('staff.why-hint') })}
-    ${change.view()}${cancelConflictsBox()}`,
-      {
-        text: say('staff.save'),
-        said: say('staff.said-hours'),
-        send: async (values) => {
-          const dates = [];
-          for (
-            let currentDate = first;
-            currentDate <= values.last && dates.length < daysAtOnceMax;
-            currentDate = addDays(currentDate, 1)
-          ) {
-            dates.push(currentDate);
-          }
-          if (kind === 'open' && !spans.length) {
-            desk.problem = say('staff.no-times');
-            return;
-          }
-          const openTimes = kind === 'open' ? spans : [];
-          const body = {
-            ...place(),
-            cancel_reservations: Boolean(values.cancel_reservations),
-            usual_dates: kind === 'usual' ? dates : [],
-            special_days:
-              kind === 'usual' ? [] : dates.map((one) => ({ date: one, open_times: openTimes, reason: values.reason })),
-          };
-          await change.send(body);
-          await refresh();
-          dismissDialog();
-        },
-      },
-    ),
-  );
+    ${kind === 'usual' ? nothing : field(say('staff.why'), 'reason', each.reason, { hint: say('staff.why-hint') })}`,
+    action: () => say('staff.save'),
+    said: say('staff.said-hours'),
+    previewRequests: (values) => [{ path: '/v1/openingHours:previewSpecialDays', body: request(values) }],
+    send: async (values, displaces) => {
+      if (kind === 'open' && !spans.length) {
+        desk.problem = say('staff.no-times');
+        return;
+      }
+      const body = { ...request(values), cancel_reservations: displaces };
+      await ask('/v1/openingHours:setSpecialDays', { verb: 'POST', body });
+      await refresh();
+      dismissDialog();
+    },
+  });
+}
+
+/** @param {string} first @param {string} last */
+function datesBetween(first, last) {
+  const dates = [];
+  for (let date = first; date <= last && dates.length < daysAtOnceMax; date = addDays(date, 1)) {
+    dates.push(date);
+  }
+  return dates;
 }

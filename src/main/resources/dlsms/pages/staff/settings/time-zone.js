@@ -3,18 +3,17 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import { say } from '../../words.js';
-import { hoursChangeWithPreview } from '../change-preview.js';
+import { showChangeDialog } from '../change-dialog.js';
 import {
   fetchAllHours,
   selectBranch,
+  attempt,
   dismissDialog,
   desk,
-  showDialog,
   refreshAreas,
   refreshBranches,
   zoneOf,
 } from '../desk.js';
-import { cancelConflictsBox, form } from '../parts.js';
 
 export const browserZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
@@ -89,26 +88,24 @@ export const zoneNotice = () =>
   desk.lacksZone
     ? html`
   <div class="warning row no-zone no-print"><span class="grow">${say('zone.missing')}</span>
-    <button @click=${editZone}>${say('zone.set')}</button></div>`
+    <button @click=${() => attempt(editZone)}>${say('zone.set')}</button></div>`
     : nothing;
 
-function editZone() {
-  const change = hoursChangeWithPreview('/v1/openingHours:set', '/v1/openingHours:preview');
-  showDialog(() =>
-    form(
-      say('zone.set'),
-      html`
-    <p>${say('zone.effect')}</p>${zoneField(browserZone())}${change.view()}${cancelConflictsBox()}`,
-      {
-        text: say('staff.save'),
-        said: say('zone.saved'),
-        send: async (values) => {
-          const body = withZone(await fetchAllHours(), desk.branch, values.time_zone);
-          await change.send({ ...body, cancel_reservations: Boolean(values.cancel_reservations) });
-          await selectBranch(desk.branch);
-          dismissDialog();
-        },
-      },
-    ),
-  );
+async function editZone() {
+  const hours = await fetchAllHours();
+  showChangeDialog({
+    title: say('zone.set'),
+    content: () => html`<p>${say('zone.effect')}</p>${zoneField(browserZone())}`,
+    action: () => say('staff.save'),
+    said: say('zone.saved'),
+    previewRequests: (values) => [
+      { path: '/v1/openingHours:preview', body: withZone(hours, desk.branch, values.time_zone) },
+    ],
+    send: async (values, displaces) => {
+      const request = withZone(await fetchAllHours(), desk.branch, values.time_zone);
+      await ask('/v1/openingHours:set', { verb: 'POST', body: { ...request, cancel_reservations: displaces } });
+      await selectBranch(desk.branch);
+      dismissDialog();
+    },
+  });
 }

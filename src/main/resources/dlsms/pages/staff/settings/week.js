@@ -1,11 +1,12 @@
 /** The form for the regular weekly opening hours. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
 import { currentZone } from '../../times.js';
 import { say } from '../../words.js';
-import { hoursChangeWithPreview } from '../change-preview.js';
-import { dismissDialog, desk, showDialog, show } from '../desk.js';
-import { cancelConflictsBox, form, reasonField } from '../parts.js';
+import { showChangeDialog } from '../change-dialog.js';
+import { dismissDialog, show } from '../desk.js';
+import { reasonField } from '../parts.js';
 import { addButton, toSpan, spanFields } from './spans.js';
 import { weekdayName, weekdays } from '../weekdays.js';
 import { zoneField } from './time-zone.js';
@@ -56,11 +57,16 @@ export function editWeek(place, initialHours, inheritedText, onSaved) {
         emptyWeekMeaning = id;
         show();
       }}> ${text}</label>`;
-  const change = hoursChangeWithPreview('/v1/openingHours:set', '/v1/openingHours:preview');
-  showDialog(() =>
-    form(
-      say('staff.usual-week'),
-      html`
+  const request = (/** @type {Record<string, string>} */ values) => ({
+    ...place,
+    time_zone: values.time_zone,
+    reason: values.reason,
+    closed_all_week: isEmpty() && emptyWeekMeaning === 'closed',
+    week: week.flatMap((spans, day) => spans.map((each) => ({ days: [weekdays[day]], ...each }))),
+  });
+  showChangeDialog({
+    title: say('staff.usual-week'),
+    content: (displaces) => html`
     <table class="week-form"><tbody>${week.map(row)}</tbody></table>
     ${
       isEmpty()
@@ -73,24 +79,14 @@ export function editWeek(place, initialHours, inheritedText, onSaved) {
       show();
     }}>${say('staff.like-monday')}</button></div>
     ${zoneField(place.time_zone, { inherited: currentZone() })}
-    ${initialHours === proposedWeek && !desk.refusal ? nothing : reasonField()}${change.view()}${cancelConflictsBox()}`,
-      {
-        text: say('staff.save'),
-        said: say('staff.said-hours'),
-        send: async (values) => {
-          const body = {
-            ...place,
-            time_zone: values.time_zone,
-            reason: values.reason,
-            cancel_reservations: Boolean(values.cancel_reservations),
-            closed_all_week: isEmpty() && emptyWeekMeaning === 'closed',
-            week: week.flatMap((spans, day) => spans.map((each) => ({ days: [weekdays[day]], ...each }))),
-          };
-          await change.send(body);
-          await onSaved();
-          dismissDialog();
-        },
-      },
-    ),
-  );
+    ${initialHours === proposedWeek && !displaces ? nothing : reasonField()}`,
+    action: () => say('staff.save'),
+    said: say('staff.said-hours'),
+    previewRequests: (values) => [{ path: '/v1/openingHours:preview', body: request(values) }],
+    send: async (values, displaces) => {
+      await ask('/v1/openingHours:set', { verb: 'POST', body: { ...request(values), cancel_reservations: displaces } });
+      await onSaved();
+      dismissDialog();
+    },
+  });
 }

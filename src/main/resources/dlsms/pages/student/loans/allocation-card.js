@@ -38,13 +38,12 @@ export function allocationCard(allocation, application) {
       <div class="standing">${applicationStatus(allocation, application)}</div>
       ${actions(allocation, application)}
       ${terms.note ? html`<p class="note">${terms.note}</p>` : nothing}
-      ${application ? facts(ticketFacts(allocation, application)) : nothing}
+      ${application ? facts([['wishes', wishList(application)]]) : nothing}
       <details><summary>${loanText('how-drawn')}</summary>
         <p>${loanText('open-how')}</p>
-        ${facts(termFacts(allocation))}
-        ${application ? nothing : verificationLink}
+        ${facts([...(application ? ticketFacts(allocation, application) : []), ...termFacts(allocation)])}
+        ${verificationLink}
       </details>
-      ${application ? verificationLink : nothing}
     </section>`;
 }
 
@@ -81,9 +80,9 @@ function applicationStatus(allocation, application) {
   }
   switch (application.status) {
     case 'APPLIED':
-      return statusBlock(loanText('applied'), loanText('applied-how', until));
+      return [statusBlock(loanText('applied'), loanText('applied-how', until)), nextSteps(allocation)];
     case 'LISTED':
-      return statusBlock(loanText('listed'), numberState(allocation));
+      return [statusBlock(loanText('listed')), nextSteps(allocation)];
     case 'OFFERED':
       return statusBlock(
         loanText('offered', place),
@@ -99,6 +98,11 @@ function applicationStatus(allocation, application) {
         : statusBlock(loanText('no-place'));
   }
 }
+
+/** @param {Allocation} allocation */
+const nextSteps = (allocation) => html`
+  <ol class="next-steps"><li>${numberState(allocation)}</li>
+    <li>${loanText('next-answer', { time: formatAmount(allocation.terms.answer_hours, 'hour') })}</li></ol>`;
 
 /** @param {number} count */
 const aheadText = (count) => loanText(count ? 'ahead' : 'ahead-none', { count: formatNumber(count) });
@@ -117,7 +121,7 @@ function preferenceRankText({ wishes, place }) {
  * @param {Allocation} allocation
  */
 function numberState({ stage, substituted, terms: { number, substitute }, time_zone: zone }) {
-  const text = substituted ? 'number-substituted' : stage === 'AWAITS_NUMBER' ? 'number-due' : 'number-comes';
+  const text = substituted ? 'number-substituted' : stage === 'AWAITS_NUMBER' ? 'number-due' : 'next-draw';
   return loanText(text, { time: formatDateTime(number.time, zone), later: formatDateTime(substitute.time, zone) });
 }
 
@@ -204,6 +208,11 @@ const facts = (factList) => html`
     <dt>${loanText(name)}</dt><dd data-fact=${name}>${value}</dd>`,
     )}</dl>`;
 
+/** @param {Application} application */
+const wishList = ({ wishes, any_other: takesAny }) => html`
+  <ol>${wishes.map((each) => html`<li>${placeName(each)}<small>${each.area}</small></li>`)}
+    ${takesAny ? html`<li>${loanText(wishes.length ? 'any-other' : 'any')}</li>` : nothing}</ol>`;
+
 /** @param {Allocation} allocation @param {Application} application @returns {Fact[]} */
 const ticketFacts = (allocation, application) => [
   ['ticket', copyableText(application.ticket)],
@@ -221,14 +230,6 @@ const ticketFacts = (allocation, application) => [
         count: formatNumber(allocation.ticket_count),
         quantity: allocation.ticket_count ?? 0,
       }),
-  ],
-  [
-    'wishes',
-    html`
-    <ol>${application.wishes.map((each) => html`<li>${placeName(each)}<small>${each.area}</small></li>`)}
-      ${
-        application.any_other ? html`<li>${loanText(application.wishes.length ? 'any-other' : 'any')}</li>` : nothing
-      }</ol>`,
   ],
   ['sha256', allocation.list_sha256 && copyableText(allocation.list_sha256)],
   [allocation.substituted ? 'drawn-substitute' : 'drawn-number', allocation.number && copyableText(allocation.number)],

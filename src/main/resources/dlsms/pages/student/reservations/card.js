@@ -97,9 +97,7 @@ function timesOf(reservation) {
  * @param {Reservation} reservation
  */
 const sameBatch = (reservation) =>
-  page.mine.filter(
-    (each) => (each.series_id || each.create_time) === (reservation.series_id || reservation.create_time),
-  );
+  page.mine.filter((each) => (each.series_id || each.id) === (reservation.series_id || reservation.id));
 
 /**
  * Returns the reservations that share this reservation's card: those with the same batch, times and status.

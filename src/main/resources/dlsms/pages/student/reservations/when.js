@@ -1,9 +1,8 @@
-/** The time picker, a sheet with quick buttons, a draggable day bar and drop-down lists. */
+/** The time picker, a sheet with buttons for the day and drop-down lists for the times. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, formatMinutes, isoTime } from '../../times.js';
 import { say } from '../../words.js';
-import { daySlider } from './day.js';
 import { page, show, selectValue } from '../page.js';
 import { weeksPicker } from './several.js';
 import { daysAfter } from './slots.js';
@@ -16,7 +15,6 @@ import {
   possibleDurations,
   possibleStarts,
   rulesAtRequestedStart,
-  suggestedDurations,
   setStart,
 } from './wish.js';
 
@@ -65,8 +63,6 @@ export function timeSheet(wish, close, chosenSeat) {
         ${dayButton('today', today)}${dayButton('tomorrow', daysAfter(today, 1))}${laterDays(isoDate(wish.from), days)}
       </div>
       ${timeSelects({ ...wish, until }, days)}
-      ${wish.closing > wish.from ? daySlider(chosenSeat?.seat, wish.from, until) : nothing}
-      ${durationChips(wish, seatState)}
       ${quota ? html`<p class="small">${say('rule.day-minutes', { span: formatMinutes(quota) })}</p>` : nothing}
       ${weeksPicker()}
     </div>`;
@@ -89,12 +85,12 @@ function laterDays(chosenDay, days) {
     : nothing;
 }
 
-/** @param {Wish} wish @param {import('../../standing.js').Standing} [seatState] the state of the selected seat */
+/** @param {Wish} wish @param {import('../../standing.js').Standing} seatState the state of the selected seat */
 export function durationChips(wish, seatState) {
-  const end = seatState ? endForSeat(wish, seatState) : wish.until;
+  const end = endForSeat(wish, seatState);
   return html`
     <div class="lengths" role="group" aria-label=${say('when.length')}>
-      ${(seatState ? possibleDurations(wish, seatState) : suggestedDurations(wish, 4)).map(
+      ${possibleDurations(wish, seatState).map(
         (each) => html`
         <button class="chip" aria-pressed=${each.end.getTime() === end.getTime()}
           @click=${() => {
@@ -110,7 +106,7 @@ const option = (at, chosenTime) =>
   html`<option value=${at.getTime()} .selected=${at.getTime() === chosenTime?.getTime()}>${formatClock(at)}</option>`;
 
 /**
- * Renders drop-down lists for the start and end, as an alternative to dragging.
+ * Renders drop-down lists for the start and end.
  * @param {Wish} wish
  * @param {Days} days
  */

@@ -304,7 +304,7 @@ export function endForSeat(wish, seatState) {
  * @param {number} count
  * @returns {Length[]}
  */
-export function suggestedDurations({ from, closing }, count) {
+function suggestedDurations({ from, closing }, count) {
   const hours = Array.from({ length: count }, (_, at) => from.getTime() + (at + 1) * 60 * minute);
   const ends = rulesAtRequestedStart().slots
     ? (allowedEnds(from) ?? []).filter((end) => end <= closing.getTime()).slice(0, count)

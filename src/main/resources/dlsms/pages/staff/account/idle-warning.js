@@ -1,0 +1,33 @@
+/** Warns staff before the idle timeout ends their session, and notices when it has. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { idleMillis, idleMinutes } from '../../session.js';
+import { say } from '../../words.js';
+import { desk, refreshInBackground, show } from '../desk.js';
+
+/** One minute, plus the 30 seconds by which the server's last renewal can precede the last activity. */
+const warningMillis = 90_000;
+
+const checkMillis = 2_000;
+
+const millisLeft = () => (desk.user && idleMinutes() ? idleMinutes() * 60_000 - idleMillis() : Infinity);
+
+let isShown = false;
+
+function check() {
+  if (millisLeft() < 0) {
+    // This read doesn't renew the session. Its refusal signs out this tab, and with it all others.
+    refreshInBackground(() => ask('/v1/users/me'));
+  }
+  if (isShown !== millisLeft() < warningMillis) {
+    isShown = !isShown;
+    show();
+  }
+}
+
+setInterval(check, checkMillis);
+
+/** Renders the warning. Any click or key press renews the session. */
+export const idleWarning = () =>
+  isShown ? html`<p class="warning idle-warning" role="alert">${say('staff.idle-warning')}</p>` : nothing;

@@ -1,0 +1,130 @@
+/** The dialog for every change that can displace people. It shows the effects first, and its button names them. */
+
+import { html, nothing } from '../lib/lit-html.js';
+import { ask, Problem } from '../api.js';
+import { actionWithEffect, affectedCount, effectsText, effectsView } from './change-preview.js';
+import { desk, loadOptional, showDialog } from './desk.js';
+import { form, formValues } from './parts.js';
+
+/** @typedef {import('./change-preview.js').Preview} Preview */
+/** @typedef {import('./desk.js').Drawn} Drawn */
+/** @typedef {Record<string, string>} Values */
+/** @typedef {{path: string, body: object}} Request */
+
+/**
+ * @typedef {object} Change
+ * @property {string} title
+ * @property {(displaces: boolean) => Drawn} content `displaces` is whether reservations would lose their seat or time
+ * @property {() => string} action the button's label without the effect, or empty for no button
+ * @property {(values: Values) => Request[]} [previewRequests] omitted if the API has no preview. The effects are then
+ *     taken from its refusal of the unconfirmed change.
+ * @property {(values: Values, displaces: boolean) => Promise<void>} send
+ * @property {string} [said] the confirmation message
+ * @property {Drawn} [extraButtons]
+ */
+
+const debounceMillis = 250;
+
+/** Effects that appear less than this before a click can't have been read. */
+const reactionMillis = 400;
+
+/** @param {Change} change */
+export function showChangeDialog(change) {
+  showDialog(new ChangeDialog(change).view);
+}
+
+class ChangeDialog {
+  /** @param {Change} change */
+  constructor(change) {
+    this.change = change;
+    /** @type {Preview[]} */
+    this.previews = [];
+    /** When the effects on the screen last changed. */
+    this.shownAt = 0;
+    /** Identifies the input for which the latest preview was requested. */
+    this.inputKey = '';
+    /** @type {ReturnType<typeof setTimeout> | undefined} */
+    this.timer = undefined;
+    this.view = () => this.render();
+  }
+
+  get isOpen() {
+    return desk.dialog === this.view;
+  }
+
+  render() {
+    const { change, previews } = this;
+    const action = change.action();
+    const schedule = () => this.schedulePreview();
+    schedule();
+    return html`<div @input=${schedule} @change=${schedule}>${form(
+      change.title,
+      html`${change.content(affectedCount(previews) > 0)}
+        <div class="effects-slot" role="status">${effectsText(previews) ? effectsView(previews) : nothing}</div>`,
+      action ? { text: actionWithEffect(action, previews), send: (values) => this.submit(values) } : undefined,
+      change.extraButtons,
+    )}</div>`;
+  }
+
+  /** Updates the effects while staff edit the form. Errors are shown only when they submit it. */
+  schedulePreview() {
+    this.timer ??= setTimeout(() => {
+      this.timer = undefined;
+      const element = /** @type {HTMLFormElement | null} */ (document.querySelector('dialog form.sheet:valid'));
+      if (element && this.isOpen && !desk.isBusy && this.keyOf(formValues(element)) !== this.inputKey) {
+        loadOptional(() => this.loadPreview(formValues(element)));
+      }
+    }, debounceMillis);
+  }
+
+  /** The reason is left out, because it changes no effect. @param {Values} values */
+  keyOf(values) {
+    return JSON.stringify(this.change.previewRequests?.({ ...values, reason: '' }) ?? { ...values, reason: undefined });
+  }
+
+  /** @param {Values} values */
+  async loadPreview(values) {
+    const key = this.keyOf(values);
+    if (!this.change.previewRequests && key === this.inputKey) {
+      return;
+    }
+    this.inputKey = key;
+    const previews = [];
+    for (const { path, body } of this.change.previewRequests?.(values) ?? []) {
+      previews.push(await ask(path, { verb: 'POST', body }));
+      if (key !== this.inputKey || !this.isOpen) {
+        return;
+      }
+    }
+    this.setPreviews(previews);
+  }
+
+  /** @param {Preview[]} previews */
+  setPreviews(previews) {
+    if (effectsText(previews) !== effectsText(this.previews)) {
+      this.shownAt = performance.now();
+    }
+    this.previews = previews;
+  }
+
+  /** Makes the change, unless it has effects that staff have not seen. @param {Values} values */
+  async submit(values) {
+    const seenUntil = performance.now() - reactionMillis;
+    await this.loadPreview(values);
+    const hasUnseenEffects = effectsText(this.previews) && this.shownAt > seenUntil;
+    if (!this.isOpen || hasUnseenEffects || this.keyOf(values) !== this.inputKey) {
+      return;
+    }
+    try {
+      await this.change.send(values, affectedCount(this.previews) > 0);
+    } catch (error) {
+      if (this.change.previewRequests || !(error instanceof Problem && error.reason === 'SEAT_HAS_RESERVATIONS')) {
+        throw error;
+      }
+      this.setPreviews([{ lost_count: Number(error.details.reservations) }]);
+    }
+    if (!this.isOpen) {
+      desk.statusMessage ||= this.change.said ?? '';
+    }
+  }
+}

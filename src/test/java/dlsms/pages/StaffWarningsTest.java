@@ -1,0 +1,113 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
+import dlsms.http.JsonCalls;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import org.junit.jupiter.api.Test;
+
+/** Checks that the staff pages show what is about to happen, before it does. */
+@NeedsBrowser
+@PageFixture(width = 1366, height = 768, librarian = true)
+class StaffWarningsTest {
+
+    private static WebNode node;
+    private static Browser browser;
+
+    @Test
+    void closingADayShowsItsEffectAndAsksAgainIfTheEffectChanges() {
+        Instant noon = node.testNode.clock.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(3 * 24 + 12));
+        String first = reserve(1, 3, noon);
+        open("hours");
+        browser.press(".day[data-date='" + LocalDate.ofInstant(noon, ZoneOffset.UTC) + "']");
+        browser.press("dialog [value=closed]");
+        browser.await("dialog .effects", "1 reservation is affected");
+        reserve(2, 4, noon);
+
+        Librarian.confirmEffect(browser, "Save and cancel 1 reservation");
+        browser.await("dialog .effects", "2 reservations are affected");
+        assertThat(statusOf(first)).isEqualTo("CONFIRMED");
+        assertThat(browser.texts("dialog .alert")).isEmpty();
+        check("close-day");
+
+        Librarian.confirmEffect(browser, "Save and cancel 2 reservations");
+        browser.awaitNo("dialog");
+        assertThat(statusOf(first)).isEqualTo("CANCELLED");
+    }
+
+    @Test
+    void todaysPlanMarksASeatThatIsReservedSoonAndOffersToCloseIt() {
+        String reservation = reserve(3, 1, node.testNode.clock.now().plus(Duration.ofMinutes(10)));
+        open("today");
+        browser.pressText("Plan");
+        browser.set("[name=plan-area]", "Silent Study Zone");
+        browser.find("[data-seat='1'] .short");
+        check("today");
+
+        browser.press("[data-seat='1'] .short");
+        browser.pressText("Close seat 1");
+        browser.await("dialog footer .main", "and move 1 reservation");
+        browser.press("dialog [value=cancel]");
+        Librarian.confirmEffect(browser, "Close seats and cancel 1 reservation");
+
+        browser.find("[data-seat='1'] .closed");
+        assertThat(statusOf(reservation)).isEqualTo("CANCELLED");
+    }
+
+    @Test
+    void idleWarningAppearsOverAFormAndAKeyPressDismissesIt() {
+        open("seats");
+        browser.pressText("Add an area");
+        browser.fill("dialog [name=area]", "Lof");
+        browser.ask("localStorage.setItem('dlsms.active', Date.now() - 29 * 60000); document.cookie = 'dlsms_idle=30'");
+        browser.await("dialog .idle-warning", "You will be signed out in a minute");
+        check("idle");
+
+        browser.keys("t");
+
+        browser.awaitNo(".idle-warning");
+        assertThat(browser.find("dialog [name=area]").getDomProperty("value")).isEqualTo("Loft");
+    }
+
+    @Test
+    void peopleSaysThatASlowSearchIsLoading() {
+        open("people");
+        browser.find(".table");
+        browser.ask("window.fetch = () => new Promise(() => {})");
+
+        browser.fill("[name=query]", "Bob");
+
+        browser.await(".searching", "Loading");
+    }
+
+    private static void open(String page) {
+        browser.ask("localStorage.setItem('dlsms.branch', 'Main Library')");
+        browser.open(node.uri("/staff?" + page + "#" + page));
+    }
+
+    private static String reserve(int user, int seat, Instant start) {
+        String body = "{'user':'%d','seat_id':%d,'start_time':'%s','end_time':'%s'}"
+                .formatted(user, seat, start, start.plus(Duration.ofHours(1)));
+        return JsonCalls.staff(node).ok("POST /v1/reservations", body).get("id").getAsString();
+    }
+
+    private static String statusOf(String reservation) {
+        return JsonCalls.staff(node)
+                .get("/v1/reservations/" + reservation)
+                .get("status")
+                .getAsString();
+    }
+
+    private static void check(String picture) {
+        browser.picture(Librarian.PICTURES.resolve("warning-" + picture + ".png"));
+        assertThat(browser.barriers()).isEmpty();
+    }
+}
