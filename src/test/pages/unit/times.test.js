@@ -103,3 +103,11 @@ for (const [locale, expected] of [
     assert.equal(simplified(`${formatDay(instant)} ${formatClock(instant)}`), expected);
   });
 }
+
+test('times from the rules and large counts are formatted like all others', async () => {
+  const times = await importIn('en-US', '/times.js');
+  const words = await importIn('en-US', '/words.js');
+  assert.equal(simplified(times.formatTimesOfDay('08:30-24:00')), '8:30 AM-12:00 AM');
+  assert.equal(words.sayCount('staff.seat-count', 2000), '2,000 seats');
+  assert.equal(words.say('staff.seat-named', { seat: 2000 }), 'Seat 2000');
+});

@@ -50,7 +50,7 @@ final class PageBundles {
 
     /** The sections of a language file that a page gets with one request. */
     private static final Map<String, List<String>> SECTIONS_BY_GROUP = Map.of(
-            "student", List.of("student", "refusals", "account", "loans"),
+            "student", List.of("student", "refusals", "account"),
             "staff", List.of("student", "refusals", "account", "hall", "staff"),
             "other", List.of("student", "refusals", "account", "hall", "draw"));
 

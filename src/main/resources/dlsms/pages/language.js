@@ -44,8 +44,20 @@ const texts = textsAddress && import(textsAddress).catch(() => import(linkedText
  * earlier release and has no link to them.
  * @param {string} name @returns {Promise<Section>}
  */
-export const loadSection = async (name) =>
-  (texts && (await texts).default[name]) || (await import(`/texts/${preferredLanguages}/${name}.js`)).default;
+export const loadSection = async (name) => (texts && (await texts).default[name]) || importSection(name);
+
+/** Browsers remember a failed import, so a retry needs another URL. */
+let retryQuery = '';
+
+/** @param {string} name */
+const importSection = (name) =>
+  import(`/texts/${preferredLanguages}/${name}.js${retryQuery}`).then(
+    (module) => module.default,
+    (error) => {
+      retryQuery = `?${Date.now()}`;
+      throw error;
+    },
+  );
 
 /** The sections that every page needs, and those that the page names in `data-texts`. */
 export const pageSections = Promise.all(

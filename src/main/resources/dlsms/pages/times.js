@@ -43,6 +43,12 @@ function format(moment, options, formatLocale = locale) {
  */
 export const formatClock = (moment) => format(moment, { hour: 'numeric', minute: '2-digit' }).replace(/ /g, '\u00a0');
 
+/** Formats every time in a text, such as `08:30` or `18:00-24:00`, like {@link formatClock}. @param {string} text */
+export const formatTimesOfDay = (text) =>
+  text.replace(/(\d+):(\d\d)/g, (_, hours, minutes) =>
+    format(new Date(Date.UTC(1970, 0, 1, hours, minutes)), { hour: 'numeric', minute: '2-digit', timeZone: 'UTC' }),
+  );
+
 /**
  * Formats a full hour for a time axis, such as “2 PM”. In locales where that would be a bare number, the minutes are
  * added: “14:00”.

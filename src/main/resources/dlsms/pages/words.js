@@ -70,6 +70,9 @@ const withoutRepeatedNoun = (text, label) =>
     nouns.includes(word.toLowerCase()) && nouns.some((noun) => label.toLowerCase().includes(noun)) ? '' : match,
   );
 
+/** The placeholders whose digits are grouped. Other numbers may be ids or years. */
+const quantityNames = /^(count|all|used|free|added|changed|unchanged|hours)$/;
+
 /** @param {Record<string, string>} sectionTexts @param {string} key @param {Values} values */
 function translate(sectionTexts, key, values, untranslatedKeys = englishPlurals) {
   const plural = untranslatedKeys.includes(key) ? englishPluralRules : pluralRules;
@@ -81,7 +84,7 @@ function translate(sectionTexts, key, values, untranslatedKeys = englishPlurals)
     ?? key;
   const label = values.seat ?? values.label;
   return (label ? withoutRepeatedNoun(text, `${label}`) : text).replace(/\{\{(\w+)\}\}/g, (match, name) =>
-    isolateBidi(values[name] ?? match),
+    isolateBidi((quantityNames.test(name) ? values[name]?.toLocaleString(locale) : values[name]) ?? match),
   );
 }
 

@@ -64,7 +64,7 @@ class DailyDrawPageTest {
         enter();
         browser.press("nav [href$=mine]");
         alice.staff("/v1/bookingRules:set", "{\"branch\":\"Engineering Library\",\"groups_only\":\"law\"}");
-        browser.await(".entered", "The rules no longer allow this entry");
+        browser.await(".entry", "The rules no longer allow this entry");
         browser.await("main", "You are not in the draw");
         alice.check("daily-draw-excluded");
 
@@ -98,7 +98,7 @@ class DailyDrawPageTest {
         browser.await(".told", "You got seat 41");
 
         browser.press(".to-me");
-        browser.await(".me", "seats are drawn at 18:00");
+        browser.await(".me", "seats are drawn at 6:00 PM");
         alice.signOut();
         browser.find(".sign-in");
         Librarian.signIn(alice.node, browser);
@@ -116,6 +116,7 @@ class DailyDrawPageTest {
         enter();
         alice.open("/");
         browser.press(".to-mine");
+        browser.press(".entry");
         browser.press(".entered .edit");
         browser.press("[name=weekdays]");
         browser.await(".tick", "120 days");
@@ -124,6 +125,7 @@ class DailyDrawPageTest {
         assertThat(entries()).hasSize(1);
 
         browser.press(".to-mine");
+        browser.press(".entry");
         browser.find(".entered .edit");
         alice.check("daily-draw-mine");
         browser.press(".withdraw");
@@ -142,6 +144,7 @@ class DailyDrawPageTest {
         enter();
         alice.open("/");
         browser.press(".to-mine");
+        browser.press(".entry");
         browser.press(".entered .edit");
         browser.press("[name=weekdays]");
         browser.await(".tick", "120 days");
@@ -164,6 +167,7 @@ class DailyDrawPageTest {
 
         alice.open("/");
         browser.press(".to-mine");
+        browser.press(".entry");
         browser.press(".entered .edit");
         browser.press("[name=weekdays]");
         browser.await(".tick", "120 days");

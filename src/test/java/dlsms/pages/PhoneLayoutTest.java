@@ -124,7 +124,7 @@ class PhoneLayoutTest {
 
     private void guestAnswersInTheInvitation() {
         browser.press(".to-mine");
-        browser.await(".loan-entry a", "Apply");
+        browser.await(".loan-entry a", "apply by");
         browser.await(".badge", "1");
         alice.check("phone-mine");
         browser.press(".invitation .main");

@@ -123,7 +123,7 @@ class StudentNoticesTest {
         library.by(ALICE, "/v1/waitlist", "{'seat_id':%d}".formatted(ROOM));
         library.by(ALICE, "/v1/reservations", "{%s}".formatted(stay(40, 24 + 14)));
         browser.ask("dispatchEvent(new Event('online'))");
-        browser.await(".waits h2", "Waiting for room G4");
+        browser.await(".entry", "Waiting for room G4");
         browser.awaitNo(".news");
         assertThat(browser.text()).doesNotContainIgnoringCase("seat G4");
     }

@@ -228,8 +228,49 @@ class StudentPageAccuracyTest {
 
         alice.signIn("/#mine");
 
-        browser.find(".mine + .mine");
+        browser.find(".entry");
         assertThat(browser.texts(".dates")).isEmpty();
+    }
+
+    @Test
+    void usedUpQuotaIsNamedInsteadOfTheReserveButton() {
+        alice.staff("/v1/bookingRules:set", "{\"day_reservations_max\":1}");
+        reserveForAlice(tomorrow(), Duration.ofHours(1));
+        alice.signIn("/");
+        browser.press(".when");
+        browser.press(".chip.tomorrow");
+        browser.press(".asks .finish");
+
+        browser.await(".barred", "limit");
+        browser.press(".seat.free");
+        browser.await(".sheet p.barred", "limit");
+        assertThat(browser.texts(".sheet .main")).isEmpty();
+        alice.check("quota-used-up");
+
+        browser.press(".barred button");
+        browser.await(".sheet .main", "Reserve");
+    }
+
+    @Test
+    void reportOfABrokenSeatAsksWhatIsBroken() {
+        reserveForAlice(alice.node.testNode.clock.now(), Duration.ofHours(1));
+        int seat = alice.reservations().getFirst().get("seat_id").getAsInt();
+        reserveForAlice(tomorrow(), Duration.ofHours(1));
+        alice.signIn("/#mine");
+        browser.find(".entry");
+        alice.check("mine-rows");
+        browser.press(".mine .options");
+        browser.pressText("My seat is broken");
+        browser.fill(".lifted [name=description]", "The lamp flickers");
+        alice.check("mine-broken");
+
+        browser.pressText("Report");
+
+        browser.awaitNo(".lifted");
+        assertThat(alice.node
+                        .send(alice.node.byStaff("/v1/seats/" + seat + "/report"))
+                        .body())
+                .contains("The lamp flickers");
     }
 
     @Test
@@ -239,7 +280,9 @@ class StudentPageAccuracyTest {
         reserveForAlice(start.minus(Duration.ofHours(4)), Duration.ofHours(2));
         reserveForAlice(start, Duration.ofHours(1));
         alice.signIn("/#mine");
-        browser.press(".mine + .mine .next");
+        browser.press(".entry");
+        alice.check("mine-sheet");
+        browser.press(".lifted .next");
         browser.set("[name=end]", Long.toString(start.plus(Duration.ofHours(3)).toEpochMilli()));
 
         browser.press(".sheet .main");
@@ -259,17 +302,17 @@ class StudentPageAccuracyTest {
         reserveForAlice(start, Duration.ofHours(1));
         alice.othersTake(FIRST_SEAT, start.plus(Duration.ofMinutes(75)), Duration.ofHours(1));
         alice.signIn("/#mine");
-        browser.press(".mine + .mine .options");
+        browser.press(".entry");
 
         browser.pressText("Extend by 30 min");
 
-        browser.await(".mine + .mine .notice button", "Extend by 15 min");
+        browser.await(".lifted .notice button", "Extend by 15 min");
         alice.check("refused-extension");
         browser.press(".notice button");
         browser.await("[role=status]", "is yours");
         assertThat(lengths()).containsExactly(Duration.ofHours(2), Duration.ofMinutes(75));
         browser.pressText("Extend by 30 min");
-        browser.await(".mine + .mine .notice button", "Find a seat");
+        browser.await(".lifted .notice button", "Find a seat");
         browser.press(".notice button");
         browser.find(".sheet .beside");
     }

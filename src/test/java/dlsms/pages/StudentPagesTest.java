@@ -297,7 +297,7 @@ class StudentPagesTest {
         assertThat(browser.texts("select[name=start] option")).hasSize(1);
         browser.open(alice.node.uri("/#me"));
         browser.await(".me", "Only on Saturday and Sunday.");
-        browser.await(".me", "08:00–13:00");
+        browser.await(".me", "8:00 AM–1:00 PM");
         browser.ask("document.querySelector('.me .rules').scrollIntoView({block: 'center'})");
         alice.check("weekday-rules");
     }

@@ -8,7 +8,6 @@ import dlsms.core.model.LibraryEvent.Changed;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.StateRecord;
-import dlsms.core.model.User;
 import dlsms.wire.command.AnyRecord;
 import dlsms.wire.command.Event;
 import dlsms.wire.command.RecordChange;
@@ -59,11 +58,11 @@ public final class ChangeCodec {
 
     // Encodes a record without any password hash.
     private static Message encode(StateRecord record) {
-        return RecordCodec.encode(record instanceof User user ? user.withoutSecrets() : record);
+        return RecordCodec.encode(record.withoutSecrets());
     }
 
     private static AnyRecord encodeAny(StateRecord record) {
-        return RecordCodec.encodeAny(record instanceof User user ? user.withoutSecrets() : record);
+        return RecordCodec.encodeAny(record.withoutSecrets());
     }
 
     /** Returns the updated record from an event encoded by {@link #put}. */

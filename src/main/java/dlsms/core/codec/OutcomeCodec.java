@@ -31,6 +31,7 @@ public final class OutcomeCodec {
             case Outcome.Done() -> answer.setDone(Done.getDefaultInstance());
             case Outcome.Imported(int added, int changed) ->
                 answer.setImported(Imported.newBuilder().setAdded(added).setChanged(changed));
+            case Outcome.Changed(Seat seat) -> answer.setChanged(RecordCodec.encodeAny(seat.withoutSecrets()));
             case Outcome.Changed(StateRecord record) -> answer.setChanged(RecordCodec.encodeAny(record));
             case Outcome.Registered(User user) -> answer.setRegistered(UserCodec.encode(user));
             case Outcome.SeatAdded(Seat seat) -> answer.setSeatAdded(SeatCodec.encode(seat));

@@ -242,6 +242,7 @@ public final class ReservationCodec {
         return ReportProblem.newBuilder()
                 .setReservationId(command.reservation().value())
                 .setKind(command.kind().name())
+                .setDescription(command.description())
                 .setProof(PresenceCodec.encode(command.proof()))
                 .build();
     }
@@ -250,6 +251,7 @@ public final class ReservationCodec {
         return new LibraryCommand.ReportProblem(
                 new ReservationId(command.getReservationId()),
                 decodeProblemKind(command.getKind()),
+                command.getDescription(),
                 PresenceCodec.decodeProof(command.getProof()));
     }
 

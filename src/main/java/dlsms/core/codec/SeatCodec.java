@@ -67,6 +67,7 @@ public final class SeatCodec {
         details.report()
                 .ifPresent(report -> encoded.getReportBuilder()
                         .setKind(report.kind().name())
+                        .setDescription(report.description())
                         .setPeriod(ValueCodec.encode(report.period())));
         if (!details.picture().isEmpty()) {
             encoded.setPicture(PictureCodec.encode(details.picture()));
@@ -105,7 +106,9 @@ public final class SeatCodec {
 
     private static SeatReport decode(dlsms.wire.command.SeatReport report) {
         return new SeatReport(
-                ReservationCodec.decodeProblemKind(report.getKind()), ValueCodec.decode(report.getPeriod()));
+                ReservationCodec.decodeProblemKind(report.getKind()),
+                ValueCodec.decode(report.getPeriod()),
+                report.getDescription());
     }
 
     static SeatClosing encode(SeatDetails.Closure closure) {

@@ -172,4 +172,10 @@ public record Seat(
                 && details.features().containsAll(other.details.features())
                 && details.people() >= other.details.people();
     }
+
+    /** Leaves out the description of the report, so that no copy of it outlasts the report. */
+    @Override
+    public Seat withoutSecrets() {
+        return details.report().isEmpty() ? this : with(details.report().map(report -> report.withDescription("")));
+    }
 }

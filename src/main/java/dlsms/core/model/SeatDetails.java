@@ -176,6 +176,7 @@ public record SeatDetails(
         report.ifPresent(open -> hash.add(open.kind().name())
                 .add(Micros.of(open.period().start()))
                 .add(Micros.of(open.period().end())));
+        report.map(SeatReport::description).filter(text -> !text.isEmpty()).ifPresent(hash::add);
         picture.hashInto(hash);
         quantities.forEach((field, value) -> {
             if (field.behaviour() != Behaviour.SEAT_DETAILS) {

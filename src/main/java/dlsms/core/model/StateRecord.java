@@ -6,4 +6,9 @@ public sealed interface StateRecord
 
     /** Returns the record's number. The state machine numbers each kind of record separately, from 1. */
     int number();
+
+    /** Returns the record without the fields that must not appear in events, caches or PostgreSQL. */
+    default StateRecord withoutSecrets() {
+        return this;
+    }
 }

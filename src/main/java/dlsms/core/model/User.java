@@ -140,6 +140,7 @@ public record User(
     }
 
     /** Returns a copy without secrets: no password hash, one-time code or push subscriptions. */
+    @Override
     public User withoutSecrets() {
         AccountDetails publicDetails = details.with(Optional.empty()).withSubscriptions(List.of());
         return new User(id, studentId, name, "", role, created, publicDetails);

@@ -1,7 +1,6 @@
 package dlsms.core.storage;
 
 import dlsms.core.model.StateRecord;
-import dlsms.core.model.User;
 import dlsms.wire.command.ClusterRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -69,7 +68,7 @@ public final class ConsistentView implements AutoCloseable {
                     kind.family(),
                     kind.prefix(),
                     chunkSize,
-                    (key, record) -> withoutSecrets(kind.read(key, record)),
+                    (key, record) -> kind.read(key, record).withoutSecrets(),
                     consumer);
             if (kind == RecordKind.RESERVATION) {
                 // A past reservation is stored under its user, with an index entry under its id. Skip the index
@@ -82,10 +81,6 @@ public final class ConsistentView implements AutoCloseable {
                         consumer);
             }
         }
-    }
-
-    private static StateRecord withoutSecrets(StateRecord record) {
-        return record instanceof User user ? user.withoutSecrets() : record;
     }
 
     private void forEachChunk(

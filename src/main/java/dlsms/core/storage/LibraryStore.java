@@ -4,6 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import dlsms.core.codec.ChangeCodec;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.PictureCodec;
+import dlsms.core.codec.RecordCodec;
 import dlsms.core.codec.ReservationCodec;
 import dlsms.core.codec.UserCodec;
 import dlsms.core.codec.ValueCodec;
@@ -14,6 +15,7 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.Picture;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
@@ -186,6 +188,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
         }
         switch (record) {
             case User user -> batch.put(family, key, UserCodec.encode(user)); // including the password hash
+            case Seat seat -> batch.put(family, key, RecordCodec.encode(seat)); // including its report's description
             case Reservation ended
             when !ended.status().occupiesSeat() ->
                 moveToHistory(batch, ended, (ReservationRecord) ChangeCodec.recordAfter(encoded));

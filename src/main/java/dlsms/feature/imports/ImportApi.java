@@ -301,6 +301,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .setDrawEntryCount(report.displaced().drawEntries())
                 .setWaitlistEntryCount(report.displaced().waitlistEntries())
                 .setOfferCount(report.displaced().offers())
+                .setDisplacedReservationCount(report.displaced().reservations())
                 .addAllProblems(toProblemMessages(report.problems()))
                 .setDone(report.done())
                 .addAllNewAccounts(toNewAccounts(report.codes()));

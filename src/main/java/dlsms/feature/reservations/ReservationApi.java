@@ -354,17 +354,22 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                                 request.toBuilder().clearCode().build()),
                         id,
                         kind,
+                        request.getDescription().strip(),
                         request.getCode())));
     }
 
     @Override
     public void getSeatActions(GetSeatActionsRequest request, StreamObserver<SeatActions> to) {
+        Result<Optional<Slot>> period = request.hasStartTime() || request.hasEndTime()
+                ? Convert.slot(request.getStartTime(), request.getEndTime()).map(Optional::of)
+                : Result.ok(Optional.empty());
         Replies.send(
                 to,
                 incoming -> accounts.withUser(
                         incoming.read(),
                         request.getUser(),
-                        user -> actions.listForSeat(incoming.read(), user, new SeatId(request.getSeatId()))),
+                        user -> period.then(slot ->
+                                actions.listForSeat(incoming.read(), user, new SeatId(request.getSeatId()), slot))),
                 found -> SeatActions.newBuilder()
                         .setReservationId(found.reservation()
                                 .map(dlsms.core.model.Reservation::number)

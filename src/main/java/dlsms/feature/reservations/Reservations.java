@@ -18,6 +18,7 @@ import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.LibraryRules;
 import dlsms.service.Call;
@@ -187,8 +188,10 @@ public final class Reservations {
      * @param code the code shown on a screen; may be empty
      */
     public CompletableFuture<Result<Reservation>> reportProblem(
-            Call call, ReservationId id, SeatProblem.Kind kind, String code) {
-        return changeWithProof(call, id, code, proof -> new LibraryCommand.ReportProblem(id, kind, proof));
+            Call call, ReservationId id, SeatProblem.Kind kind, String description, String code) {
+        return Inputs.check(Inputs.text(TextRule.PROBLEM_DESCRIPTION, description))
+                .then(valid -> changeWithProof(
+                        call, id, code, proof -> new LibraryCommand.ReportProblem(id, kind, description, proof)));
     }
 
     private CompletableFuture<Result<Reservation>> changeWithProof(

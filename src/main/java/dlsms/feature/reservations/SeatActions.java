@@ -1,6 +1,7 @@
 package dlsms.feature.reservations;
 
 import dlsms.core.model.Actor;
+import dlsms.core.model.PartyRequest;
 import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
@@ -10,6 +11,7 @@ import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.eligibility.SlotRules;
 import dlsms.service.Call;
@@ -22,6 +24,7 @@ import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +64,9 @@ public final class SeatActions {
         EXTEND,
         END,
         CANCEL,
-        REPORT_EMPTY
+        REPORT_EMPTY,
+        /** Reserves the seat for a period, or until an earlier end. */
+        RESERVE
     }
 
     /**
@@ -73,14 +78,16 @@ public final class SeatActions {
     /** @param reservation the user's current or next reservation of the seat, if any */
     public record Actions(Optional<Reservation> reservation, List<ActionStatus> all) {}
 
-    public CompletableFuture<Result<Actions>> listForSeat(Call call, UserId user, SeatId seat) {
+    /** @param period if present, only reserving it is evaluated */
+    public CompletableFuture<Result<Actions>> listForSeat(Call call, UserId user, SeatId seat, Optional<Slot> period) {
         Instant now = gateway.now();
         return Inputs.check(Inputs.checkMayQueryUser(call, user))
-                .then(valid -> gateway.read(call, state -> evaluate(state, call, user, seat, now)))
+                .then(valid -> gateway.read(call, state -> evaluate(state, call, user, seat, period, now)))
                 .thenApply(result -> result.flatMap(found -> found));
     }
 
-    private Result<Actions> evaluate(LibraryState state, Call call, UserId id, SeatId seat, Instant now) {
+    private Result<Actions> evaluate(
+            LibraryState state, Call call, UserId id, SeatId seat, Optional<Slot> period, Instant now) {
         Optional<User> user = state.user(id);
         if (user.isEmpty() || state.seat(seat).isEmpty()) {
             Refusal unknown = user.isEmpty() ? Refusal.USER_UNKNOWN : Refusal.SEAT_UNKNOWN;
@@ -88,7 +95,29 @@ public final class SeatActions {
         }
         String branch = state.seat(seat).orElseThrow().branch();
         return Inputs.check(Inputs.allowedIf(call.actor().maySee(id, branch)))
-                .map(allowed -> evaluateActions(state, call, user.get(), seat, now));
+                .map(allowed -> period.isPresent()
+                        ? evaluateReserving(state, user.get(), seat, period.get(), now)
+                        : evaluateActions(state, call, user.get(), seat, now));
+    }
+
+    private Actions evaluateReserving(LibraryState state, User user, SeatId seat, Slot period, Instant now) {
+        Duration length =
+                Collections.min(List.of(period.length(), state.policy().reservationMax()));
+        Stream<Instant> earlierEnds =
+                candidateEnds(state, seat, user.id(), period.start(), length).filter(period.end()::isAfter);
+        List<LibraryCommand.Reserve> commands = Stream.concat(Stream.of(period.end()), earlierEnds)
+                .map(end -> new LibraryCommand.Reserve(
+                        user.id(), seat, new Slot(period.start(), end), false, PartyRequest.ALONE))
+                .toList();
+        DryRun attempt = DryRun.firstAccepted(gateway, state, Actor.of(user), now, commands);
+        return new Actions(Optional.empty(), List.of(statusOf(Action.RESERVE, attempt)));
+    }
+
+    private static ActionStatus statusOf(Action action, DryRun attempt) {
+        return new ActionStatus(
+                action,
+                attempt.refusal().map(Problem::of),
+                attempt.isAcceptedWithPresence() ? newEndOf(attempt.command()) : Optional.empty());
     }
 
     private Actions evaluateActions(LibraryState state, Call call, User user, SeatId seat, Instant now) {
@@ -116,17 +145,15 @@ public final class SeatActions {
             }
         }
         List<ActionStatus> all = new ArrayList<>();
-        commandsByAction.forEach((action, commands) -> {
-            DryRun attempt = DryRun.firstAccepted(gateway, state, actor, now, commands);
-            all.add(new ActionStatus(
-                    action,
-                    attempt.refusal().map(Problem::of),
-                    attempt.isAcceptedWithPresence() ? newEndOf(attempt.command()) : Optional.empty()));
-        });
+        commandsByAction.forEach((action, commands) ->
+                all.add(statusOf(action, DryRun.firstAccepted(gateway, state, actor, now, commands))));
         return new Actions(ownReservation, all);
     }
 
     private static Optional<Instant> newEndOf(LibraryCommand command) {
+        if (command instanceof LibraryCommand.Reserve reserve) {
+            return Optional.of(reserve.slot().end());
+        }
         if (command instanceof LibraryCommand.SitDown sit) {
             return Optional.of(sit.end());
         }

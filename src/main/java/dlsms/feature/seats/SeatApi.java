@@ -28,6 +28,7 @@ import dlsms.wire.v1.CreateSeatRequest;
 import dlsms.wire.v1.EndSeatReportRequest;
 import dlsms.wire.v1.GetAvailabilityRequest;
 import dlsms.wire.v1.GetSeatLabelRequest;
+import dlsms.wire.v1.GetSeatReportRequest;
 import dlsms.wire.v1.GetSeatRequest;
 import dlsms.wire.v1.ListAreasRequest;
 import dlsms.wire.v1.ListAreasResponse;
@@ -37,6 +38,7 @@ import dlsms.wire.v1.ListSeatsRequest;
 import dlsms.wire.v1.ListSeatsResponse;
 import dlsms.wire.v1.Seat;
 import dlsms.wire.v1.SeatLabel;
+import dlsms.wire.v1.SeatReport;
 import dlsms.wire.v1.SeatServiceGrpc;
 import dlsms.wire.v1.SeatsChange;
 import dlsms.wire.v1.UpdateAreaRequest;
@@ -342,6 +344,14 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                                 change,
                                 request.getMoveReservations())),
                 ChangePreviewProtos::toProto);
+    }
+
+    @Override
+    public void getSeatReport(GetSeatReportRequest request, StreamObserver<SeatReport> to) {
+        Replies.send(
+                to,
+                incoming -> seats.getReport(incoming.read(), new SeatId(request.getSeatId())),
+                SeatProtos::toStaffReport);
     }
 
     @Override

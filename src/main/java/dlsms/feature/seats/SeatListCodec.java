@@ -87,7 +87,7 @@ public final class SeatListCodec implements AnswerCodec<SeatList> {
             out.writeByte(view.status().ordinal());
             out.writeUTF(view.seat().label());
             if (!view.seat().details().equals(SeatDetails.DEFAULT)) {
-                writeDetails(view.seat().details(), out);
+                writeDetails(view.seat().withoutSecrets().details(), out);
             }
             if (view.times().isPresent()) {
                 writeTimes(view.times().get(), out);

@@ -13,6 +13,7 @@ import dlsms.wire.v1.Seat;
 import dlsms.wire.v1.SeatClosing;
 import dlsms.wire.v1.SeatPosition;
 import dlsms.wire.v1.SeatProblem;
+import dlsms.wire.v1.SeatReport;
 import dlsms.wire.v1.Taken;
 import java.util.Comparator;
 import java.util.Map;
@@ -48,12 +49,7 @@ public final class SeatProtos {
                 .position()
                 .ifPresent(position -> message.setPosition(
                         SeatPosition.newBuilder().setX(position.x()).setY(position.y())));
-        seat.details()
-                .report()
-                .ifPresent(report -> message.getReportBuilder()
-                        .setKind(SeatProblem.Kind.valueOf(report.kind().name()))
-                        .setCreateTime(Convert.timestamp(report.period().start()))
-                        .setEndTime(Convert.timestamp(report.period().end())));
+        seat.details().report().map(SeatProtos::toPublicReport).ifPresent(message::setReport);
         if (!seat.details().picture().isEmpty()) {
             message.setPicture(PictureApi.toProto(seat.details().picture()));
         }
@@ -144,5 +140,16 @@ public final class SeatProtos {
             }
         });
         return message.build();
+    }
+
+    static SeatReport toStaffReport(dlsms.core.model.SeatReport report) {
+        return toPublicReport(report).setDescription(report.description()).build();
+    }
+
+    private static SeatReport.Builder toPublicReport(dlsms.core.model.SeatReport report) {
+        return SeatReport.newBuilder()
+                .setKind(SeatProblem.Kind.valueOf(report.kind().name()))
+                .setCreateTime(Convert.timestamp(report.period().start()))
+                .setEndTime(Convert.timestamp(report.period().end()));
     }
 }

@@ -9,6 +9,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatReport;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.state.Calendars;
@@ -349,6 +350,13 @@ public final class Seats {
         return gateway.propose(call, command, Outcome.Changed.class, Outcome.Changed::record)
                 .thenCompose(
                         result -> result.thenRead(changed -> get(call.withLocalRead(result.index()), command.seat())));
+    }
+
+    /** Returns a seat's open report, for the staff of its branch. */
+    public CompletableFuture<Result<SeatReport>> getReport(Call call, SeatId id) {
+        return gateway.readSeat(
+                        call, id, (state, schedule) -> schedule.seat().details().report())
+                .thenApply(result -> result.flatMap(report -> Result.of(report, Refusal.NO_OPEN_REPORT)));
     }
 
     /** Previews the effect of {@link #endReport} on reservations and loans. */

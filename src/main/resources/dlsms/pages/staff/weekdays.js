@@ -1,4 +1,4 @@
-/** The weekdays as API constants, and the localised names of weekdays and times of day. */
+/** The weekdays as API constants, and their localised names. */
 
 import { locale } from '../words.js';
 
@@ -11,11 +11,3 @@ export { weekdays } from '../times.js';
  */
 export const weekdayName = (at, length = 'long') =>
   new Date(Date.UTC(2026, 11, 21 + at)).toLocaleDateString(locale, { weekday: length, timeZone: 'UTC' });
-
-/** @param {string} time such as `08:30` or `24:00` */
-export const formatTimeOfDay = (time) =>
-  new Date(`2026-12-21T${time.padStart(5, '0')}Z`).toLocaleTimeString(locale, {
-    hour: 'numeric',
-    minute: '2-digit',
-    timeZone: 'UTC',
-  });

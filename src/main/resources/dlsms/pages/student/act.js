@@ -285,9 +285,14 @@ async function move(oldReservation, seat, times, code) {
  * @param {Reservation} oldReservation
  * @param {'OCCUPIED' | 'BROKEN'} kind
  */
-export const reportProblem = (oldReservation, kind) =>
+export const reportProblem = (oldReservation, kind, description = '') =>
   actWithProof(async (code) => {
-    const currentReservation = await post(`/v1/reservations/${oldReservation.id}:reportProblem`, { kind, code });
+    const currentReservation = await post(`/v1/reservations/${oldReservation.id}:reportProblem`, {
+      kind,
+      description,
+      code,
+    });
+    page.openCard = '';
     rememberSeat(currentReservation.seat_id);
     if (currentReservation.id === oldReservation.id) {
       page.notice = say('problem.none-free');

@@ -114,6 +114,8 @@ export const page = {
    * name that the card passed to `refusalSlot`, or an empty string.
    */
   actionCard: '',
+  /** The card whose further actions are shown, named like `actionCard`. */
+  openCard: '',
   /** The confirmation of the user's last action, for screen readers. */
   statusMessage: '',
   /** An announcement of a change made by someone else, for screen readers. */
@@ -380,6 +382,7 @@ function leaveCurrentPage() {
   page.isPickingTime = false;
   page.suggestion = undefined;
   page.actionCard = '';
+  page.openCard = '';
   document.querySelector('.page')?.scrollTo(0, 0); // with large text, the whole page scrolls
   if (page.changing) {
     Object.assign(page, { changing: undefined, start: undefined, minutes: defaultMinutes });

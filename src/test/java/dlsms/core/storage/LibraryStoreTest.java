@@ -9,6 +9,8 @@ import dlsms.core.codec.ReservationCodec;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Policy;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.SeatReport;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.ReservationId;
 import dlsms.engine.raft.NodeId;
@@ -18,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,22 @@ class LibraryStoreTest implements LibraryRecordsContract {
                 .contains("Alice")
                 .doesNotContain("secret")
                 .doesNotContain("$2b$");
+    }
+
+    @Test
+    void descriptionOfAReportIsStoredWithTheSeatButNotInItsEvents() {
+        var report = new SeatReport(
+                SeatProblem.Kind.BROKEN, LibraryRecordsContract.reservation(1).slot(), "Loose socket");
+        records.write(LibraryRecordsContract.change(
+                5, List.of(LibraryEvent.Changed.updated(Cause.SEAT_REPORTED, SEAT, SEAT.with(Optional.of(report))))));
+
+        assertThat(database.get(ColumnFamily.SEATS, RecordKind.of(SEAT).key(SEAT.number()))
+                        .orElseThrow())
+                .asString()
+                .contains("Loose socket");
+        assertThat(database.get(ColumnFamily.EVENTS, BigEndianKeys.ofIndex(5)).orElseThrow())
+                .asString()
+                .doesNotContain("Loose socket");
     }
 
     @Test

@@ -147,10 +147,9 @@ class StaffReportsTest {
     @Test
     void reportEstimatesTheEffectOfRuleAndSeatChanges() {
         openTab("/no-shows");
-        assertThat(answer("change")).contains("Allowing 10 minutes", "freed 0.3 seat hours", "1 of 15 check-ins");
+        assertThat(answer("change")).contains("Allowing 10 min", "freed 0.3 seat hours", "1 of 15 check-ins");
         assertThat(texts("change", "tbody tr"))
-                .containsExactly(
-                        "5 minutes 0.7 2 13%", "10 minutes 0.3 1 7%", "Hall 4 / 4 0 2", ATTIC + " 2 / 2 0 0.3");
+                .containsExactly("5 min 0.7 2 13%", "10 min 0.3 1 7%", "Hall 4 / 4 0 2", ATTIC + " 2 / 2 0 0.3");
         browser.await("#seats-effect", "would have been 2 seat hours, or 3% of");
         browser.find("input[name=seats]").sendKeys(Keys.ARROW_DOWN);
         browser.await("#seats-effect", "would have been 10 seat hours, or 17% of");

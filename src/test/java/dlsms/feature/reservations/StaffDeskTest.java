@@ -118,7 +118,9 @@ class StaffDeskTest {
         String path = "/v1/reservations/" + id + ":reportProblem";
         assertThat(Librarian.ask(node, post(node.byStaff(path), "{}")).statusCode())
                 .isEqualTo(400);
-        JsonObject moved = WebNode.json(Librarian.ask(node, post(node.byStaff(path), "{\"kind\":\"BROKEN\"}")));
+        JsonObject moved = WebNode.json(
+                Librarian.ask(node, post(node.byStaff(path), "{\"kind\":\"BROKEN\",\"description\":\"<b>Lamp</b>\"}")));
+        browser.await(".todo .report q", "<b>Lamp</b>");
         assertThat(moved.get("first_id").getAsInt()).isEqualTo(id);
         browser.await(".todo .problem", "Broken");
         browser.picture(Librarian.PICTURES.resolve("staff-problem.png"));

@@ -279,7 +279,7 @@ class StudentRoomsTest {
         setRules("{\"first_day\":\"%s\",\"last_day\":\"%s\",\"slots\":\"08:00-13:00\",\"explanation\":\"Exams\"}"
                 .formatted(today.minusDays(1), today.plusDays(9)));
         alice.signIn("/#me");
-        browser.await(".me", "You can only reserve these time slots: 08:00–13:00.");
+        browser.await(".me", "You can only reserve these time slots: 8:00 AM–1:00 PM.");
         assertThat(browser.texts(".rules"))
                 .anySatisfy(list -> assertThat(list).contains("these time slots", "In effect from", "Reason: Exams"))
                 .anySatisfy(list -> assertThat(list)

@@ -55,6 +55,24 @@ class SeatStatesOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void onlyStaffReadTheDescriptionOfAReportUntilItEnds() {
+        String report = reserve(Duration.ZERO) + ":reportProblem";
+        String body = "{'kind':'BROKEN','description':'%s'}";
+        assertThat(student.send(report, body.formatted("x".repeat(201))).statusCode())
+                .isEqualTo(400);
+        student.ok(report, body.formatted("Loose socket"));
+        student.ok(report, body.formatted(""));
+
+        String path = "/v1/seats/" + seat + "/report";
+        assertThat(staff.get(path).get("description").getAsString()).isEqualTo("Loose socket");
+        assertThat(student.send("GET " + path, "").statusCode()).isEqualTo(403);
+        assertThat(listed().toString()).doesNotContain("Loose");
+
+        staff.ok("POST /v1/seats/" + seat + ":endReport", "{}");
+        assertThat(staff.outcome("GET " + path, "")).isEqualTo("NO_OPEN_REPORT");
+    }
+
+    @Test
     void staffCloseAReportedSeatForToday() {
         student.ok(reserve(Duration.ZERO) + ":reportProblem", "{'kind':'BROKEN'}");
         JsonObject closed =

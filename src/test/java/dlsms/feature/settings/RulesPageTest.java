@@ -96,7 +96,7 @@ class RulesPageTest {
         checkLayout("empty");
         browser.pressText("+ Hours per day");
         browser.keys("240");
-        browser.await(".is-error", "between 1 minute and 25 hours");
+        browser.await(".is-error", "between 1 min and 25 h");
         browser.pressText("Save");
         browser.await(".alert", "Hours per day");
         browser.fill("[name=day_minutes_max]", "4");
@@ -109,7 +109,7 @@ class RulesPageTest {
         browser.fill("#rule-search", "4 hours a day, check in within 15 minutes");
         assertThat(shownRules()).containsExactly("Hours per day", "Check in within");
         browser.keys(Keys.ENTER, Keys.END, ".5");
-        browser.await("[data-rule=day_minutes_max]", "Was: 4 hours");
+        browser.await("[data-rule=day_minutes_max]", "Was: 4 h");
         browser.await(".student-text", "4 h 30 min");
         browser.await(".effect", "would not have prevented any");
         browser.pressText("Undo");
@@ -318,7 +318,7 @@ class RulesPageTest {
             switchUser("L1");
         }
         browser.press("nav a[href='#log']");
-        browser.await("#content", "Longest reservation: 3 hours");
+        browser.await("#content", "Longest reservation: 3 h");
     }
 
     private static void switchUser(String id) {

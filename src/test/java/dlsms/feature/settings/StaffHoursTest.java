@@ -177,19 +177,13 @@ class StaffHoursTest {
         String reservation = reserve(day);
         Path table = folder.resolve("closed.csv");
         Files.writeString(table, "branch;Wann;opens;closes\nMain Library;%s;closed;\n".formatted(day));
-        String cancels = "dialog [name=cancel_reservations]";
         open();
         browser.pressText("Import");
         browser.find("#table").upload(table);
-        browser.press(cancels);
         choose("Wann", "day");
         browser.await("dialog .preview", day + " closed");
-        browser.press(cancels);
-        browser.await("dialog .hit", "1 reservations would fall into closed times");
-        browser.awaitNo("dialog footer .main");
-        browser.press(cancels);
-        browser.await("dialog .preview", day + " closed");
-        browser.press("dialog footer .main");
+        browser.await("dialog .effects", "1 reservation is affected");
+        browser.pressText("Import and shorten or cancel 1 reservation");
         browser.awaitNo("dialog");
         assertThat(day(day)).doesNotContain("open_periods\":[{");
         assertThat(node.send(node.byStaff("/v1/reservations/" + reservation)).body())

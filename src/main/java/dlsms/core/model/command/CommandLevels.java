@@ -56,7 +56,8 @@ final class CommandLevels {
             case LibraryCommand.Move move when move.time().isPresent() -> Behaviour.MOVES_TO_ANOTHER_TIME.level();
             case LibraryCommand.Move _, LibraryCommand.StepAway _, LibraryCommand.ChangeEnd _, LibraryCommand.End _ ->
                 Behaviour.STAY_CHANGES.level();
-            case LibraryCommand.ReportProblem _ -> Behaviour.PROBLEM_REPORTS.level();
+            case LibraryCommand.ReportProblem report ->
+                (report.description().isEmpty() ? Behaviour.PROBLEM_REPORTS : Behaviour.REPORT_DESCRIPTIONS).level();
             case LibraryCommand.EndSeatReport _ -> Behaviour.SEAT_REPORTS.level();
             case LibraryCommand.Undo _ -> Behaviour.UNDO.level();
             case LibraryCommand.ChangeSeat change -> change.change().requiredLevel();

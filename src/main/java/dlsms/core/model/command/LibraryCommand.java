@@ -176,8 +176,12 @@ public sealed interface LibraryCommand {
      * Reports that the reserved seat can't be used. Also checks the user in, and moves them to an equivalent seat if
      * one is free.
      */
-    record ReportProblem(ReservationId reservation, SeatProblem.Kind kind, Optional<Proof> proof)
-            implements LibraryCommand, ReservationScoped {}
+    record ReportProblem(ReservationId reservation, SeatProblem.Kind kind, String description, Optional<Proof> proof)
+            implements LibraryCommand, ReservationScoped {
+        public ReportProblem(ReservationId reservation, SeatProblem.Kind kind, Optional<Proof> proof) {
+            this(reservation, kind, "", proof);
+        }
+    }
 
     /**
      * Ends the open report of a seat. Desk staff may issue this command.

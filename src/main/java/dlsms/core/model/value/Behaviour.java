@@ -397,7 +397,9 @@ public enum Behaviour {
     /** A user is notified if their reserved desk is no longer accessible. */
     LOST_ACCESSIBILITY_NOTICES(Level.FIVE),
     /** One command of the daily draw decides fewer entries, so that other requests wait less. */
-    SMALLER_DRAW_BATCHES(Level.FIVE);
+    SMALLER_DRAW_BATCHES(Level.FIVE),
+    /** The report of a problem with a seat can say what is wrong. */
+    REPORT_DESCRIPTIONS(Level.FIVE);
 
     private final Level level;
 

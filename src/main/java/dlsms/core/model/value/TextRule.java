@@ -23,6 +23,7 @@ public enum TextRule {
     EXPLANATION("explanation", 200),
     ROOM_QUESTION("room_question", 100),
     ROOM_ANSWER("room_answer", 200),
+    PROBLEM_DESCRIPTION("description", 200),
     CARD("card", 64),
     /** The title of an allocation, or the name of the published number that decides its draw. */
     TITLE("title", 120),

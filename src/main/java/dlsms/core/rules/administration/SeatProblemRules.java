@@ -77,13 +77,13 @@ public final class SeatProblemRules {
             Reservation reported = present.with(present.details().with(new SeatProblem(command.kind(), context.now())));
             Decision reportDecision =
                     checkInDecision.with(LibraryEvent.Changed.updated(Cause.PROBLEM_REPORTED, present, reported));
-            return completeReport(context, reported, command.kind(), reportDecision);
+            return completeReport(context, reported, command, reportDecision);
         });
     }
 
     /** Stores the report with the seat, and moves the reporter to another seat. */
     private Decision completeReport(
-            RuleContext context, Reservation reported, SeatProblem.Kind kind, Decision reportDecision) {
+            RuleContext context, Reservation reported, LibraryCommand.ReportProblem command, Decision reportDecision) {
         var request = SeatRequest.replacing(BookingPath.RELOCATE, reported, context.remainingSlot(reported.slot()));
         Predicate<Seat> isFree =
                 seat -> Eligibility.checkAll(context, seat, request).isEmpty();
@@ -102,7 +102,7 @@ public final class SeatProblemRules {
                 .orElseGet(() -> relocate(
                                 context, request, SeatChooser.findReplacement(context, reported, isFree), partial)
                         .precededBy(reportDecision
-                                .followedBy(openReport(context, reported, kind))
+                                .followedBy(openReport(context, reported, command))
                                 .events()));
     }
 
@@ -128,15 +128,20 @@ public final class SeatProblemRules {
     }
 
     /** Returns the events that open the seat's report and count it towards the reporter's limit. */
-    private static List<LibraryEvent> openReport(RuleContext context, Reservation reported, SeatProblem.Kind kind) {
+    private static List<LibraryEvent> openReport(
+            RuleContext context, Reservation reported, LibraryCommand.ReportProblem command) {
         Seat seat = context.seatOf(reported);
-        Instant end = kind == SeatProblem.Kind.BROKEN
+        Instant end = command.kind() == SeatProblem.Kind.BROKEN
                 ? endOfDay(context, seat)
                 : context.now().plus(OCCUPIED_DURATION);
+        String description = command.description().isEmpty()
+                ? seat.details().report().map(SeatReport::description).orElse("")
+                : command.description();
         SeatReport report = seat.details()
                 .report()
                 .filter(open -> open.period().end().isAfter(end))
-                .orElse(new SeatReport(kind, new Slot(context.now(), end)));
+                .orElse(new SeatReport(command.kind(), new Slot(context.now(), end)))
+                .withDescription(description);
         List<LibraryEvent> events = new ArrayList<>();
         events.add(LibraryEvent.Changed.updated(Cause.SEAT_REPORTED, seat, seat.with(Optional.of(report))));
         findNonStaffReporter(context).ifPresent(user -> {

@@ -1,7 +1,9 @@
 package dlsms.feature.imports.table;
 
 import dlsms.core.model.Cause;
+import dlsms.core.model.Reservation;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.administration.DisplacedRequests;
 import dlsms.core.rules.context.Decision;
@@ -9,14 +11,15 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Counts the draw entries, waitlist entries and offers that an import's commands would displace. Each is counted once,
- * even if several commands affect it. Not thread-safe.
+ * Counts the draw entries, waitlist entries, offers and reservations that an import's commands would displace. Each is
+ * counted once, even if several commands affect it. Not thread-safe.
  */
 public final class DisplacedCounter {
 
     private final Set<Integer> drawEntries = new HashSet<>();
     private final Set<WaitlistId> waitlistEntries = new HashSet<>();
     private final Set<WaitlistId> offers = new HashSet<>();
+    private final Set<ReservationId> reservations = new HashSet<>();
 
     public void add(ImportJob job, Decision decision) {
         DisplacedRequests displaced = job.read(state -> DisplacedRequests.of(state, job.now(), decision.events()));
@@ -27,11 +30,15 @@ public final class DisplacedCounter {
                 .forEach(changed -> {
                     if (changed.cause() == Cause.OFFER_OVER && changed.record() instanceof WaitlistEntry entry) {
                         offers.add(entry.id());
+                    } else if ((changed.cause() == Cause.CANCELLED || changed.cause() == Cause.SHORTENED)
+                            && changed.record() instanceof Reservation reservation) {
+                        reservations.add(reservation.id());
                     }
                 });
     }
 
     public ImportReport.Displaced counts() {
-        return new ImportReport.Displaced(drawEntries.size(), waitlistEntries.size(), offers.size());
+        return new ImportReport.Displaced(
+                drawEntries.size(), waitlistEntries.size(), offers.size(), reservations.size());
     }
 }

@@ -67,10 +67,10 @@ public record ImportReport(
         static final Skipped NONE = new Skipped(List.of(), ByteString.EMPTY);
     }
 
-    /** The numbers of draw entries and waitlist entries that the import displaces, and of offers that it withdraws. */
-    public record Displaced(int drawEntries, int waitlistEntries, int offers) {
+    /** The numbers of draw entries, waitlist entries, offers and reservations that the import displaces. */
+    public record Displaced(int drawEntries, int waitlistEntries, int offers, int reservations) {
 
-        static final Displaced NONE = new Displaced(0, 0, 0);
+        static final Displaced NONE = new Displaced(0, 0, 0, 0);
     }
 
     /**

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { sayCount, say } from '../../words.js';
-import { effectsView } from '../change-preview.js';
+import { effectsText, effectsView } from '../change-preview.js';
 import { saveTable } from '../parts.js';
 import { ruleLabel } from '../settings/rule-catalogue.js';
 import { allowedValues, columnTitle, booleanColumns } from './mapping.js';
@@ -17,10 +17,13 @@ const rowsShownMax = 200;
 export const reasonTitle = 'import_problem';
 
 /** @param {ImportReport} report */
+export const effectsOf = (report) => [{ ...report, lost_count: report.displaced_reservation_count }];
+
+/** @param {ImportReport} report */
 export const importOverview = (report) => html`
   <p><b>${importSummary(report)}</b> <span class="small">${report.format}</span></p>
   ${ignoredColumnsNote(report.ignored_columns?.filter((title) => title !== reasonTitle))}
-  ${report.draw_entry_count || report.waitlist_entry_count || report.offer_count ? effectsView([report]) : nothing}
+  ${effectsText(effectsOf(report)) ? effectsView(effectsOf(report)) : nothing}
   ${report.nameless ? html`<p>${sayCount('transfer.nameless', report.nameless)}</p>` : nothing}
   ${report.problem_count ? problemList(report) : nothing}`;
 

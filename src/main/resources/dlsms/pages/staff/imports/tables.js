@@ -4,10 +4,19 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { newIdempotencyKey } from '../../api.js';
 import { saveFile } from '../../save-file.js';
 import { sayCount, say } from '../../words.js';
+import { actionWithEffect } from '../change-preview.js';
 import { attempt, dismissDialog, desk, showDialog, refreshBranches, show, worksEverywhere } from '../desk.js';
 import { checkbox, form } from '../parts.js';
 import { mappingChoices, mappingFields, noMapping } from './mapping.js';
-import { changeList, conflictList, missingList, importOverview, reasonTitle, skippedList } from './preview.js';
+import {
+  changeList,
+  conflictList,
+  missingList,
+  effectsOf,
+  importOverview,
+  reasonTitle,
+  skippedList,
+} from './preview.js';
 import { mappingOfSkippedRows, recentImports, recordImportEnd, recordImportStart, importSummary } from './recent.js';
 import { progressBar, readTable, upload } from './upload.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
@@ -15,7 +24,7 @@ import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {'users' | 'seats' | 'openingHours' | 'bookingRules' | 'loans' | 'reservations'} Kind */
 /**
- * @typedef {{cancel_reservations?: boolean, skip_conflicts?: boolean, skip_invalid_rows?: boolean,
+ * @typedef {{skip_conflicts?: boolean, skip_invalid_rows?: boolean,
  *   remove_missing?: boolean, remove_all_missing?: boolean}} Options
  */
 
@@ -58,7 +67,18 @@ export function importTable(kind, onImported) {
   });
   /** @param {boolean} isDryRun @param {string} [id] */
   const send = (isDryRun, id) =>
-    upload(`/v1/${kind}:import`, { file, validate_only: isDryRun, ...options, ...mappingFields(mapping) }, id);
+    upload(
+      `/v1/${kind}:import`,
+      {
+        file,
+        validate_only: isDryRun,
+        cancel_reservations:
+          kind === 'openingHours' ? isDryRun || Boolean(report?.displaced_reservation_count) : undefined,
+        ...options,
+        ...mappingFields(mapping),
+      },
+      id,
+    );
   const onFileChosen = (/** @type {Event} */ event) =>
     attempt(async () => {
       const input = /** @type {HTMLInputElement} */ (event.target);
@@ -140,11 +160,10 @@ export function importTable(kind, onImported) {
         ? [missingList(kind, report), removalControls(report)]
         : nothing
     }
-    ${zone && report?.added ? zoneField(zone, { label: say('zone.of-new') }) : nothing}
-    ${kind === 'openingHours' && report ? option('cancel_reservations', say('staff.cancel-those')) : nothing}`,
+    ${zone && report?.added ? zoneField(zone, { label: say('zone.of-new') }) : nothing}`,
       report && !report.problem_count && hasWork(report, options)
         ? {
-            text: say('staff.import'),
+            text: actionWithEffect(say('staff.import'), effectsOf(report)),
             send: async (values) => {
               if (shownMapping !== mapping) {
                 // staff have not yet seen what this would import

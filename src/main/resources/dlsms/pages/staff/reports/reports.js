@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { isoDate, libraryNow } from '../../times.js';
+import { formatTimesOfDay, isoDate, libraryNow } from '../../times.js';
 import { byName, sayCount, say } from '../../words.js';
 import { areaName, desk, refreshInBackground, branchPath, show } from '../desk.js';
 import { tabs, inputValue } from '../parts.js';
@@ -24,7 +24,7 @@ import { loansSection } from './report-loans.js';
 import { pictureSection } from './report-picture.js';
 import { boardSection } from './report-year.js';
 import { proofMethods } from '../reservations/reservation.js';
-import { formatTimeOfDay, weekdayName } from '../weekdays.js';
+import { weekdayName } from '../weekdays.js';
 import { loadPageData, withPageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -253,7 +253,7 @@ function areaDetails(each) {
   const busiestText = isUsed
     ? say('staff.busiest', {
         day: weekdayName(busiestHour.weekday - 1),
-        time: formatTimeOfDay(`${busiestHour.hour}:00`),
+        time: formatTimesOfDay(`${busiestHour.hour}:00`),
         share: formatPercent(occupancyOf(busiestHour)),
       })
     : say('staff.not-used');

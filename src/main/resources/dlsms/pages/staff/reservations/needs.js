@@ -8,7 +8,7 @@ import { sayCount, say } from '../../words.js';
 import { currentAttention, loanAttention, overdueMax } from '../attention.js';
 import { approvalItems } from './approvals.js';
 import { showChangeDialog } from '../change-dialog.js';
-import { areaName, attempt, desk, dismissDialog, sayOfSeat, seatNameOf } from '../desk.js';
+import { areaName, attempt, desk, dismissDialog, loadOptional, sayOfSeat, seatNameOf } from '../desk.js';
 import { dayAndTime, openReservation } from './reservation.js';
 import { reasonField } from '../parts.js';
 import { withSeats } from '../view-state.js';
@@ -80,13 +80,34 @@ const reporterButton = (each) =>
     each.status === 'CHECKED_IN' ? `, ${say('staff.problem-open')}` : ''
   }</button>`;
 
+/**
+ * The descriptions of the open reports. The seats' stream is public, so they are loaded separately.
+ * @type {WeakMap<object, {text?: string, requestedAt: number}>}
+ */
+const descriptions = new WeakMap();
+
+const retryMillis = 10_000;
+
+/** @param {number} seat @param {object} report */
+function description(seat, report) {
+  const entry = descriptions.get(report) ?? { requestedAt: 0 };
+  if (entry.text === undefined && Date.now() - entry.requestedAt > retryMillis) {
+    descriptions.set(report, Object.assign(entry, { requestedAt: Date.now() }));
+    loadOptional(async () => {
+      entry.text = (await ask(`/v1/seats/${seat}/report`)).description ?? '';
+    });
+  }
+  return entry.text ? html`<p><q dir="auto">${entry.text}</q></p>` : nothing;
+}
+
 /** @param {Seat} seat @param {Reservation[]} reservations */
 function reportItem({ id, report: openReport }, reservations) {
   const reservation = reservations.filter((each) => each.seat_id === id && each.seat_problem).pop();
   const button = (/** @type {import('../../words.js').Text} */ action, /** @type {typeof closeForToday} */ act) => html`
     <button aria-label="${say(action)}: ${seatNameOf(id)}" @click=${() => act(id)}>
       ${say(action)}</button>`;
-  return html`<li class="report">${heading(id, openReport)}${reservation ? reporterButton(reservation) : nothing}
+  return html`<li class="report">${heading(id, openReport)}${openReport && description(id, openReport)}
+    ${reservation ? reporterButton(reservation) : nothing}
     <div class="row">${button('staff.end-report', endReport)}${button('staff.close-today', closeForToday)}</div></li>`;
 }
 

@@ -3,6 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
 import {
+  formatTimesOfDay,
   formatClock,
   isoDate,
   formatDay,
@@ -22,7 +23,7 @@ import { addButton, spanFields } from './spans.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
 import { editWeek, proposedWeek } from './week.js';
-import { formatTimeOfDay, weekdayName, weekdays } from '../weekdays.js';
+import { weekdayName, weekdays } from '../weekdays.js';
 import { browserZone } from './time-zone.js';
 import { loadPageData, withPageData } from '../view-state.js';
 
@@ -151,7 +152,7 @@ function week() {
         times.length
           ? times.map(
               ({ opens, closes }, index) =>
-                html`${index ? ', ' : ''}<span>${formatTimeOfDay(opens)}</span> – <span>${formatTimeOfDay(
+                html`${index ? ', ' : ''}<span>${formatTimesOfDay(opens)}</span> – <span>${formatTimesOfDay(
                   closes,
                 )}</span>`,
             )

@@ -1,6 +1,6 @@
 /** Describes each booking rule: its topic, the values that it accepts, and how to display them. */
 
-import { formatWeekday } from '../../times.js';
+import { formatMinutes, formatWeekday } from '../../times.js';
 import { locale, toSearchText, say, texts } from '../../words.js';
 
 /** @typedef {import('../../words.js').Text} Text */
@@ -180,7 +180,10 @@ export function valueText(name, value) {
   const { kind } = catalogue[name];
   if (kind === 'number') {
     const unit = bestUnit(name, value);
-    return format(unit).format(Number(value) / unitSize(name, unit));
+    const amount = Number(value) / unitSize(name, unit);
+    return unit === 'minute' || unit === 'hour'
+      ? formatMinutes(amount * unitMinutes[unit])
+      : format(unit).format(amount);
   }
   if (kind === 'choice') {
     return name === 'week_start' ? formatWeekday(Number(value)) : say(/** @type {Text} */ (`rules.choice-${value}`));

@@ -1,7 +1,7 @@
 /** Explains why the user can't reserve, in the cases that the page can detect without a request. */
 
 import { currentSuspensions } from '../../suspensions.js';
-import { formatClock, formatDay, libraryNow, parseTime } from '../../times.js';
+import { formatClock, formatDay, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { page } from '../page.js';
 import { splitList } from '../reservations/slots.js';
@@ -46,13 +46,5 @@ export function exclusionReason({ groups_only: allowedGroups, groups_excluded: e
 export function reasonCannotReserve(rules) {
   const isHere = (/** @type {{branch?: string, area?: string}} */ { branch, area }) =>
     branch === page.branch && (!area || area === page.area);
-  const reservationsMax = rules.open_reservations_max;
-  const isAtLimit =
-    reservationsMax
-    && page.mine.filter((each) => isHere(each) && parseTime(each.end_time) > libraryNow()).length >= reservationsMax;
-  return page.user?.role !== 'STUDENT'
-    ? undefined
-    : (exclusionReason(rules)
-        ?? suspensionTexts(isHere)[0]
-        ?? (isAtLimit ? say('TOO_MANY_OPEN', { open_reservations_max: reservationsMax }) : undefined));
+  return page.user?.role !== 'STUDENT' ? undefined : (exclusionReason(rules) ?? suspensionTexts(isHere)[0]);
 }

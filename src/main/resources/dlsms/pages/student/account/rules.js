@@ -1,7 +1,7 @@
 /** Describes each of the user's booking rules in a sentence, with the rule's start date and reason. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { isoDate, formatMinutes, parseTime, formatWeekday, weekdayList } from '../../times.js';
+import { formatTimesOfDay, isoDate, formatMinutes, parseTime, formatWeekday, weekdayList } from '../../times.js';
 import { sayCount, locale, say } from '../../words.js';
 import { isWalkInOnly, splitList } from '../reservations/slots.js';
 
@@ -57,7 +57,7 @@ const formatDate = (day, year) =>
   new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'long', year, timeZone: 'UTC' }).format(new Date(day));
 
 /** @param {string} list such as `08:00-13:00, 13:00-18:00` */
-const periods = (list) => ({ periods: list.replace(/-/g, '–') });
+const periods = (list) => ({ periods: formatTimesOfDay(list).replace(/-/g, '–') });
 
 /**
  * @param {BookingRules} rules
@@ -97,9 +97,11 @@ const startSentences = ({ ahead_days_max: days, ...rules }) =>
         ahead_days_max:
           days === 0
             ? say('rule.same-day')
-            : days && sayCount('rule.days-ahead', days, { time: rules.ahead_from ?? '00:00' }),
+            : days && sayCount('rule.days-ahead', days, { time: formatTimesOfDay(rules.ahead_from ?? '00:00') }),
         daily_draw:
-          rules.daily_draw && days !== undefined && say('rule.daily-draw', { time: rules.ahead_from ?? '00:00' }),
+          rules.daily_draw
+          && days !== undefined
+          && say('rule.daily-draw', { time: formatTimesOfDay(rules.ahead_from ?? '00:00') }),
         ahead_hours_max: durationSentence('rule.hours-ahead', (rules.ahead_hours_max ?? 0) * 60),
         reserve_before_minutes: durationSentence('rule.reserve-before', rules.reserve_before_minutes),
         reserve_before_days: countSentence('rule.days-before', rules.reserve_before_days),
@@ -163,8 +165,8 @@ function presenceSentences(rules) {
         ? say('rule.mealtimes', { span: formatMinutes(mealMinutes), ...periods(rules.mealtimes) })
         : say('rule.meal', {
             span: formatMinutes(mealMinutes),
-            from: rules.meal_from ?? '00:00',
-            until: rules.meal_until ?? '24:00',
+            from: formatTimesOfDay(rules.meal_from ?? '00:00'),
+            until: formatTimesOfDay(rules.meal_until ?? '24:00'),
           })),
     presence_on_return: proof && hasBreaks && rules.presence_on_return && say('rule.presence-on-return'),
   };

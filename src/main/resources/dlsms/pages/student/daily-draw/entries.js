@@ -8,6 +8,7 @@ import { act } from '../act.js';
 import { refreshMine, showSeatOnPlan } from '../data.js';
 import { drawEntryOn, goToTab, openingDay, page, show, locationText } from '../page.js';
 import { refusalSlot } from '../refusal.js';
+import { entryRow } from '../reservations/rows.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['DailyDrawEntry']} Entry */
 
@@ -64,19 +65,19 @@ function edit(entry) {
 const dayNames = (weekdays) => weekdays.map((each) => formatWeekday(each, 'short')).join(', ');
 
 /** @param {Entry} entry */
+const statusText = (entry) =>
+  isDue(entry)
+    ? say('daily.under-way')
+    : say(isExcluded(entry) ? 'daily.excluded-hint' : 'daily.result-at', { time: formatDeadline(entry.draw_time) });
+
+/** @param {Entry} entry */
 const card = (entry) => html`
   <section class="card waits entered">
     <div class="grow"><h2>${say(isExcluded(entry) ? 'daily.excluded' : 'daily.entered', {
       when: formatPeriod(parseTime(entry.start_time), parseTime(entry.end_time)),
     })}</h2>
       <p class="where detail">${locationText(entry)}</p>
-      <small>${
-        isDue(entry)
-          ? say('daily.under-way')
-          : say(isExcluded(entry) ? 'daily.excluded-hint' : 'daily.result-at', {
-              time: formatDeadline(entry.draw_time),
-            })
-      }
+      <small>${statusText(entry)}
         ${entry.weekdays.length ? say('daily.repeats', { days: dayNames(entry.weekdays) }) : nothing}</small></div>
     ${
       page.tab === 'mine' && !isDue(entry)
@@ -90,7 +91,16 @@ const card = (entry) => html`
     ${refusalSlot(`entry-${entry.id}`)}
   </section>`;
 
-export const entryCards = () => drawEntries().map(card);
+export const drawEntryRows = () =>
+  drawEntries().map((entry) =>
+    entryRow(`entry-${entry.id}`, {
+      start: entry.start_time,
+      end: entry.end_time,
+      title: say('mine.draw'),
+      details: [statusText(entry)],
+      card: card(entry),
+    }),
+  );
 
 /** @param {Date} start */
 export function entryCardFor(start) {

@@ -3,7 +3,8 @@
 import { ask } from '../../api.js';
 import { page } from '../page.js';
 import { createReader } from '../reads.js';
-import { attentionCount, hintCard } from './loan-hints.js';
+import { attentionCount, hintRows } from './loan-hints.js';
+import { loadLoanTexts } from './loan-words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Allocation']} Allocation */
 /** @typedef {import('dlsms/api').components['schemas']['Application']} Application */
@@ -23,6 +24,9 @@ let latestRead;
 const readLoans = createReader(async () => {
   const [{ allocations }, { loans }] = await Promise.all([ask('/v1/allocations'), ask('/v1/users/me/loans')]);
   const { applications } = allocations.length ? await ask('/v1/users/me/applications') : { applications: [] };
+  if (allocations.length || loans.length || page.tab === 'loans') {
+    await loadLoanTexts();
+  }
   const lacksMail = allocations.length > 0 && page.tab === 'loans' && (await lacksEmailAddress());
   return /** @type {Overview} */ ({ allocations, applications, loans, lacksMail });
 });
@@ -66,10 +70,8 @@ export function loanAttentionCount() {
   return overview ? attentionCount(overview) : 0;
 }
 
-/** Renders the card under "My seats" that links to the loans page. */
-export function loansLinkCard() {
+/** Renders the rows under "My seats" that link to the loans page. */
+export function loanRows() {
   const overview = loansRead().value;
-  return overview && !page.cachedAt && (overview.allocations.length || overview.loans.length)
-    ? hintCard(overview)
-    : undefined;
+  return overview && !page.cachedAt && (overview.allocations.length || overview.loans.length) ? hintRows(overview) : [];
 }

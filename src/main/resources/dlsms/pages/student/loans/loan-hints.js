@@ -2,7 +2,7 @@
 
 import { html } from '../../lib/lit-html.js';
 import { formatDate } from '../../times.js';
-import { comparisonKey, say } from '../../words.js';
+import { comparisonKey } from '../../words.js';
 import { formatLoanDeadline, placeName, loanText } from './loan-words.js';
 import { goToTab, page } from '../page.js';
 
@@ -10,7 +10,7 @@ import { goToTab, page } from '../page.js';
 /** @typedef {import('dlsms/api').components['schemas']['Application']} Application */
 /** @typedef {import('dlsms/api').components['schemas']['Loan']} Loan */
 /** @typedef {{allocations: Allocation[], applications: Application[], loans: Loan[], lacksMail: boolean}} Overview */
-/** @typedef {{text: string, kind: 'offer' | 'overdue' | 'open' | 'held'}} Line */
+/** @typedef {{text: string, kind: 'offer' | 'overdue' | 'open' | 'applied' | 'held'}} Line */
 
 /**
  * Whether the user has a key to return. Lock codes don't count, because staff simply change them.
@@ -47,6 +47,12 @@ function hints({ allocations, applications, loans }) {
     ({ id, stage, terms }) =>
       stage === 'OPEN' && isForMyGroup(terms) && !applications.some((each) => each.allocation_id === id),
   );
+  const applicationHints = applications.flatMap(({ allocation_id: id, status }) => {
+    const { stage = '', terms } = allocations.find((each) => each.id === id) ?? {};
+    return /APPLIED|LISTED|WAITING/.test(status) && !/CANCELLED|OVER|ARCHIVED/.test(stage) && terms
+      ? `${terms.title} · ${loanText(status === 'WAITING' ? 'waiting' : 'applied')}`
+      : [];
+  });
   const loanHints = loans
     .filter((each) => each.state !== 'OVER')
     .map((each) => loanText('hint-held', { place: placeName(each.place), day: formatDate(each.last_day) }));
@@ -57,6 +63,7 @@ function hints({ allocations, applications, loans }) {
       text: loanText('hint-open', { title: terms.title, time: formatLoanDeadline(terms.apply_until_time, zone) }),
       kind: 'open',
     })),
+    ...applicationHints.map((text) => ({ text, kind: 'applied' })),
     ...loanHints.map((text) => ({ text, kind: 'held' })),
   ]);
 }
@@ -71,13 +78,12 @@ function openLoansPage(event) {
 export const attentionCount = (overview) =>
   hints(overview).filter(({ kind }) => kind === 'offer' || kind === 'overdue').length;
 
-/** Renders the card under "My seats". @param {Overview} overview */
-export function hintCard(overview) {
-  const hintLines = hints(overview);
-  return html`
-    <section class="card loan-entry" aria-label=${say('nav.loans')}>
-      <h2>${say('nav.loans')}</h2>
-      ${hintLines.map(({ text, kind }) => html`<p class="is-${kind}">${text}</p>`)}
-      <a href="/#loans" @click=${openLoansPage}>${loanText(hintLines[0]?.kind === 'open' ? 'apply' : 'entry')}</a>
-    </section>`;
+/** Renders the rows under "My seats". @param {Overview} overview */
+export function hintRows(overview) {
+  const lines = hints(overview);
+  return (lines.length ? lines : [{ text: loanText('entry'), kind: 'link' }]).map(
+    ({ text, kind }) => html`
+    <li class="loan-entry"><a class="entry is-${kind}" href="/#loans" @click=${openLoansPage}>
+      <span class="grow">${text}</span></a></li>`,
+  );
 }

@@ -286,9 +286,9 @@ function setAnyOther(event) {
 /** @param {boolean} hasApplied */
 function apply(hasApplied) {
   const body = { wishes: draft.wishes.map(({ id }) => id), any_other: draft.anyOther };
-  return submitChange(`/v1/allocations/${draft.allocation}:apply`, body, ({ ticket }) => {
+  return submitChange(`/v1/allocations/${draft.allocation}:apply`, body, () => {
     close();
-    return loanText(hasApplied ? 'said-changed' : 'said-applied', { ticket });
+    return loanText(hasApplied ? 'said-changed' : 'applied');
   });
 }
 

@@ -1,11 +1,20 @@
 /** Loads the UI strings for loans and allocations, and formats places, dates and times. */
 
+import { Problem } from '../../api.js';
 import { formatDate, shownDeadline, parseTime, currentZone } from '../../times.js';
 import { loadTexts, locale } from '../../words.js';
 
 /** @typedef {import('../../words.js').TextOf<'loans'>} Text */
 
-export const loanText = await loadTexts('loans');
+/**
+ * Available once the user's loans have been read. Most visits never need these texts.
+ * @type {(text: Text, values?: import('../../words.js').Values) => string}
+ */
+export let loanText = () => '';
+
+export async function loadLoanTexts() {
+  loanText = await loadTexts('loans').catch(() => Promise.reject(new Problem(0, {})));
+}
 
 /**
  * Returns a place's name, such as “Locker 12”.

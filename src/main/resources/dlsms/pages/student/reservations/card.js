@@ -22,6 +22,7 @@ import { rulesAt, showSeatOnPlan } from '../data.js';
 import { groupTextValues, seatTextValues, goToTab, isPending, page, show, locationText } from '../page.js';
 import { refusalSlot } from '../refusal.js';
 import { partySection, pendingText } from './party.js';
+import { entryRow, inSheetIfOpen, toggleCard } from './rows.js';
 import { extensionMinutesFor } from './slots.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
@@ -41,9 +42,10 @@ const minute = 60_000;
 const endsSoonMillis = 20 * minute;
 const extensionMinutes = 30;
 
-/** The open "Options" menu. `id` is the id of its reservation, or 0 if no menu is open. */
+/** The open "Options" menu. */
 const optionsMenu = {
-  id: 0,
+  /** Whether it shows the form that asks what is broken. */
+  isAskingWhat: false,
   /**
    * The actions currently available at the seat. Empty until loaded.
    * @type {SeatAction[]}
@@ -63,16 +65,14 @@ export function refusalMessage(action) {
   return new Problem(400, refusal).message;
 }
 
-export function closeOptions() {
-  optionsMenu.id = 0;
-}
+/** @param {Reservation} reservation */
+const cardName = ({ id }) => `reservation-${id}`;
 
 /** @param {Reservation} reservation */
 async function toggleOptions(reservation) {
-  optionsMenu.id = optionsMenu.id === reservation.id ? 0 : (reservation.id ?? 0);
-  optionsMenu.actions = [];
-  show();
-  if (optionsMenu.id) {
+  Object.assign(optionsMenu, { actions: [], isAskingWhat: false });
+  toggleCard(cardName(reservation));
+  if (page.openCard && !page.cachedAt) {
     const answer = await ask(`/v1/seats/${reservation.seat_id}/actions`).catch(() => ({}));
     optionsMenu.actions = answer.reservation_id === reservation.id ? answer.actions : [];
     show();
@@ -214,8 +214,26 @@ function reportActions(group) {
       }))
     : [
         { text: say('problem.occupied', groupTextValues(group)), act: () => reportProblem(reservation, 'OCCUPIED') },
-        { text: say('problem.broken', groupTextValues(group)), act: () => reportProblem(reservation, 'BROKEN') },
+        { text: say('problem.broken', groupTextValues(group)), act: askWhatIsBroken },
       ];
+}
+
+function askWhatIsBroken() {
+  optionsMenu.isAskingWhat = true;
+  show();
+  requestAnimationFrame(() => /** @type {HTMLElement | null} */ (document.querySelector('.choices input'))?.focus());
+}
+
+/** @param {Reservation} reservation */
+function brokenForm(reservation) {
+  const send = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    reportProblem(reservation, 'BROKEN', /** @type {HTMLFormElement} */ (event.target).description.value);
+  };
+  return html`
+    <form class="choices" @submit=${send}>
+      <label>${say('problem.what')}<input name="description" maxlength="200" autocomplete="off"></label>
+      <button class="main">${say('problem.send')}</button></form>`;
 }
 
 /** @param {Reservation} reservation */
@@ -285,11 +303,46 @@ export const disabledOfflineNote = () =>
 const isLaterDate = (reservation) =>
   !timesOf(reservation).canCheckIn && sameBatch(reservation)[0].start_time !== reservation.start_time;
 
+/** Returns the first reservation of each stay or series. @param {Reservation[]} reservations */
+const firstOfEach = (reservations) => reservations.filter((each) => groupOf(each)[0] === each && !isLaterDate(each));
+
+/** Returns the further dates of the series that a reservation begins. @param {Reservation} first */
+const datesAfter = (first) =>
+  sameBatch(first).filter((each, _, all) => all[0] === first && isLaterDate(each) && groupOf(each)[0] === each);
+
+/** @param {Reservation} first */
+const seriesCard = (first) => reservationCard(first, datesAfter(first));
+
 /** Renders one card for each stay or series. @param {Reservation[]} reservations */
-export const reservationCards = (reservations) =>
-  reservations
-    .filter((each) => groupOf(each)[0] === each && !isLaterDate(each))
-    .map((each) => reservationCard(each, sameBatch(each)[0] === each ? sameBatch(each).filter(isLaterDate) : []));
+export const reservationCards = (reservations) => firstOfEach(reservations).map(seriesCard);
+
+/** Renders cards for the current stays, or else for the next one, and rows for the later ones. */
+export function cardsAndRows() {
+  const stays = firstOfEach(page.mine);
+  const current = stays.filter((each, at) => !at || timesOf(each).canCheckIn);
+  return {
+    cards: current.map((each) => inSheetIfOpen(cardName(each), seriesCard(each))),
+    rows: stays.filter((each) => !current.includes(each)).map(reservationRow),
+  };
+}
+
+/** @param {Reservation} reservation */
+function reservationRow(reservation) {
+  const count = datesAfter(reservation).length;
+  return entryRow(cardName(reservation), {
+    start: reservation.start_time,
+    end: reservation.end_time,
+    title: seatsText(reservation),
+    details: [
+      locationText(reservation),
+      ...pendingText(reservation),
+      willCarryCheckInOver(reservation) && status(reservation),
+      count ? sayCount('several.more-dates', count) : '',
+    ],
+    card: seriesCard(reservation),
+    toggle: () => toggleOptions(reservation),
+  });
+}
 
 /**
  * Renders the further dates of a series. Each links to its own card.
@@ -310,12 +363,10 @@ export const laterDates = (dates, describeDate) =>
     )}</ul></details>`
     : nothing;
 
-/** @param {Reservation} date */
-function dateSummary(date) {
-  const group = groupOf(date);
-  return [say(group.length > 1 ? 'several.title' : 'seats.seat', groupTextValues(group)), ...pendingText(date)].join(
-    ' · ',
-  );
+/** @param {Reservation} reservation */
+function seatsText(reservation) {
+  const group = groupOf(reservation);
+  return say(group.length > 1 ? 'several.title' : 'seats.seat', groupTextValues(group));
 }
 
 /**
@@ -331,7 +382,7 @@ export function reservationCard(reservation, restOfSeries = []) {
   const isInView = reservation.branch === page.branch && reservation.area === page.area;
   const [mainAction, ...otherActions] = [...availableActions(group), ...reportActions(group)];
   const checkOut = otherActions.find((each) => each.isCheckOut);
-  const isOpen = optionsMenu.id === reservation.id && !page.cachedAt;
+  const isOpen = page.openCard === cardName(reservation) && !page.cachedAt;
   // If the card covers several seats and their reservations have not begun, the button that shows the plan appears
   // under "Options" rather than on the card itself.
   const hidesPlanButton = page.desk || (page.tab === 'seats' && isInView) || (group.length > 1 && !hasBegun);
@@ -377,14 +428,13 @@ export function reservationCard(reservation, restOfSeries = []) {
       ${hasBegun ? html`<progress class="detail" value=${progress} aria-hidden="true"></progress>` : nothing}
       ${
         isOpen
-          ? html`<ul class="choices">${otherActions.filter((each) => each !== checkOut).map(actionButton)}</ul>`
+          ? optionsMenu.isAskingWhat
+            ? brokenForm(reservation)
+            : html`<ul class="choices">${otherActions.filter((each) => each !== checkOut).map(actionButton)}</ul>`
           : nothing
       }
-      ${refusalSlot(`reservation-${reservation.id}`)}
-      ${laterDates(
-        restOfSeries.filter((each) => groupOf(each)[0] === each),
-        dateSummary,
-      )}
+      ${refusalSlot(cardName(reservation))}
+      ${laterDates(restOfSeries, (date) => [seatsText(date), ...pendingText(date)].join(' · '))}
     </section>`;
 }
 

@@ -4,18 +4,19 @@ import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { hasOffer } from '../../standing.js';
 import { noticeText } from '../../notices.js';
-import { formatClock, formatDatedPeriod, daysUntil, formatShortDay, parseTime } from '../../times.js';
+import { formatClock, formatDatedPeriod, formatShortDay, parseTime } from '../../times.js';
 import { say } from '../../words.js';
-import { offlineNotice, reservationCard, reservationCards } from './card.js';
+import { offlineNotice, reservationCard, cardsAndRows } from './card.js';
 import { idsOfClosureNotices } from '../closures.js';
-import { awaitResults, entryCards } from '../daily-draw/entries.js';
+import { awaitResults, drawEntryRows } from '../daily-draw/entries.js';
 import { loadAreaNames, noticesMax } from '../data.js';
 import { invitationList } from './invitations.js';
-import { loansLinkCard, loansRead } from '../loans/loan-data.js';
+import { loanRows, loansRead } from '../loans/loan-data.js';
 import { markRead, currentNotices, lastReadTime, noticesUnreadSince } from '../news.js';
 import { seatTextValues, goToTab, rememberSeatName, linkedStayId, page, seatAndArea, locationText } from '../page.js';
 import { createReader, loadingStatus } from '../reads.js';
-import { waitlistCards } from './waits.js';
+import { rowList } from './rows.js';
+import { freeSeatCard, waitlistCards, waitlistRow } from './waits.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
 
@@ -81,7 +82,9 @@ export const mySeatsTab = () => linkedStayView() ?? allStaysView();
 
 function allStaysView() {
   awaitResults();
-  const drawEntryCards = entryCards();
+  const { cards, rows } = cardsAndRows();
+  const waiting = page.waiting.filter((each) => !hasOffer(each));
+  const drawRows = drawEntryRows();
   const invitationCards = invitationList();
   const visit = [page.user?.id, page.visit].join();
   initialReadMarker = initialReadMarker.visit === visit ? initialReadMarker : { visit, until: lastReadTime() };
@@ -107,19 +110,19 @@ function allStaysView() {
           : nothing
       }
       ${waitlistCards(page.waiting.filter(hasOffer))}
-      ${reservationCards(page.mine.filter(isToday))}
+      ${waiting.map(freeSeatCard)}
+      ${cards}
       ${invitationCards}
-      ${reservationCards(page.mine.filter((each) => !isToday(each)))}
-      ${waitlistCards(page.waiting.filter((each) => !hasOffer(each)))}
-      ${drawEntryCards}
+      ${rowList('mine.later', rows)}
+      ${rowList('mine.waiting', [...waiting.map(waitlistRow), ...drawRows])}
       ${
-        page.mine.length || page.waiting.length || invitationCards.length || drawEntryCards.length
+        page.mine.length || page.waiting.length || invitationCards.length || drawRows.length
           ? nothing
           : html`
         <p>${say('mine.none')}</p>
         <button class="main" @click=${() => goToTab('seats')}>${say('mine.find')}</button>`
       }
-      ${loansLinkCard()}
+      ${rowList('nav.loans', loanRows())}
       ${
         olderNotices.length ? html`<h2>${say('news.title')}</h2>${noticeList(olderNotices, closureNoticeIds)}` : nothing
       }
@@ -131,9 +134,6 @@ function allStaysView() {
       ${loadingStatus(pastReservationsRequest(), loansRead())}
     </main>`;
 }
-
-/** @param {Reservation} reservation */
-const isToday = (reservation) => daysUntil(parseTime(reservation.start_time)) <= 0;
 
 /**
  * @param {import('../page.js').Notice[]} notices @param {string[]} closureNoticeIds see {@link idsOfClosureNotices}

@@ -34,7 +34,7 @@ const freeUntil = ({ now: seatState }) => seatState.until?.getTime() ?? Infinity
  * @param {Shown[]} group the chosen seat, and those that are reserved with it
  * @param {Wish} wish
  * @param {Shown[]} area all seats of the area
- * @param {string} [restriction] why the user can't make another reservation
+ * @param {unknown} [restriction] why the user can't make another reservation
  */
 export function seatSheet(group, wish, area, restriction) {
   const [shown] = group;
@@ -183,7 +183,7 @@ export const walkInOnlySheet = () => html`
     <p>${say('rule.only-sitting-down')}</p><p class="small">${say('desk.select-own')}</p>
   </section>`;
 
-/** Renders the explanation that replaces the main button for a user who can't reserve. @param {string} reason */
+/** Renders the explanation that replaces the main button for a user who can't reserve. @param {unknown} reason */
 export const barredSheet = (reason) => html`<section class="sheet barred"><p>${reason}</p></section>`;
 
 /** Renders a disabled sheet while offline, because seats that were free may have been taken since. */

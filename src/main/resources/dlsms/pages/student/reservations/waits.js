@@ -11,12 +11,26 @@ import { enablePushButton } from '../messages/phone.js';
 import { goToTab, seatTextValues, page, locationText } from '../page.js';
 import { refusalSlot } from '../refusal.js';
 import { asksForPeople, peopleForm } from './party.js';
+import { entryRow } from './rows.js';
 import { notBeforeNow, requestedPeriod } from './wish.js';
 
 /** @typedef {import('../page.js').WaitlistEntry} WaitlistEntry */
 
 export const waitlistCards = (entries = page.waiting) =>
   entries.map((each) => (offeredSeatId(each) ? offerCard(each) : [freeSeatCard(each), waitingCard(each)]));
+
+/** @param {WaitlistEntry} entry */
+export const waitlistRow = (entry) =>
+  entryRow(`wait-${entry.id}`, {
+    start: entry.desired_time,
+    end: entry.desired_end_time,
+    title: titleOf(entry),
+    details: [say('waiting.place', { place: entry.place ?? 0 })],
+    card: waitingCard(entry),
+  });
+
+/** @param {WaitlistEntry} entry */
+const titleOf = ({ seat_id: id }) => (id ? say('waiting.for-seat', seatTextValues(id)) : say('waiting.for-any'));
 
 /** A seat that is free for less than this is not worth showing. */
 const usefulMinutesMin = 15;
@@ -25,7 +39,7 @@ const usefulMinutesMin = 15;
  * Points out a seat of the selected branch for which the user need not wait.
  * @param {WaitlistEntry} entry
  */
-function freeSeatCard(entry) {
+export function freeSeatCard(entry) {
   if (page.cachedAt || !page.live || page.live.mayBeStale()) {
     return nothing;
   }
@@ -54,7 +68,7 @@ function freeSeatCard(entry) {
 /** @param {WaitlistEntry} entry */
 function waitingCard(entry) {
   const { seat_id: id, desired_time: from, desired_end_time: until } = entry;
-  const title = id ? say('waiting.for-seat', seatTextValues(id)) : say('waiting.for-any');
+  const title = titleOf(entry);
   const times = from && until ? formatPeriod(parseTime(from), parseTime(until)) : '';
   return html`
     <section class="card waits" aria-label="${title} ${times}">

@@ -64,7 +64,6 @@ export function timeSheet(wish, close, chosenSeat) {
       </div>
       ${timeSelects({ ...wish, until }, days)}
       ${quota ? html`<p class="small">${say('rule.day-minutes', { span: formatMinutes(quota) })}</p>` : nothing}
-      ${weeksPicker()}
     </div>`;
 }
 
@@ -135,5 +134,6 @@ function timeSelects(wish, days) {
         <select name="end" @change=${chooseEnd}>
           ${endChoices(wish).map((each) => option(each, wish.until))}
         </select></label>
+      ${weeksPicker()}
     </div>`;
 }

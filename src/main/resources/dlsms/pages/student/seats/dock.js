@@ -7,7 +7,7 @@ import { say } from '../../words.js';
 import { entryCardFor } from '../daily-draw/entries.js';
 import { seatTextValues, drawEntryOn, goToTab, openingDay, page, show } from '../page.js';
 import { refusalSlot } from '../refusal.js';
-import { reservationCard, closeOptions, isCheckInDue } from '../reservations/card.js';
+import { reservationCard, isCheckInDue } from '../reservations/card.js';
 import { requestedSeatCount } from '../reservations/several.js';
 import { waitlistCards } from '../reservations/waits.js';
 import { timeSheet } from '../reservations/when.js';
@@ -22,9 +22,11 @@ export const timePicker = (wish, chosenSeat) =>
 
 /** Closes the topmost sheet, and returns the focus to the control that opens it. */
 export function closeSheet() {
-  const opener = document.querySelector(page.isPickingTime ? '.when' : `[data-seat="${page.chosen}"] button`);
+  const opener = document.querySelector(
+    page.isPickingTime ? '.when' : `[data-seat="${page.chosen}"] button, :is(.entry, .options)[aria-expanded=true]`,
+  );
   Object.assign(page, page.isPickingTime ? { isPickingTime: false } : { chosen: undefined });
-  closeOptions();
+  page.openCard = '';
   /** @type {HTMLElement | null} */ (opener)?.focus();
   show();
 }

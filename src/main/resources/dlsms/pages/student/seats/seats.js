@@ -25,6 +25,7 @@ import { seatList } from './list.js';
 import { PanZoom } from './moves.js';
 import { areaOf, drawEntryOn, openingDay, page, show } from '../page.js';
 import { requestedRoomSize } from './rooms.js';
+import { usedUpLimit } from '../reservations/limits.js';
 import { asksForPeople } from '../reservations/party.js';
 import { requestedSeatCount, requestedWeeks } from '../reservations/several.js';
 import { anySeatSheet, barredSheet, seatSheet, walkInOnlySheet, offlineSheet } from '../reservations/sheet.js';
@@ -215,7 +216,10 @@ function seatsPage(wish, seats, isStale) {
   const candidates = isWalkIn ? [] : anySeatCandidates(wish, seats, proposal ?? []);
   const group = candidates.length ? [] : (proposal ?? []);
   seatToReveal = (proposal?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
-  const restriction = page.changing ? undefined : reasonCannotReserve(rulesAtRequestedStart());
+  const restriction = page.changing
+    ? undefined
+    : (reasonCannotReserve(rulesAtRequestedStart())
+      ?? (isWalkIn || isStale ? undefined : usedUpLimit(proposal?.[0], wish)));
   const shownRestriction = hasSeatOfferOrDrawEntry(wish) || page.chosen ? undefined : restriction;
   const alternatives =
     isStale || shownRestriction || group.length

@@ -1,0 +1,44 @@
+/** The rows of "My seats". A row opens its card in a sheet. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { formatClock, formatEnd, formatShortDay, parseTime } from '../../times.js';
+import { say } from '../../words.js';
+import { page, show } from '../page.js';
+
+/** @param {string} name */
+export function toggleCard(name) {
+  page.openCard = page.openCard === name ? '' : name;
+  show();
+}
+
+/**
+ * Lifts an open card into a sheet. The sheet closes on a tap beside it, and when the focus leaves it.
+ * @param {string} name @param {unknown} card
+ */
+export function inSheetIfOpen(name, card) {
+  const isOpen = page.openCard === name;
+  const closeIf = (/** @type {unknown} */ isOutside) => isOutside && page.openCard === name && toggleCard(name);
+  const onFocusOut = (/** @type {FocusEvent} */ { relatedTarget }) =>
+    closeIf(/** @type {Element | null} */ (relatedTarget)?.matches('main :not(.lifted *, [aria-expanded=true])'));
+  return html`<div class=${isOpen ? 'lifted' : ''} @focusout=${onFocusOut}
+    @click=${(/** @type {Event} */ event) => closeIf(event.target === event.currentTarget)}>${card}</div>`;
+}
+
+/**
+ * @param {string} name
+ * @param {{start?: string, end?: string, title: string, details: unknown[], card: unknown, toggle?: () => void}} entry
+ */
+export function entryRow(name, { start, end, title, details, card, toggle = () => toggleCard(name) }) {
+  const from = parseTime(start);
+  const isOpen = page.openCard === name;
+  return html`
+    <li><button class="entry" aria-expanded=${isOpen} @click=${toggle}>
+      ${start ? html`<small class="date">${formatShortDay(from)}</small>` : nothing}
+      <span class="grow"><b>${end ? `${formatClock(from)} – ${formatEnd(parseTime(end), from)} · ` : ''}${title}</b>
+        <small>${details.filter(Boolean).join(' · ')}</small></span></button>
+      ${isOpen ? inSheetIfOpen(name, card) : nothing}</li>`;
+}
+
+/** @param {import('../../words.js').Text} title @param {unknown[]} rows */
+export const rowList = (title, rows) =>
+  rows.length ? html`<h2>${say(title)}</h2><ul class="plain entry-list">${rows}</ul>` : nothing;
