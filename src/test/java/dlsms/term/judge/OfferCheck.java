@@ -129,7 +129,10 @@ final class OfferCheck {
                         offer.seat().equals(asked.seat()) && offer.slot().overlaps(asked.slot()))
                 .map(offer -> step.remainder(offer.slot().intersection(asked.slot())))
                 .filter(owed -> owed.lengthMicros() > 0
-                        && step.added(Reservation.class).stream()
+                        && step.changes(Reservation.class).stream()
+                                .map(Step.Change::record)
+                                .filter(got ->
+                                        got.status().isOpen() && got.user().equals(asked.user()))
                                 .noneMatch(got -> got.seat().equals(asked.seat())
                                         && owed.without(got.slot()).findAny().isEmpty()))
                 .forEach(owed -> report("an accepted offer gives less than was offered", asked.user(), owed));

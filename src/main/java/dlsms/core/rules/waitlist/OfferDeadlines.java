@@ -58,20 +58,25 @@ final class OfferDeadlines {
         if (!offer.isStanding() || !end.isAfter(context.now()) || !isUsableAt(context, entry, offer, context.now())) {
             return Optional.empty();
         }
-        // An offer that was shortened may have become usable for longer again.
-        Seat seat = context.state().seat(offer.seat()).orElseThrow();
-        Instant passOnTime = passOnTime(
-                context.forSlot(offer.slot()).rules(seat, entry.user()),
-                offer.slot(),
-                entry.notified().orElseThrow());
         Offer renewed = whileUsable(
                 context,
                 entry,
-                offer.isPassedOn() || !passOnTime.isAfter(context.now())
-                        ? new Offer(offer.seat(), offer.slot(), end, Offer.Kind.PASSED_ON)
-                        : offer.withUntil(passOnTime));
+                laterPassOnTime(context, entry, offer)
+                        .map(offer::withUntil)
+                        .orElseGet(() -> new Offer(offer.seat(), offer.slot(), end, Offer.Kind.PASSED_ON)));
         Cause cause = renewed.kind() == offer.kind() ? Cause.OFFER_ADJUSTED : Cause.OFFER_PASSED_ON;
         return Optional.of(LibraryEvent.Changed.updated(cause, entry, entry.with(Optional.of(renewed))));
+    }
+
+    /** Returns when to pass on an offer that was shortened and is usable for longer again, or empty to do it now. */
+    private static Optional<Instant> laterPassOnTime(RuleContext context, WaitlistEntry entry, Offer offer) {
+        Instant notifiedAt = entry.notified().orElseThrow();
+        if (offer.isPassedOn() || offer.until().equals(notifiedAt.plus(PASS_ON_DELAY))) {
+            return Optional.empty();
+        }
+        Seat seat = context.state().seat(offer.seat()).orElseThrow();
+        BookingRules rules = context.forSlot(offer.slot()).rules(seat, entry.user());
+        return Optional.of(passOnTime(rules, offer.slot(), notifiedAt)).filter(context.now()::isBefore);
     }
 
     private static Instant passOnTime(BookingRules rules, Slot slot, Instant notifiedAt) {

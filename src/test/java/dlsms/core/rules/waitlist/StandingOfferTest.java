@@ -229,6 +229,16 @@ class StandingOfferTest {
     }
 
     @Test
+    void zeroMinutesDoNotApplyToAnEarlierOffer() {
+        bothWaitAndDeskBecomesFree(true);
+
+        campus.sets("{offer_minutes: 0}");
+        campus.waitsUntil("08:15");
+
+        assertThat(ben.offeredSeats()).containsExactly(DESK);
+    }
+
+    @Test
     void offerEndsAtAnEarlierClosingTime() {
         waits(ann, false);
         campus.dana.cancels(atDesk);
