@@ -194,13 +194,12 @@ class ScaleBenchmark {
                 3,
                 i -> staff.call(
                         "PATCH /v1/seats/" + (i + 1), "{'closing':{%s}}".formatted(afternoon(drawnDay.plusDays(1)))));
+        String closedDay =
+                "{'branch':'Library0','area':'Room%d','special_days':[{'date':'%s'}],'cancel_reservations':true}";
         measure(
                 "closing an area for a day",
                 3,
-                i -> staff.call(
-                        "POST /v1/openingHours:setSpecialDays",
-                        "{'branch':'Library0','area':'Room%d','special_days':[{'date':'%s'}],'cancel_reservations':true}"
-                                .formatted(i, drawnDay)));
+                i -> staff.call("POST /v1/openingHours:setSpecialDays", closedDay.formatted(i, drawnDay)));
         measure(
                 "adding a holiday",
                 3,
