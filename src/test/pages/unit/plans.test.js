@@ -104,11 +104,12 @@ test('the editor keeps seats inside the plan', () => {
 
 const unplaced = (count) => Array.from({ length: count }, (_, at) => ({ id: at + 1, label: `A${at + 1}` }));
 
-test('copies continue the numbering, and only existing seats return to the tray', () => {
+test('copies empty the tray before they continue the numbering, and only existing seats return to the tray', () => {
   const draft = new PlanDraft([...row(400, 800), { id: 3, label: 'A3' }], []);
   draft.selectItems(draft.items);
   draft.copy();
-  assert.equal(labels(draft), 'A1 A2 A4 A5');
+  assert.equal(labels(draft), 'A1 A2 A3 A4');
+  assert.equal(draft.unplacedSeats.length, 0);
   assert.equal(draft.overlapFixes().size, 0);
   draft.selectItems(draft.items);
   draft.remove();

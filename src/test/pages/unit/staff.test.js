@@ -4,8 +4,7 @@ import { toCsv, toImportRequest } from '/staff/imports/csv.js';
 import * as figures from '/staff/reports/report-figures.js';
 import { checkDays } from '/staff/settings/rule-changes.js';
 import { changedFields, draft, editRule, editedRulesOf, layersOn, unsavedEdits } from '/staff/settings/rule-draft.js';
-import { formatTimeOfDay } from '/staff/weekdays.js';
-import { formatClock, toInstant } from '/times.js';
+import { formatClock, formatTimesOfDay, toInstant } from '/times.js';
 
 test('CSV cells are quoted, and none is a formula', () => {
   assert.equal(toCsv([['=1+1', "'-2", 'Ada']]), '"\'=1+1","\'\'-2","Ada"\n');
@@ -114,7 +113,7 @@ test('a period of rules needs both days, in order', () => {
 
 test('regular hours are written like the times in the calendar', () => {
   assert.equal(
-    formatTimeOfDay('08:00').replace(/\s/g, ' '),
+    formatTimesOfDay('08:00').replace(/\s/g, ' '),
     formatClock(toInstant('2026-12-21', '08:00')).replace(/\s/g, ' '),
   );
 });

@@ -52,7 +52,7 @@ test('rules use the singular for every number', () => {
     further_pause_days: '1',
   };
   const text = markupOf(ruleLists(rules, ''));
-  assert.match(text, /1 minute/);
+  assert.match(text, /1 min before/);
   assert.match(text, /1 day/);
   assert.doesNotMatch(text, /minutes|days|\{/);
 });

@@ -74,7 +74,7 @@ class FirefoxTest {
         firefox.press(".to-rooms");
         firefox.press(".when");
         firefox.press("[name=day] option:nth-child(4)");
-        firefox.await(".asks", "up to 6 h a day");
+        firefox.find("[name=day].chosen");
         assertThat(firefox.ask("return document.querySelector('[name=end]').lastElementChild.text"))
                 .isEqualTo("14:00");
         check("picker");

@@ -3,6 +3,7 @@ package dlsms.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
@@ -32,13 +33,15 @@ class StaffWarningsTest {
         browser.await("dialog .effects", "1 reservation is affected");
         reserve(2, 4, noon);
 
-        Librarian.confirmEffect(browser, "Save and cancel 1 reservation");
+        Librarian.confirmEffect(browser, "Close and cancel 1 reservation");
         browser.await("dialog .effects", "2 reservations are affected");
         assertThat(statusOf(first)).isEqualTo("CONFIRMED");
         assertThat(browser.texts("dialog .alert")).isEmpty();
         check("close-day");
+        browser.find("dialog [name=reason]").sendKeys(Keys.ENTER);
+        browser.find("dialog footer .main:focus");
 
-        Librarian.confirmEffect(browser, "Save and cancel 2 reservations");
+        Librarian.confirmEffect(browser, "Close and cancel 2 reservations");
         browser.awaitNo("dialog");
         assertThat(statusOf(first)).isEqualTo("CANCELLED");
     }

@@ -252,6 +252,21 @@ class StudentPageAccuracyTest {
     }
 
     @Test
+    void partlyUsedQuotaWarnsUntilTheEndFits() {
+        alice.staff("/v1/bookingRules:set", "{\"day_minutes_max\":120}");
+        reserveForAlice(tomorrow(), Duration.ofHours(1));
+        alice.signIn("/");
+        browser.press(".when");
+        browser.press(".chip.tomorrow");
+        browser.await(".limit", "more time than you have left");
+        alice.check("quota-partly-used");
+
+        browser.press("[name=end] option:first-child");
+
+        browser.awaitNo(".limit");
+    }
+
+    @Test
     void reportOfABrokenSeatAsksWhatIsBroken() {
         reserveForAlice(alice.node.testNode.clock.now(), Duration.ofHours(1));
         int seat = alice.reservations().getFirst().get("seat_id").getAsInt();

@@ -50,7 +50,7 @@ class StudentPagesTest {
         browser.await(".mine", "Starts in");
         alice.check("to-come");
         browser.press(".mine .options");
-        browser.pressText("Cancel");
+        browser.pressText("Cancel reservation");
         browser.await(".past", "cancelled");
         browser.awaitNo(".mine");
         assertThat(browser.complaints()).isEmpty();

@@ -65,7 +65,7 @@ public final class SeatActions {
         END,
         CANCEL,
         REPORT_EMPTY,
-        /** Reserves the seat for a period, or until an earlier end. */
+        /** Reserves the seat for a period. If that is refused, an earlier end may be reported. */
         RESERVE
     }
 
@@ -109,8 +109,14 @@ public final class SeatActions {
                 .map(end -> new LibraryCommand.Reserve(
                         user.id(), seat, new Slot(period.start(), end), false, PartyRequest.ALONE))
                 .toList();
-        DryRun attempt = DryRun.firstAccepted(gateway, state, Actor.of(user), now, commands);
-        return new Actions(Optional.empty(), List.of(statusOf(Action.RESERVE, attempt)));
+        DryRun whole = DryRun.firstAccepted(gateway, state, Actor.of(user), now, commands.subList(0, 1));
+        DryRun longest =
+                whole.refusal().isEmpty() ? whole : DryRun.firstAccepted(gateway, state, Actor.of(user), now, commands);
+        var status = new ActionStatus(
+                Action.RESERVE,
+                whole.refusal().map(Problem::of),
+                statusOf(Action.RESERVE, longest).until());
+        return new Actions(Optional.empty(), List.of(status));
     }
 
     private static ActionStatus statusOf(Action action, DryRun attempt) {

@@ -15,10 +15,10 @@ import { form, formValues } from './parts.js';
  * @typedef {object} Change
  * @property {string} title
  * @property {(displaces: boolean) => Drawn} content `displaces` is whether reservations would lose their seat or time
- * @property {() => string} action the button's label without the effect, or empty for no button
+ * @property {(displaces: boolean) => string} action the button's label without the effect, or empty for no button
  * @property {(values: Values) => Request[]} [previewRequests] omitted if the API has no preview. The effects are then
  *     taken from its refusal of the unconfirmed change.
- * @property {(values: Values, displaces: boolean) => Promise<void>} send
+ * @property {(values: Values, displaces: boolean, previews: Preview[]) => Promise<void>} send
  * @property {string} [said] the confirmation message
  * @property {Drawn} [extraButtons]
  */
@@ -54,16 +54,26 @@ class ChangeDialog {
 
   render() {
     const { change, previews } = this;
-    const action = change.action();
+    const displaces = affectedCount(previews) > 0;
+    const action = change.action(displaces);
     const schedule = () => this.schedulePreview();
     schedule();
-    return html`<div @input=${schedule} @change=${schedule}>${form(
+    const onKeyDown = (/** @type {KeyboardEvent} */ event) => this.keepEnterFromConfirming(event);
+    return html`<div class="change" @input=${schedule} @change=${schedule} @keydown=${onKeyDown}>${form(
       change.title,
-      html`${change.content(affectedCount(previews) > 0)}
-        <div class="effects-slot" role="status">${effectsText(previews) ? effectsView(previews) : nothing}</div>`,
+      change.content(displaces),
       action ? { text: actionWithEffect(action, previews), send: (values) => this.submit(values) } : undefined,
-      change.extraButtons,
+      html`<div class="effects-slot" role="status">${effectsText(previews) ? effectsView(previews) : nothing}</div>
+        ${change.extraButtons ?? nothing}`,
     )}</div>`;
+  }
+
+  /** If people are affected, Enter in a field only moves the focus to the button. @param {KeyboardEvent} event */
+  keepEnterFromConfirming(event) {
+    if (event.key === 'Enter' && event.target instanceof HTMLInputElement && effectsText(this.previews)) {
+      event.preventDefault();
+      /** @type {HTMLElement | null} */ (document.querySelector('dialog footer .main'))?.focus();
+    }
   }
 
   /** Updates the effects while staff edit the form. Errors are shown only when they submit it. */
@@ -116,7 +126,7 @@ class ChangeDialog {
       return;
     }
     try {
-      await this.change.send(values, affectedCount(this.previews) > 0);
+      await this.change.send(values, affectedCount(this.previews) > 0, this.previews);
     } catch (error) {
       if (this.change.previewRequests || !(error instanceof Problem && error.reason === 'SEAT_HAS_RESERVATIONS')) {
         throw error;

@@ -287,11 +287,11 @@ async function move(oldReservation, seat, times, code) {
  */
 export const reportProblem = (oldReservation, kind, description = '') =>
   actWithProof(async (code) => {
-    const currentReservation = await post(`/v1/reservations/${oldReservation.id}:reportProblem`, {
-      kind,
-      description,
-      code,
-    });
+    const path = `/v1/reservations/${oldReservation.id}:reportProblem`;
+    // During an upgrade, the description can't be stored yet, but the user still needs another seat.
+    const currentReservation = await post(path, { kind, description: description || undefined, code }).catch((error) =>
+      description && error.needsUpgrade ? post(path, { kind, code }) : Promise.reject(error),
+    );
     page.openCard = '';
     rememberSeat(currentReservation.seat_id);
     if (currentReservation.id === oldReservation.id) {

@@ -191,7 +191,7 @@ class StudentChangesTest {
         undo();
         browser.await(".mine h2", "Seat A21");
         browser.press(".mine .options");
-        browser.pressText("Cancel");
+        browser.pressText("Cancel reservation");
         browser.await(".undo", "A21 released");
         undo();
         browser.await(".mine h2", "Seat A21");
@@ -318,7 +318,7 @@ class StudentChangesTest {
         browser.await(".mine h2", "Seat A2");
 
         browser.press(".mine .options");
-        browser.pressText("Cancel");
+        browser.pressText("Cancel reservation");
         browser.awaitNo(".mine");
         Instant now = alice.node.testNode.clock.now();
         Instant free = Instant.ofEpochSecond((now.getEpochSecond() / 900 + 4) * 900);

@@ -372,9 +372,10 @@ export class PlanDraft {
     this.changeSelection((each) => ({ [axis]: order[0][axis] + step * keys.indexOf(each.key) }));
   }
 
-  /** Copies the selected items. The labels of new seats continue the numbering. */
+  /** Copies the selected items. Unplaced seats are used first; the labels of new seats continue the numbering. */
   copy() {
     let last = this.lastLabel;
+    const { unplacedSeats } = this;
     const selectionWidth =
       Math.max(...this.selection.map((each) => each.x + each.width))
       - Math.min(...this.selection.map((each) => each.x));
@@ -382,12 +383,14 @@ export class PlanDraft {
     const isRoomBelow = bottom + this.cell + selectionWidth < this.extent.height;
     const height = bottom - Math.min(...this.selection.map((each) => each.y)) + this.cell;
     const copies = this.selection.map((each) => {
-      last = each.kind === 'SEAT' ? labelAfter(last, 1) : last;
+      const seat = each.kind === 'SEAT' ? unplacedSeats.shift() : undefined;
+      last = each.kind === 'SEAT' && !seat ? labelAfter(last, 1) : last;
       return this.clampToPlan({
         ...each,
         key: this.newKey(),
         id: undefined,
         text: each.kind === 'SEAT' ? last : each.text,
+        ...(seat && this.seatItem(seat, 0, 0)),
         x: isRoomBelow ? each.x : each.x + selectionWidth + this.cell,
         y: isRoomBelow ? each.y + height : each.y,
       });

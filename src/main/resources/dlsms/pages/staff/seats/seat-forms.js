@@ -5,6 +5,7 @@ import { ask } from '../../api.js';
 import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, parseTime, isoTime } from '../../times.js';
 import { sayCount, say } from '../../words.js';
 import { showChangeDialog } from '../change-dialog.js';
+import { affectedCount } from '../change-preview.js';
 import {
   areaName,
   attempt,
@@ -185,7 +186,7 @@ export function editSeats(seatList, onDone) {
     ${moveChoice(displaces)}`,
     action: () => say('staff.save'),
     previewRequests: (values) => previewRequests(seatList, areaChange(values), values),
-    send: async (values, displaces) => {
+    send: async (values, _, previews) => {
       /**
        * Holds only the changed fields, because the other fields may differ between the selected seats.
        * @type {Record<string, unknown>}
@@ -203,7 +204,7 @@ export function editSeats(seatList, onDone) {
         values.people !== people && { people: Number(values.people) },
         areaChange(values),
       );
-      await updateSeats(seatList, body, values, displaces);
+      await updateSeats(seatList, body, values, previews);
       desk.statusMessage = say('staff.said-seats-changed');
       await refreshAreas();
       onDone();
@@ -228,9 +229,15 @@ function previewRequests(seatList, change, values) {
   return change ? seatList.map(({ id }) => ({ path: `/v1/seats/${id}:preview`, body })) : [];
 }
 
-/** @param {Seat[]} seatList @param {object} change @param {Record<string, string>} values @param {boolean} displaces */
-async function updateSeats(seatList, change, values, displaces) {
-  for (const seat of seatList) {
+/**
+ * Changes the seats without affected reservations first, so that nobody is moved to one of them.
+ * @param {Seat[]} seatList @param {object} change @param {Record<string, string>} values
+ * @param {import('../change-preview.js').Preview[]} previews one for each seat, or none
+ */
+async function updateSeats(seatList, change, values, previews) {
+  const displaces = affectedCount(previews) > 0;
+  const counts = new Map(seatList.map((seat, at) => [seat, affectedCount(previews.slice(at, at + 1))]));
+  for (const [seat] of [...counts].sort(([, one], [, other]) => one - other)) {
     await updateSeat(seat, { ...change, reason: values.reason, [`${values.reservations}_reservations`]: displaces });
   }
 }
@@ -300,8 +307,8 @@ export function closeSeats(seatList, onDone) {
     action: () => say(replacedClosures().length ? 'staff.replace-closure' : 'staff.close-seats'),
     said: say('staff.said-closed'),
     previewRequests: (values) => previewRequests(seatList, closureRequest(), values),
-    send: async (values, displaces) => {
-      await updateSeats(seatList, closureRequest(values.reason), values, displaces);
+    send: async (values, _, previews) => {
+      await updateSeats(seatList, closureRequest(values.reason), values, previews);
       onDone?.();
       dismissDialog();
     },
@@ -401,8 +408,8 @@ export const retireSeats = (seatList, onDone) =>
     action: () => say('staff.retire'),
     said: say('staff.said-retired'),
     previewRequests: (values) => previewRequests(seatList, { retired: true }, values),
-    send: async (values, displaces) => {
-      await updateSeats(seatList, { retired: true }, values, displaces);
+    send: async (values, _, previews) => {
+      await updateSeats(seatList, { retired: true }, values, previews);
       await refreshAreas();
       onDone();
       dismissDialog();

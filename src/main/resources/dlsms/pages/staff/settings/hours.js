@@ -256,9 +256,9 @@ function editDay(each, isSpecial) {
       ${addButton(title, () => spans.push({ opens: '', closes: '' }))}</div>`
         : nothing
     }
-    ${field(say('staff.last-day'), 'last', first, { type: 'date', isNeeded: true })}
+    ${field(say('staff.last-day'), 'last', first, { type: 'date', isNeeded: true, least: first })}
     ${kind === 'usual' ? nothing : field(say('staff.why'), 'reason', each.reason, { hint: say('staff.why-hint') })}`,
-    action: () => say('staff.save'),
+    action: (displaces) => say(displaces && kind === 'closed' ? 'effect.close' : 'staff.save'),
     said: say('staff.said-hours'),
     previewRequests: (values) => [{ path: '/v1/openingHours:previewSpecialDays', body: request(values) }],
     send: async (values, displaces) => {

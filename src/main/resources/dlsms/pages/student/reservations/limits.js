@@ -3,6 +3,7 @@
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { parseTime } from '../../times.js';
+import { say } from '../../words.js';
 import { page } from '../page.js';
 import { createReader } from '../reads.js';
 import { refusalMessage } from './card.js';
@@ -17,10 +18,10 @@ let path = '';
 const readActions = createReader(() => ask(path));
 
 /**
- * Renders the refusal if a limit allows no reservation from the requested start, and otherwise returns undefined.
+ * Returns `refusal` if a limit allows no reservation from the requested start, or `warning` if only a shorter one.
  * @param {import('../../room.js').Shown | undefined} proposal @param {import('../../standing.js').Wish} wish
  */
-export function usedUpLimit(proposal, wish) {
+export function reachedLimit(proposal, wish) {
   const rules = rulesAtRequestedStart();
   if (!proposal || !canReserve(proposal, wish) || !Object.keys(rules).some((name) => limitRules.test(name))) {
     return undefined;
@@ -31,12 +32,17 @@ export function usedUpLimit(proposal, wish) {
     subject: [page.branch, page.area, page.start, page.mine.map((each) => each.end_time)].join(),
     version: [page.chosen, page.minutes, page.refreshes].join(),
   }).value?.actions[0];
-  // The server tries shorter periods for one person, which proves nothing about a room that needs several.
-  const reasons = asksForPeople(proposal.seat, rules) ? /_(ENOUGH|MANY_OPEN)$/ : /_(ENOUGH|MANY_OPEN|TOO_LONG)$/;
-  if (action?.kind !== 'RESERVE' || !reasons.test(action.reason)) {
+  if (action?.kind !== 'RESERVE' || !/_(ENOUGH|MANY_OPEN|TOO_LONG)$/.test(action.reason)) {
     return undefined;
   }
+  const isTooLong = action.reason.endsWith('TOO_LONG');
+  // The server tries shorter periods for one person, which proves nothing about a room that needs several.
+  if (isTooLong && (action.end_time || asksForPeople(proposal.seat, rules))) {
+    return { warning: html`<p class="offline limit" role="status">${say('limit.too-long')}</p>` };
+  }
   const later = action.reason !== 'TOO_MANY_OPEN' && laterStartAction(parseTime(action.details.possible_from_time));
-  return html`${refusalMessage(action)}
-    ${later ? html`<button class="wide" @click=${later.act}>${later.text}</button>` : nothing}`;
+  return {
+    refusal: html`${isTooLong ? say('limit.no-time-left') : refusalMessage(action)}
+      ${later ? html`<button class="wide" @click=${later.act}>${later.text}</button>` : nothing}`,
+  };
 }

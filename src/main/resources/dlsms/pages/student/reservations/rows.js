@@ -21,7 +21,12 @@ export function inSheetIfOpen(name, card) {
   const onFocusOut = (/** @type {FocusEvent} */ { relatedTarget }) =>
     closeIf(/** @type {Element | null} */ (relatedTarget)?.matches('main :not(.lifted *, [aria-expanded=true])'));
   return html`<div class=${isOpen ? 'lifted' : ''} @focusout=${onFocusOut}
-    @click=${(/** @type {Event} */ event) => closeIf(event.target === event.currentTarget)}>${card}</div>`;
+    @click=${(/** @type {Event} */ event) => closeIf(event.target === event.currentTarget)}>${card}
+    ${
+      isOpen
+        ? html`<button class="dismiss" aria-label=${say('seats.close')} @click=${() => toggleCard(name)}>✕</button>`
+        : nothing
+    }</div>`;
 }
 
 /**

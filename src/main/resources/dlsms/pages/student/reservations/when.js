@@ -1,7 +1,7 @@
 /** The time picker, a sheet with buttons for the day and drop-down lists for the times. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, formatMinutes, isoTime } from '../../times.js';
+import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, isoTime } from '../../times.js';
 import { say } from '../../words.js';
 import { page, show, selectValue } from '../page.js';
 import { weeksPicker } from './several.js';
@@ -14,7 +14,6 @@ import {
   durationLabel,
   possibleDurations,
   possibleStarts,
-  rulesAtRequestedStart,
   setStart,
 } from './wish.js';
 
@@ -46,7 +45,6 @@ export function timeSheet(wish, close, chosenSeat) {
   const seatState = chosenSeat && canReserve(chosenSeat, wish) ? chosenSeat.now : undefined;
   const until = seatState ? endForSeat(wish, seatState) : wish.until;
   const days = possibleStarts();
-  const quota = rulesAtRequestedStart().day_minutes_max;
   const today = isoDate(libraryNow());
   const dayButton = (/** @type {'today' | 'tomorrow'} */ name, /** @type {string} */ day) => html`
     <button class=${`chip ${name}`} aria-pressed=${
@@ -63,7 +61,6 @@ export function timeSheet(wish, close, chosenSeat) {
         ${dayButton('today', today)}${dayButton('tomorrow', daysAfter(today, 1))}${laterDays(isoDate(wish.from), days)}
       </div>
       ${timeSelects({ ...wish, until }, days)}
-      ${quota ? html`<p class="small">${say('rule.day-minutes', { span: formatMinutes(quota) })}</p>` : nothing}
     </div>`;
 }
 

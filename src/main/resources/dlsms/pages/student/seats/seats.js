@@ -25,7 +25,7 @@ import { seatList } from './list.js';
 import { PanZoom } from './moves.js';
 import { areaOf, drawEntryOn, openingDay, page, show } from '../page.js';
 import { requestedRoomSize } from './rooms.js';
-import { usedUpLimit } from '../reservations/limits.js';
+import { reachedLimit } from '../reservations/limits.js';
 import { asksForPeople } from '../reservations/party.js';
 import { requestedSeatCount, requestedWeeks } from '../reservations/several.js';
 import { anySeatSheet, barredSheet, seatSheet, walkInOnlySheet, offlineSheet } from '../reservations/sheet.js';
@@ -216,10 +216,9 @@ function seatsPage(wish, seats, isStale) {
   const candidates = isWalkIn ? [] : anySeatCandidates(wish, seats, proposal ?? []);
   const group = candidates.length ? [] : (proposal ?? []);
   seatToReveal = (proposal?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
-  const restriction = page.changing
-    ? undefined
-    : (reasonCannotReserve(rulesAtRequestedStart())
-      ?? (isWalkIn || isStale ? undefined : usedUpLimit(proposal?.[0], wish)));
+  const limit = isWalkIn || isStale || page.changing ? undefined : reachedLimit(proposal?.[0], wish);
+  const warning = page.notice || hasOverlappingReservation(wish) ? undefined : limit?.warning;
+  const restriction = page.changing ? undefined : (reasonCannotReserve(rulesAtRequestedStart()) ?? limit?.refusal);
   const shownRestriction = hasSeatOfferOrDrawEntry(wish) || page.chosen ? undefined : restriction;
   const alternatives =
     isStale || shownRestriction || group.length
@@ -264,7 +263,7 @@ function seatsPage(wish, seats, isStale) {
           <button aria-label=${say('seats.closer')} @click=${() => panZoom?.zoomIn()}>+</button>
         </div>
       </div>
-      ${dock(wish, seats, html`${alternatives}${lastSheet}`)}
+      ${dock(wish, seats, html`${alternatives}${warning}${lastSheet}`)}
     </main>`;
 }
 
