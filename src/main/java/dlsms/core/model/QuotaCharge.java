@@ -21,6 +21,10 @@ public record QuotaCharge(
     /** The maximum number of charges per user. Beyond it the oldest is dropped. */
     public static final int PER_USER_MAX = 500;
 
+    public QuotaCharge withoutInterruption() {
+        return new QuotaCharge(stay, seat, slot, asGuest, false, countsUntil);
+    }
+
     void hashInto(StableHash hash) {
         hash.add("charge")
                 .add(stay.value())

@@ -80,6 +80,7 @@ final class RequestCheck {
                     calendar.toLocal(asked.criteria().slot().start()).toLocalTime());
             if (change.before()
                     .filter(old -> !dayOf(old).equals(dayOf(entry))
+                            && !old.criteria().slot().equals(asked.criteria().slot())
                             && !old.criteria().slot().overlaps(entry.criteria().slot()))
                     .isPresent()) {
                 report("a draw entry deletes the one for another day", entry.user(), entry.day());

@@ -399,7 +399,9 @@ public enum Behaviour {
     /** One command of the daily draw decides fewer entries, so that other requests wait less. */
     SMALLER_DRAW_BATCHES(Level.FIVE),
     /** The report of a problem with a seat can say what is wrong. */
-    REPORT_DESCRIPTIONS(Level.FIVE);
+    REPORT_DESCRIPTIONS(Level.FIVE),
+    /** A reported room that is given up and taken back counts towards its guests' quotas again. */
+    UNDO_RECOUNTS_GUESTS(Level.FIVE);
 
     private final Level level;
 

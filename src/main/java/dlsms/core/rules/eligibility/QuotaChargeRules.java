@@ -125,6 +125,7 @@ public final class QuotaChargeRules {
                     charges -> charges.stream()
                             .filter(each -> each.asGuest() || !each.stay().equals(after.stayId()))
                             .toList());
+            recountGuests(before, after);
         } else if (before.status().isOpen() && after.status() == Reservation.Status.COMPLETED) {
             after.party()
                     .confirmedGuests()
@@ -140,6 +141,21 @@ public final class QuotaChargeRules {
                             before.slot().start(),
                             context.notAfterNow(before.slot().end())),
                     BookingRule.NO_SHOWS_USE_QUOTA);
+        }
+    }
+
+    /** If an undo has cleared a stay's interruption, clears it in the guests' charges too. */
+    private void recountGuests(Reservation before, Reservation after) {
+        if (context.has(Behaviour.UNDO_RECOUNTS_GUESTS)
+                && before.details().interrupted()
+                && !after.details().interrupted()) {
+            for (UserId guest : after.party().confirmedGuests()) {
+                updateCharges(
+                        guest,
+                        charges -> charges.stream()
+                                .map(each -> each.stay().equals(after.stayId()) ? each.withoutInterruption() : each)
+                                .toList());
+            }
         }
     }
 

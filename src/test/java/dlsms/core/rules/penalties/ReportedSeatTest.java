@@ -35,6 +35,24 @@ class ReportedSeatTest {
 
     @ParameterizedTest
     @CsvSource({"FOUR, false", "FIVE, true"})
+    void undoneCheckOutFromAReportedRoomCountsForItsGuests(Level level, boolean counts) {
+        var campus = new Campus(level);
+        campus.sets("{day_reservations_max: 1, limits_for_guests: true}");
+        accepted(campus.cem.reserves(Campus.OTHER_ROOM, campus.from("08:00", "10:00")));
+        Reservation room = accepted(campus.ann.reserves(Campus.ROOM, campus.from("08:00", "10:00"), campus.ben));
+        campus.ben.confirms(room);
+        campus.ann.reports(room);
+        campus.waitsUntil("08:05");
+        accepted(campus.ann.checksOut(room));
+
+        accepted(campus.ann.undoes(room));
+
+        assertThat(campus.ben.reserves(Campus.DESK, campus.from("14:00", "15:00")) instanceof Outcome.Rejected)
+                .isEqualTo(counts);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FOUR, false", "FIVE, true"})
     void cancellationDeadlineIsWaived(Level level, boolean isAccepted) {
         var campus = new Campus(level);
         campus.sets("{cancel_before_minutes: 60}");
