@@ -52,6 +52,11 @@ public final class Interruptions {
                 && after.details().stay().resumableUntil().isEmpty();
     }
 
+    /** Returns whether a change has removed the mark. */
+    public static boolean isCleared(Reservation before, Reservation after) {
+        return before.details().interrupted() && !after.details().interrupted();
+    }
+
     /** Marks a reservation that was won in a draw too shortly before its start. */
     public static Reservation afterDrawAtShortNotice(Reservation won) {
         return withMark(won, true);

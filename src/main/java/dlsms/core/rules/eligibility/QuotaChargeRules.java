@@ -15,6 +15,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.BookingAttempt;
 import dlsms.core.rules.context.BookingPath;
 import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.context.Interruptions;
 import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.UsageLimits;
@@ -146,9 +147,7 @@ public final class QuotaChargeRules {
 
     /** If an undo has cleared a stay's interruption, clears it in the guests' charges too. */
     private void recountGuests(Reservation before, Reservation after) {
-        if (context.has(Behaviour.UNDO_RECOUNTS_GUESTS)
-                && before.details().interrupted()
-                && !after.details().interrupted()) {
+        if (context.has(Behaviour.UNDO_RECOUNTS_GUESTS) && Interruptions.isCleared(before, after)) {
             for (UserId guest : after.party().confirmedGuests()) {
                 updateCharges(
                         guest,
