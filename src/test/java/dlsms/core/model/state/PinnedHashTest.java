@@ -34,7 +34,7 @@ class PinnedHashTest {
             "2aa4e746ecd54530",
             "f13f37c2a8bdab8e",
             "512b36992b1cf28e",
-            "f2301d40b3c33fcd");
+            "36c78fc2b00d4f67");
 
     @ParameterizedTest
     @EnumSource

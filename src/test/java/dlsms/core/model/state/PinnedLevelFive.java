@@ -9,6 +9,10 @@ import dlsms.core.model.Offer;
 import dlsms.core.model.PeriodUsage;
 import dlsms.core.model.QuotaPeriod;
 import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.SeatReport;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
@@ -31,7 +35,13 @@ final class PinnedLevelFive {
         return List.of(
                 dana(),
                 offered(20, WaitlistEntry.Kind.KEEPS_POSITION, Offer.Kind.STANDING),
-                offered(21, WaitlistEntry.Kind.DISPLACED, Offer.Kind.PASSED_ON));
+                offered(21, WaitlistEntry.Kind.DISPLACED, Offer.Kind.PASSED_ON),
+                reportedSeat());
+    }
+
+    private static Seat reportedSeat() {
+        return new Seat(new SeatId(20), "Main", "Silent", false, false, false, "S20", SeatDetails.DEFAULT)
+                .with(Optional.of(new SeatReport(SeatProblem.Kind.BROKEN, slot(1), "Loose socket")));
     }
 
     private static User dana() {
