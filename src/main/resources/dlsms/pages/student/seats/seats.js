@@ -15,6 +15,7 @@ import { formatClock, formatDay } from '../../times.js';
 import { loading } from '../../view-state.js';
 import { sayCount, say } from '../../words.js';
 import { reasonCannotReserve } from '../account/barred.js';
+import { areaQuotas } from '../account/rules.js';
 import { drawPage, isDrawClosed } from '../daily-draw/enter.js';
 import { awaitResults } from '../daily-draw/entries.js';
 import { offlineNotice } from '../reservations/card.js';
@@ -216,7 +217,9 @@ function seatsPage(wish, seats, isStale) {
   const candidates = isWalkIn ? [] : anySeatCandidates(wish, seats, proposal ?? []);
   const group = candidates.length ? [] : (proposal ?? []);
   seatToReveal = (proposal?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
-  const limit = isWalkIn || isStale || page.changing ? undefined : reachedLimit(proposal?.[0], wish);
+  // "Any free seat" can be in another area, where this area's quota doesn't apply.
+  const mayAvoidQuota = candidates.length > 0 && areaQuotas(rulesAtRequestedStart()).length > 0;
+  const limit = isWalkIn || isStale || page.changing || mayAvoidQuota ? undefined : reachedLimit(proposal?.[0], wish);
   const warning = page.notice || hasOverlappingReservation(wish) ? undefined : limit?.warning;
   const restriction = page.changing ? undefined : (reasonCannotReserve(rulesAtRequestedStart()) ?? limit?.refusal);
   const shownRestriction = hasSeatOfferOrDrawEntry(wish) || page.chosen ? undefined : restriction;
