@@ -216,7 +216,7 @@ class DoubleTapTest {
     /** A button that is meant to be pressed repeatedly must accept both taps. */
     @Test
     void repeatableButtonAcceptsBothTaps() {
-        open("S2021001", "/#mine", true, ".options");
+        open("S2021001", "/#mine", true, ".to-mine");
         browser.ask("window.presses = 0; const one = document.createElement('button'); one.id = 'plus';"
                 + "one.textContent = '+'; one.onclick = () => { presses += 1; };"
                 + "document.querySelector('main').prepend(one)");
