@@ -48,11 +48,13 @@ public abstract class MessageProducerFixture {
 
     public TestNode node;
     MessageProducer courier;
+    private Instant firstHour;
     public final RecordingSender mail = new RecordingSender();
 
     @BeforeEach
     void open() {
         node = TestNode.withSampleData(folder);
+        firstHour = node.gateway.now().truncatedTo(ChronoUnit.HOURS);
         for (UserId user : List.of(ANN, BEN)) {
             var change = UserChange.NONE
                     .with(ProfileField.EMAIL, Optional.of("user" + user + "@uni.example"))
@@ -99,8 +101,9 @@ public abstract class MessageProducerFixture {
         return new Actor(user, Role.STUDENT, "");
     }
 
+    /** Counts from the hour in which the test began, so that the result is the same after the clock has moved. */
     public Instant inHours(int hours) {
-        return node.gateway.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(hours));
+        return firstHour.plus(Duration.ofHours(hours));
     }
 
     public void awaitLetters(PersonalNotice.Kind... kinds) {
