@@ -3,8 +3,8 @@
  * sentences.
  */
 
-import { formatClock, isoDate, libraryNow, formatShortDay, parseTime } from './times.js';
-import { locale, say, texts } from './words.js';
+import { formatClock, formatMinutes, isoDate, libraryNow, formatShortDay, parseTime } from './times.js';
+import { locale, say, sayCount, texts } from './words.js';
 
 /** @typedef {import('./words.js').Text} Text */
 
@@ -103,8 +103,10 @@ function formatDetail(name, value, start) {
     const fieldKey = `field-${value}`;
     return fieldKey in texts ? say(/** @type {Text} */ (fieldKey)) : value;
   }
-  const unit = ['minute', 'hour', 'day'].find((each) => name.includes(`${each}s`));
-  return unit ? formatDuration(Number(value), unit) : value;
+  if (/minutes|hours/.test(name)) {
+    return formatMinutes(Number(value) * (name.includes('minutes') ? 1 : minutesPerHour));
+  }
+  return name.includes('days') ? sayCount('span.days', Number(value)) : value;
 }
 
 /**
@@ -116,20 +118,6 @@ const formatTimeNear = (moment, referenceTime) =>
   isoDate(moment) === isoDate(referenceTime)
     ? formatClock(moment)
     : say('refusal-moment', { day: formatShortDay(moment), clock: formatClock(moment) });
-
-/**
- * Formats a duration, such as “4 hours”.
- * @param {number} count
- * @param {string} unit
- */
-function formatDuration(count, unit) {
-  const isWholeHours = unit === 'minute' && count > minutesPerHour && count % minutesPerHour === 0;
-  return new Intl.NumberFormat(locale, {
-    style: 'unit',
-    unit: isWholeHours ? 'hour' : unit,
-    unitDisplay: 'long',
-  }).format(isWholeHours ? count / minutesPerHour : count);
-}
 
 /**
  * Formats a waiting time, such as “in 30 seconds”.

@@ -211,7 +211,7 @@ class StudentPageAccuracyTest {
 
         browser.press(".any .main");
 
-        browser.await(".dock .notice", "You can reserve up to 3 hours a day");
+        browser.await(".dock .notice", "You can reserve up to 3 h a day");
         browser.await(".dock .notice button", " instead");
         alice.check("refusal-beside-button");
         browser.press(".notice button");
