@@ -5,7 +5,7 @@
  */
 
 /** The minimum time that a user needs to notice a new button and decide to press it. */
-const reactionMillis = 400;
+export const reactionMillis = 400;
 
 /** The time window in which a change at the tapped position is attributed to the tap. */
 const attributionMillis = 5_000;

@@ -2,6 +2,7 @@ package dlsms.feature.loans;
 
 import dlsms.core.model.command.AllocationCommand;
 import dlsms.feature.account.Accounts;
+import dlsms.feature.settings.ChangePreviewProtos;
 import dlsms.service.Result;
 import dlsms.service.grpc.CallContext;
 import dlsms.service.grpc.Convert;
@@ -14,6 +15,7 @@ import dlsms.wire.v1.AllocationServiceGrpc;
 import dlsms.wire.v1.Application;
 import dlsms.wire.v1.ApplyRequest;
 import dlsms.wire.v1.CancelAllocationRequest;
+import dlsms.wire.v1.ChangePreview;
 import dlsms.wire.v1.CreateAllocationRequest;
 import dlsms.wire.v1.Draw;
 import dlsms.wire.v1.EnterNumberRequest;
@@ -54,6 +56,15 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
                 incoming -> AllocationTermsProtos.read(request.getTerms(), request.getPlaceIdsList())
                         .then(terms ->
                                 allocations.announce(incoming.call(""), terms, request.getCancelReservations())));
+    }
+
+    @Override
+    public void previewAllocation(CreateAllocationRequest request, StreamObserver<ChangePreview> to) {
+        Replies.send(
+                to,
+                incoming -> AllocationTermsProtos.read(request.getTerms(), request.getPlaceIdsList())
+                        .then(terms -> allocations.preview(incoming.read(), terms)),
+                ChangePreviewProtos::toProto);
     }
 
     private static void send(

@@ -12,6 +12,7 @@ import dlsms.core.model.command.AllocationCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.TypedText;
 import dlsms.core.model.value.UserId;
+import dlsms.feature.settings.ChangePreview;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -62,11 +63,24 @@ public final class Allocations {
 
     public CompletableFuture<Result<AllocationView>> announce(
             Call call, AllocationTerms terms, boolean cancelReservations) {
+        return resolve(call, terms)
+                .thenCompose(result -> result.then(resolved ->
+                        changeAllocation(call, new AllocationCommand.Announce(resolved, cancelReservations))));
+    }
+
+    /** Previews the effect of {@link #announce} on reservations. */
+    CompletableFuture<Result<ChangePreview>> preview(Call call, AllocationTerms terms) {
+        return resolve(call, terms)
+                .thenCompose(result -> result.then(
+                        resolved -> ChangePreview.of(gateway, call, new AllocationCommand.Announce(resolved, true))));
+    }
+
+    /** Validates the terms, and returns them with the stored spelling of their branch. */
+    private CompletableFuture<Result<AllocationTerms>> resolve(Call call, AllocationTerms terms) {
         return LoanInputs.validate(terms)
                 .then(valid -> gateway.read(call, state -> state.places().findBranch(terms.branch())))
-                .thenCompose(read -> read.flatMap(branch -> Result.of(branch, Refusal.BRANCH_UNKNOWN))
-                        .then(branch -> changeAllocation(
-                                call, new AllocationCommand.Announce(terms.withBranch(branch), cancelReservations))));
+                .thenApply(read -> read.flatMap(branch -> Result.of(branch, Refusal.BRANCH_UNKNOWN))
+                        .map(terms::withBranch));
     }
 
     public CompletableFuture<Result<AllocationView>> setPlaceExcluded(

@@ -5,6 +5,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.value.SeatId;
 import dlsms.feature.account.Accounts;
+import dlsms.feature.settings.ChangePreviewProtos;
 import dlsms.service.Call;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
@@ -13,6 +14,7 @@ import dlsms.service.grpc.Page;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.AddLoanPlacesRequest;
 import dlsms.wire.v1.AddLoanPlacesResponse;
+import dlsms.wire.v1.ChangePreview;
 import dlsms.wire.v1.CreateLoanRequest;
 import dlsms.wire.v1.DeleteLoanPlaceRequest;
 import dlsms.wire.v1.EndLoanRequest;
@@ -106,6 +108,17 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
                         .thenCompose(result -> result.then(
                                 command -> loans.lend(incoming.call("").withReason(request.getReason()), command))),
                 LoanProtos::of);
+    }
+
+    @Override
+    public void previewLoan(CreateLoanRequest request, StreamObserver<ChangePreview> to) {
+        CreateLoanRequest confirmed =
+                request.toBuilder().setCancelReservations(true).build();
+        Replies.send(
+                to,
+                incoming -> command(incoming.read(), confirmed)
+                        .thenCompose(result -> result.then(command -> loans.preview(incoming.read(), command))),
+                ChangePreviewProtos::toProto);
     }
 
     private CompletableFuture<Result<LoanCommand.Lend>> command(Call call, CreateLoanRequest request) {

@@ -14,6 +14,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
 import dlsms.core.model.value.UserId;
+import dlsms.feature.settings.ChangePreview;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -159,6 +160,12 @@ public final class Loans {
                                 "reason",
                                 "reason must be empty with cancel_reservations, because others would read it"))
                 .then(valid -> write(call, command));
+    }
+
+    /** Previews the effect of {@link #lend} on reservations. */
+    CompletableFuture<Result<ChangePreview>> preview(Call call, LoanCommand.Lend command) {
+        return Inputs.check(LoanPeriods.check(command.days(), command.extensionDays()))
+                .then(valid -> ChangePreview.of(gateway, call, command));
     }
 
     public CompletableFuture<Result<LoanView>> issueKey(Call call, int loan, String key, boolean isCode) {

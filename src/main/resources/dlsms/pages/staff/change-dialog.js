@@ -1,7 +1,8 @@
 /** The dialog for every change that can displace people. It shows the effects first, and its button names them. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { ask, Problem } from '../api.js';
+import { ask } from '../api.js';
+import { reactionMillis } from '../taps.js';
 import { actionWithEffect, affectedCount, effectsText, effectsView } from './change-preview.js';
 import { desk, loadOptional, showDialog } from './desk.js';
 import { form, formValues } from './parts.js';
@@ -16,17 +17,13 @@ import { form, formValues } from './parts.js';
  * @property {string} title
  * @property {(displaces: boolean) => Drawn} content `displaces` is whether reservations would lose their seat or time
  * @property {(displaces: boolean) => string} action the button's label without the effect, or empty for no button
- * @property {(values: Values) => Request[]} [previewRequests] omitted if the API has no preview. The effects are then
- *     taken from its refusal of the unconfirmed change.
+ * @property {(values: Values) => Request[]} previewRequests
  * @property {(values: Values, displaces: boolean, previews: Preview[]) => Promise<void>} send
  * @property {string} [said] the confirmation message
  * @property {Drawn} [extraButtons]
  */
 
 const debounceMillis = 250;
-
-/** Effects that appear less than this before a click can't have been read. */
-const reactionMillis = 400;
 
 /** @param {Change} change */
 export function showChangeDialog(change) {
@@ -89,18 +86,15 @@ class ChangeDialog {
 
   /** The reason is left out, because it changes no effect. @param {Values} values */
   keyOf(values) {
-    return JSON.stringify(this.change.previewRequests?.({ ...values, reason: '' }) ?? { ...values, reason: undefined });
+    return JSON.stringify(this.change.previewRequests({ ...values, reason: '' }));
   }
 
   /** @param {Values} values */
   async loadPreview(values) {
     const key = this.keyOf(values);
-    if (!this.change.previewRequests && key === this.inputKey) {
-      return;
-    }
     this.inputKey = key;
     const previews = [];
-    for (const { path, body } of this.change.previewRequests?.(values) ?? []) {
+    for (const { path, body } of this.change.previewRequests(values)) {
       previews.push(await ask(path, { verb: 'POST', body }));
       if (key !== this.inputKey || !this.isOpen) {
         return;
@@ -125,14 +119,7 @@ class ChangeDialog {
     if (!this.isOpen || hasUnseenEffects || this.keyOf(values) !== this.inputKey) {
       return;
     }
-    try {
-      await this.change.send(values, affectedCount(this.previews) > 0, this.previews);
-    } catch (error) {
-      if (this.change.previewRequests || !(error instanceof Problem && error.reason === 'SEAT_HAS_RESERVATIONS')) {
-        throw error;
-      }
-      this.setPreviews([{ lost_count: Number(error.details.reservations) }]);
-    }
+    await this.change.send(values, affectedCount(this.previews) > 0, this.previews);
     if (!this.isOpen) {
       desk.statusMessage ||= this.change.said ?? '';
     }

@@ -56,8 +56,6 @@ export const desk = {
   statusMessage: '',
   /** Whether a dialog has just been closed. */
   isDialogJustClosed: false,
-  /** The API reason code of the last refusal. */
-  refusal: '',
   /** @type {(() => Drawn) | undefined} */
   dialog: undefined,
   /** @type {Page | undefined} */
@@ -182,7 +180,6 @@ export async function attempt(work, confirmation = '') {
     pressed: pressedButton,
   };
   desk.problem = '';
-  desk.refusal = '';
   if (desk.statusMessage) {
     // Clear the previous action's confirmation, so that it isn't mistaken for the result of this action.
     desk.statusMessage = '';
@@ -228,7 +225,6 @@ export function showRefusal(error) {
     clearSession();
   }
   desk.problem = error.message;
-  desk.refusal = error.reason;
 }
 
 // Dialogs ------------------------------------------------------------------------------------------------------------
@@ -236,7 +232,6 @@ export function showRefusal(error) {
 /** @param {() => Drawn} view is called on every render */
 export function showDialog(view) {
   desk.problem = '';
-  desk.refusal = '';
   desk.statusMessage = '';
   desk.dialog = view;
   show();

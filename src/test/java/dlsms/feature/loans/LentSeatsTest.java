@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +67,33 @@ class LentSeatsTest {
             reportsCountLoans(node);
             term.later(Duration.ofDays(8));
             assertThat(seat(SEAT).toString()).contains("FREE", "\"taken\":[]", "\"lent\":false,\"lent_periods\":[{");
+        }
+    }
+
+    @Test
+    void previewsListTheDisplacedReservationsAndChangeNothing(@TempDir Path folder) throws Exception {
+        try (var node = WebNode.withSampleData(folder)) {
+            term = new AllocationFixture(node);
+            LocalDate day = LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC)
+                    .plusDays(40);
+            term.staff(AllocationFixture.AT_BRANCH + "/loanPlaces", "{'kind':'SEAT','seat_ids':[1]}");
+            JsonObject reservation = term.staff(
+                    "/v1/reservations",
+                    "{'user':'4','seat_id':1,'start_time':'%sT10:00:00Z','end_time':'%1$sT12:00:00Z'}".formatted(day));
+            String loan = "{'place_id':1,'user':'5','first_day':'%s','last_day':'%1$s'}".formatted(day);
+
+            var previews = List.of(
+                    term.staff("/v1/loans:preview", loan),
+                    term.staff("/v1/allocations:preview", term.announcement(List.of(1), "")));
+
+            assertThat(previews)
+                    .allSatisfy(each -> assertThat(each.toString()).contains("\"cancelled_count\":1", "Diana"));
+            assertThat(term.staffReads(
+                                    "/v1/reservations/" + reservation.get("id").getAsString())
+                            .toString())
+                    .contains("CONFIRMED");
+            assertThat(objects(term.anybodyReads("/v1/allocations"), "allocations"))
+                    .isEmpty();
         }
     }
 

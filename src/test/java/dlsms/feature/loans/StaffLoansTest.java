@@ -68,7 +68,7 @@ class StaffLoansTest {
         getAnOverdueKeyBack();
         cancelInOtherLanguagesOnAPhone(allocation);
         pageThroughManyLoans();
-        assertThat(browser.complaints()).singleElement().asString().contains("/v1/loans");
+        assertThat(browser.complaints()).isEmpty();
     }
 
     private void addPlaces() {
@@ -104,8 +104,7 @@ class StaffLoansTest {
         browser.set(
                 "dialog [name=last_day]",
                 LocalDate.ofInstant(now, ZoneOffset.UTC).plusDays(40).toString());
-        browser.press("dialog button.main");
-        browser.await("dialog button.main", "and shorten or cancel 1 reservation");
+        browser.await("dialog button.main", "and cancel 1 reservation");
         browser.rest();
         checkLayout("lend");
         staff.confirm();

@@ -250,7 +250,8 @@ const groupFact = ({ name, places }) =>
   }</p>`;
 
 /** @param {Terms} terms @param {Group[]} groups */
-const showSummary = (terms, groups) =>
+function showSummary(terms, groups) {
+  const body = { terms, place_ids: groups.flatMap((group) => group.places.map((each) => each.id)) };
   showChangeDialog({
     title: terms.title,
     content: () =>
@@ -266,15 +267,12 @@ const showSummary = (terms, groups) =>
   ${factList([['lending.places', html`${groups.map(groupFact)}`], ...termFacts(terms)])}`,
     action: () => say('lending.announce-now'),
     said: say('lending.said-announced'),
+    previewRequests: () => [{ path: '/v1/allocations:preview', body }],
     send: async (_, displaces) => {
-      const body = {
-        terms,
-        place_ids: groups.flatMap((group) => group.places.map((each) => each.id)),
-        cancel_reservations: displaces,
-      };
-      const { id } = await post('/v1/allocations', body);
+      const { id } = await post('/v1/allocations', { ...body, cancel_reservations: displaces });
       dismissDialog();
       location.hash = `loans/allocations/${id}`;
     },
     extraButtons: html`<button type="button" @click=${dismissDialog}>${say('staff.back')}</button>`,
   });
+}

@@ -63,21 +63,29 @@ export function openLendingForm(places) {
     ${extensionField()}
     ${displaces ? nothing : reasonField()}`,
     action: () => say('lending.lend-now'),
+    previewRequests: (values) => (inputError(values) ? [] : [{ path: '/v1/loans:preview', body: loanRequest(values) }]),
     send,
   });
 }
 
+/** @param {Record<string, string>} values */
+const inputError = (values) => (chosenPerson() ? termError(values) : say('lending.whom-missing'));
+
+/** @param {Record<string, string>} values */
+const loanRequest = (values) => ({
+  place_id: Number(values.place),
+  user: String(chosenPerson()?.id),
+  first_day: values.first_day,
+  last_day: values.last_day,
+  extension_days: Number(values.extension_days),
+});
+
 /** @param {Record<string, string>} values @param {boolean} displaces */
 async function send(values, displaces) {
-  const user = chosenPerson();
-  desk.problem = user ? termError(values) : say('lending.whom-missing');
-  if (user && !desk.problem) {
+  desk.problem = inputError(values);
+  if (!desk.problem) {
     const loan = await submitChange('/v1/loans', {
-      place_id: Number(values.place),
-      user: String(user.id),
-      first_day: values.first_day,
-      last_day: values.last_day,
-      extension_days: Number(values.extension_days),
+      ...loanRequest(values),
       reason: values.reason,
       cancel_reservations: displaces,
     });

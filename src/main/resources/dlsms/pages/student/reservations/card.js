@@ -306,7 +306,7 @@ const isLaterDate = (reservation) =>
 /** Returns the first reservation of each stay or series. @param {Reservation[]} reservations */
 const firstOfEach = (reservations) => reservations.filter((each) => groupOf(each)[0] === each && !isLaterDate(each));
 
-/** Returns the further dates of the series that a reservation begins. @param {Reservation} first */
+/** If the reservation is the first of a series, returns the later ones. @param {Reservation} first */
 const datesAfter = (first) =>
   sameBatch(first).filter((each, _, all) => all[0] === first && isLaterDate(each) && groupOf(each)[0] === each);
 
