@@ -11,6 +11,7 @@ import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -109,6 +110,25 @@ class StrictPagesTest {
         browser.run("const now = Date.now; Date.now = () => now() + 30_000");
         enterCode(secret);
         browser.find(".free-seats button");
+    }
+
+    @Test
+    void idleTimeoutInOneTabClearsTheOthers() {
+        signIns.add("L1", "{'role':'STAFF','name':'Lena Librarian'}");
+        signIn("/staff#people", "L1");
+        setUpApp();
+        browser.await("main", "Sam Student");
+        int staffTab = browser.anotherTab();
+        browser.open(node.uri("/#me"));
+        browser.await("main", "Lena Librarian");
+        browser.showTab(staffTab);
+
+        node.testNode.clock.advance(Duration.ofMinutes(31));
+        browser.run("localStorage.setItem('dlsms.active', Date.now() - 31 * 60_000)");
+
+        browser.find("input[name=student_id]");
+        browser.showTab(staffTab + 1);
+        browser.awaitThat("return document.querySelector('main') && !document.body.innerText.includes('Lena')");
     }
 
     @Test
