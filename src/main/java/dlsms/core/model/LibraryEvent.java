@@ -2,6 +2,7 @@ package dlsms.core.model;
 
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +44,15 @@ public sealed interface LibraryEvent
         @Override
         public Optional<Changed> recordChange() {
             return Optional.of(this);
+        }
+
+        /** Returns the user whose group this change replaces, if any. */
+        public Optional<UserId> userWithNewGroup() {
+            return record() instanceof User user
+                            && before.orElse(user) instanceof User old
+                            && !old.details().group().equals(user.details().group())
+                    ? Optional.of(user.id())
+                    : Optional.empty();
         }
 
         public static Changed added(Cause cause, StateRecord after) {

@@ -173,7 +173,7 @@ public record Seat(
                 && details.people() >= other.details.people();
     }
 
-    /** Leaves out the description of the report, so that no copy of it outlasts the report. */
+    /** Leaves out the description of the report, which must not reach the outbox. */
     @Override
     public Seat withoutSecrets() {
         return details.report().isEmpty() ? this : with(details.report().map(report -> report.withDescription("")));

@@ -107,10 +107,8 @@ public final class DisplacedRequests {
                     recordExclusions(
                             context.state().draws().entries(),
                             new Scope(rules.scope().branch(), ""));
-                } else if (changed.record() instanceof User user
-                        && changed.before().orElse(user) instanceof User before
-                        && !before.details().group().equals(user.details().group())) {
-                    recordExclusions(context.state().draws().entriesOf(user.id()), Scope.ALL);
+                } else if (changed.userWithNewGroup().orElse(null) instanceof UserId user) {
+                    recordExclusions(context.state().draws().entriesOf(user), Scope.ALL);
                 } else if (changed.record() instanceof Seat seat
                         && changed.before().orElse(seat) instanceof Seat before
                         && ChangeExtent.mayAffectAvailability(before, seat)) {

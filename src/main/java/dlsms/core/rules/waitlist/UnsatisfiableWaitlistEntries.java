@@ -92,12 +92,9 @@ public final class UnsatisfiableWaitlistEntries {
         }
         List<WaitlistEntry> entries = new ArrayList<>();
         for (LibraryEvent event : events) {
-            if (event instanceof LibraryEvent.Changed changed
-                    && changed.record() instanceof User user
-                    && changed.before().orElse(user) instanceof User before
-                    && !before.details().group().equals(user.details().group())) {
-                entries.addAll(context.state().waitlistOf(user.id()));
-            }
+            event.recordChange()
+                    .flatMap(LibraryEvent.Changed::userWithNewGroup)
+                    .ifPresent(user -> entries.addAll(context.state().waitlistOf(user)));
         }
         return entries;
     }
