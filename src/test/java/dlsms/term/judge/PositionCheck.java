@@ -169,6 +169,11 @@ final class PositionCheck {
     }
 
     private static boolean hasGivenUp(Step step, UserId user, SeatId seat) {
+        if (step.changes(WaitlistEntry.class).stream()
+                .anyMatch(change -> change.cause() == Cause.WAIT_CHANGED
+                        && change.before().orElseThrow().user().equals(user))) {
+            return false;
+        }
         return step.changes(Reservation.class).stream()
                         .flatMap(change -> change.before().stream())
                         .anyMatch(own -> own.user().equals(user) && own.seat().equals(seat))

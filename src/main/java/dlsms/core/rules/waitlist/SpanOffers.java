@@ -1,5 +1,6 @@
 package dlsms.core.rules.waitlist;
 
+import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
@@ -59,6 +60,7 @@ public final class SpanOffers {
         changes.forEach(event -> event.recordChange().ifPresent(this::collectChange));
         changes.forEach(this::removeSeatIfNotified);
         recheckPreviousHolders();
+        keepPositionsOfCutEntries(changes);
         List<LibraryEvent> notified = new ArrayList<>();
         for (var next = nextNotification(); next.isPresent(); next = nextNotification()) {
             eventSink.accept(next.get());
@@ -128,6 +130,20 @@ public final class SpanOffers {
                     .flatMap(user -> context.state().waitlistOf(user).stream())
                     .forEach(entry -> entriesToCheck.add(entry.id()));
         }
+    }
+
+    /** A user whose entry a closure has cut did not give up its offer, and so doesn't come last. From level 5 on. */
+    private void keepPositionsOfCutEntries(List<LibraryEvent> changes) {
+        if (previousHolders.isEmpty() || !context.has(Behaviour.WAITLIST_FOLLOWS_RULES)) {
+            return;
+        }
+        SortedSet<UserId> users = new TreeSet<>();
+        for (LibraryEvent event : changes) {
+            if (event instanceof LibraryEvent.Changed changed && changed.cause() == Cause.WAIT_CHANGED) {
+                users.add(((WaitlistEntry) changed.record()).user());
+            }
+        }
+        previousHolders.values().forEach(holders -> holders.removeIf(users::contains));
     }
 
     private void add(FreedTime freed) {

@@ -244,9 +244,7 @@ class StandingOfferTest {
         campus.dana.cancels(atDesk);
         campus.waitsUntil("09:00");
 
-        var untilNoon = Map.of(LocalDate.parse("2026-03-02"), new SpecialDay(List.of(new OpenSpan(360, 720)), ""));
-        campus.library.does(new LibraryCommand.SetOpeningHours(
-                Scope.ALL, Optional.empty(), new TreeMap<>(untilNoon), new TreeSet<>(), true));
+        closeAtNoon();
         assertThat(ann.offeredSeats()).containsExactly(DESK);
 
         campus.waitsUntil("12:00");
@@ -412,6 +410,24 @@ class StandingOfferTest {
         assertThat(campus.library.notifiedEntries())
                 .containsExactly(entryOf(ann).id());
         assertThat(entryOf(ann).isQueued()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "hold_minutes: 30"})
+    void offerStaysWithItsUserIfAnEarlierClosingTimeCutsThePeriod(String rules) {
+        campus.sets("{" + rules + "}");
+        bothWaitAndDeskBecomesFree(true);
+
+        closeAtNoon();
+
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+        assertThat(ben.offeredSeats()).isEmpty();
+    }
+
+    private void closeAtNoon() {
+        var untilNoon = Map.of(LocalDate.parse("2026-03-02"), new SpecialDay(List.of(new OpenSpan(360, 720)), ""));
+        campus.library.does(new LibraryCommand.SetOpeningHours(
+                Scope.ALL, Optional.empty(), new TreeMap<>(untilNoon), new TreeSet<>(), true));
     }
 
     private void bothWaitAndDeskBecomesFree(boolean withPeriod) {
