@@ -132,8 +132,12 @@ public final class LiveReservation {
         return start < otherEnd && otherStart < end;
     }
 
+    Slot slot() {
+        return new Slot(Micros.toInstant(start), Micros.toInstant(end));
+    }
+
     public Reservation toReservation() {
-        var slot = new Slot(Micros.toInstant(start), Micros.toInstant(end));
+        Slot slot = slot();
         return new Reservation(
                 new ReservationId(id),
                 user,

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The live reservations of one seat, sorted by start. They never overlap, so they are also sorted by end, and a lookup
@@ -155,12 +156,14 @@ final class SeatReservations {
                 higher(micros).map(live -> Micros.toInstant(live.start)));
     }
 
-    /** Returns at most {@code max} reservations that overlap the interval, ordered by start. */
-    List<Reservation> overlapping(long start, long end, int max) {
+    /** Returns at most {@code max} reservations that overlap the interval and match, ordered by start. */
+    List<Reservation> overlapping(long start, long end, int max, Predicate<LiveReservation> filter) {
         var found = new ArrayList<Reservation>();
         Optional<LiveReservation> next = firstEndingAfter(start);
         while (next.isPresent() && next.get().start < end && found.size() < max) {
-            found.add(next.get().toReservation());
+            if (filter.test(next.get())) {
+                found.add(next.get().toReservation());
+            }
             next = higher(next.get().start);
         }
         return found;

@@ -7,6 +7,7 @@ import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A snapshot of one seat with its live reservations and waitlist holds. Immutable and thread-safe. */
@@ -52,12 +53,21 @@ public final class SeatSchedule {
 
     /** Returns at most {@code max} reservations that end after {@code moment}, ordered by start. */
     public List<Reservation> reservationsEndingAfter(Instant moment, int max) {
-        return reservations.overlapping(Micros.of(moment), Long.MAX_VALUE, max);
+        return reservations.overlapping(Micros.of(moment), Long.MAX_VALUE, max, _ -> true);
     }
 
     /** Returns the reservations that overlap the period, ordered by start. */
     public List<Reservation> reservationsDuring(Slot period) {
-        return reservations.overlapping(Micros.of(period.start()), Micros.of(period.end()), Integer.MAX_VALUE);
+        return reservationsDuring(period, _ -> true);
+    }
+
+    /** Filters by slot first, which is much cheaper than building each reservation. */
+    public List<Reservation> reservationsDuring(Slot period, Predicate<Slot> filter) {
+        return reservations.overlapping(
+                Micros.of(period.start()),
+                Micros.of(period.end()),
+                Integer.MAX_VALUE,
+                live -> filter.test(live.slot()));
     }
 
     /** Returns the earliest time, from the slot's start on, at which the seat is free for the slot's length. */

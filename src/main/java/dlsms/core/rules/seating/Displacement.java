@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Handles reservations that lose time when staff close, move or lend a seat, or change opening hours. Each reservation
@@ -80,8 +81,11 @@ public final class Displacement {
 
     private Displacement add(Seat before, Seat after, Calendar hours, Slot period) {
         Calendar oldHours = context.calendar(before);
+        boolean changesOnlyHours = before.equals(after) && oldHours.zone() == hours.zone();
+        Predicate<Slot> mayBeAffected =
+                slot -> !changesOnlyHours || !hours.isOpen(context.notBeforeNow(slot.start()), slot.end());
         context.state().schedule(before.id()).stream()
-                .flatMap(schedule -> schedule.reservationsDuring(period).stream())
+                .flatMap(schedule -> schedule.reservationsDuring(period, mayBeAffected).stream())
                 .filter(each -> each.status().isOpen())
                 .forEach(each -> {
                     Slot remainder = context.remainingSlot(each.slot());
