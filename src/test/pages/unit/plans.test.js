@@ -190,3 +190,13 @@ test('a row that is dragged beyond the edge stays on a picture of any shape', ()
     assert.ok(draft.items.every((each) => each.x + each.width <= draft.extent.width));
   }
 });
+
+test('renumbering notices a label that a placed or an unplaced seat already has', () => {
+  const draft = new PlanDraft([...row(400, 800), { id: 3, label: 'A3' }], []);
+  draft.selectItems(draft.items.slice(1));
+  const duplicates = ['A1', 'A3', 'A4'].map((label) => {
+    draft.numberSeats(label);
+    return draft.newDuplicateLabel;
+  });
+  assert.deepEqual(duplicates, ['A1', 'A3', undefined]);
+});

@@ -63,10 +63,10 @@ test('a refusal shows the English detail if its reason is unknown or a value is 
   assert.equal(refusalText({}), say('NO_ANSWER'));
 });
 
-test('a refusal gives whole hours as hours, and a wait in seconds or minutes', () => {
+test('a refusal gives durations in the usual format, and a wait in seconds or minutes', () => {
   const tooLong = (minutes) => refusalText({ reason: 'LONGER_THAN_ALLOWED', details: { minutes_max: minutes } });
-  assert.match(tooLong('240'), /4 hours/);
-  assert.match(tooLong('90'), /90 minutes/);
+  assert.match(tooLong('240'), /4 h\./);
+  assert.match(tooLong('90'), /1 h 30 min/);
   const busy = (millis) => refusalText({ reason: 'BUSY', retry_after_ms: millis });
   assert.match(busy(0), /in 1 second\b/);
   assert.match(busy(90_000), /in 90 seconds/);

@@ -107,6 +107,9 @@ const shell = (content) => html`
       <a href=${tab === 'seats' ? '/' : `/#${tab}`} class=${`to-${tab}`} @click=${(/** @type {Event} */ event) => {
         event.preventDefault();
         goToTab(tab);
+        if (tab === 'mine') {
+          refresh(); // the server sends no event for what the user did on another device
+        }
       }} aria-current=${!page.desk && page.tab === tab ? 'page' : 'false'}>
         <span>${say(`nav.${tab}`)}${tab === 'mine' ? badge() : nothing}</span></a>`,
     )}

@@ -63,6 +63,10 @@ class StaffWarningsTest {
 
         browser.find("[data-seat='1'] .closed");
         assertThat(statusOf(reservation)).isEqualTo("CANCELLED");
+
+        browser.press("[data-seat='1'] .closed");
+        browser.pressText("Reopen");
+        browser.awaitNo("[data-seat='1'] .closed");
     }
 
     @Test

@@ -261,7 +261,7 @@ class StudentPageAccuracyTest {
         browser.await(".limit", "more time than you have left");
         alice.check("quota-partly-used");
 
-        browser.press("[name=end] option:first-child");
+        browser.press(".limit button");
 
         browser.awaitNo(".limit");
     }

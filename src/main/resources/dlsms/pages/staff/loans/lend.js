@@ -15,7 +15,7 @@ import {
   termFields,
   termError,
 } from './loan-parts.js';
-import { reasonField } from '../parts.js';
+import { field } from '../parts.js';
 import { choosePerson, chosenPerson, personPicker } from '../who.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
@@ -47,7 +47,6 @@ export function openLendingForm(places) {
   choosePerson(undefined);
   showChangeDialog({
     title: say('lending.lend'),
-    // A reason for the loan would also be shown to the users whose reservations are cancelled.
     content: (displaces) =>
       html`
     ${personPicker()}
@@ -61,7 +60,8 @@ export function openLendingForm(places) {
       )}</select></label>
     ${termFields(isoDate(libraryNow()))}
     ${extensionField()}
-    ${displaces ? nothing : reasonField()}`,
+    ${field(say('staff.reason'), 'reason', '', { hint: say('staff.reason-hint'), isDisabled: displaces })}
+    ${displaces ? html`<p class="small">${say('lending.no-reason')}</p>` : nothing}`,
     action: () => say('lending.lend-now'),
     previewRequests: (values) => (inputError(values) ? [] : [{ path: '/v1/loans:preview', body: loanRequest(values) }]),
     send,

@@ -2,7 +2,7 @@
 
 import { html } from '../../lib/lit-html.js';
 import { positionSeats, centreSeats, planView, seatStateText } from '../../room.js';
-import { isReported, isRoom, availability } from '../../standing.js';
+import { isClosed, isReported, isRoom, availability, loanPeriodAt } from '../../standing.js';
 import { formatClock, shownDeadline, libraryNow, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { openBookingForm } from './booking.js';
@@ -28,6 +28,10 @@ const shownArea = () =>
   ?? desk.areas.find(({ id }) => !branchSeats(id).every(isRoom))
   ?? desk.areas[0];
 
+/** Counts the seats that are neither closed nor lent. @param {string} [area] by default, all areas */
+export const usableSeatCount = (area) =>
+  branchSeats(area).filter((seat) => !isClosed(seat) && !loanPeriodAt(seat, libraryNow())).length;
+
 /** @param {Reservation[]} reservations */
 export function areaPicker(reservations) {
   const area = shownArea()?.id;
@@ -40,7 +44,7 @@ export function areaPicker(reservations) {
         }}>
       ${desk.areas.map(({ id }) => html`<option value=${id} .selected=${id === area}>${areaName(id)}</option>`)}
     </select>
-    <small>${say('staff.in-use', { used: usedCount, all: branchSeats(area).length })}</small>`;
+    <small>${say('staff.in-use', { used: usedCount, all: usableSeatCount(area) })}</small>`;
 }
 
 /** @param {Reservation[]} reservations */

@@ -4,7 +4,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { keepsPosition, offeredSeatId, isClosed, loanPeriodAt } from '../../standing.js';
+import { keepsPosition, offeredSeatId, loanPeriodAt } from '../../standing.js';
 import { formatClock, isoDate, shownDeadline, libraryNow, toInstant, formatShortDay, parseTime } from '../../times.js';
 import { sayCount, say } from '../../words.js';
 import { currentAttention, loadAttention, loadLoanAttention } from '../attention.js';
@@ -22,7 +22,7 @@ import {
 } from '../desk.js';
 import { searchBox, searchAgain } from './find.js';
 import { setInStoredList, storedList } from '../kept.js';
-import { areaPicker, fitPlan, livePlan } from './live-plan.js';
+import { areaPicker, fitPlan, livePlan, usableSeatCount } from './live-plan.js';
 import { attentionCard } from './needs.js';
 import { closedNotice, invalidateOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
 import { checkIn, openReservation } from './reservation.js';
@@ -204,7 +204,7 @@ function keepFocus() {
 
 function summary() {
   const now = libraryNow();
-  const usableCount = branchSeats().filter((seat) => !isClosed(seat) && !loanPeriodAt(seat, now)).length;
+  const usableCount = usableSeatCount();
   const lentCount = branchSeats().filter((seat) => loanPeriodAt(seat, now)).length;
   const usedCount = state.current.filter(
     (each) => each.status === 'CHECKED_IN' && parseTime(each.start_time) <= now,

@@ -86,6 +86,17 @@ export class PlanDraft {
     return this.seats.filter((seat) => !placedIds.has(seat.id));
   }
 
+  /** A label that was given in this draft and that another seat of the area has too. */
+  get newDuplicateLabel() {
+    const placedSeats = this.items.filter((each) => each.kind === 'SEAT');
+    const labels = [...placedSeats.map((each) => each.text), ...this.unplacedSeats.map((seat) => seat.label)];
+    const storedLabels = new Map(this.seats.map((seat) => [seat.id, seat.label]));
+    return placedSeats.find(
+      ({ id, text }) =>
+        id && text && text !== storedLabels.get(id) && labels.indexOf(text) !== labels.lastIndexOf(text),
+    )?.text;
+  }
+
   /**
    * Returns the top left corners of a row of seats that runs from one centre to another. A row that is nearly
    * horizontal or vertical is straightened. On a picture the seats are spread evenly, to match the desks in it.

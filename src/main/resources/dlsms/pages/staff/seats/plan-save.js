@@ -1,7 +1,8 @@
 /** Saves an edited plan. */
 
-import { ask } from '../../api.js';
+import { ask, Problem } from '../../api.js';
 import { apiPlanSize, planExtent, rescaled } from '../../plan-picture.js';
+import { say } from '../../words.js';
 import { branchPath } from '../desk.js';
 import { createSeats } from './new-seats.js';
 import { updateSeat } from './seat-forms.js';
@@ -31,6 +32,9 @@ function shapeOf(item, plan) {
 
 /** Sends only what has changed. @param {PlanDraft} plan @param {{branch: string, area: string}} place */
 export async function savePlan(plan, place) {
+  if (plan.newDuplicateLabel) {
+    throw new Problem(400, { detail: say('plan.label-twice', { label: plan.newDuplicateLabel }) });
+  }
   const { items } = plan;
   const savedItemsByKey = new Map(plan.saved.map((each) => [each.key, each]));
   const seats = items.filter((each) => each.kind === 'SEAT');

@@ -91,13 +91,15 @@ const withRender = (work) => () => {
   show();
 };
 
+const firstLabel = () => draft.selection.find((each) => each.kind === 'SEAT')?.text || 'A1';
+
 const openNumbering = () =>
   showDialog(() =>
     form(
       say('staff.number'),
       html`
   <p>${say('plan.number-how')}</p>
-  ${field(say('staff.first-label'), 'label', 'A1', { max: labelCharsMax, isNeeded: true, focus: true })}`,
+  ${field(say('staff.first-label'), 'label', firstLabel(), { max: labelCharsMax, isNeeded: true, focus: true })}`,
       {
         text: say('staff.number'),
         send: async (values) => {

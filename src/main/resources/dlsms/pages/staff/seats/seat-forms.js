@@ -416,11 +416,14 @@ export const retireSeats = (seatList, onDone) =>
     },
   });
 
-/** Renders the button that closes a seat from its dialog on "Today". @param {number} id */
+/** Renders the button that closes or reopens a seat from its dialog on "Today". @param {number} id */
 export function closeSeatButton(id) {
   const seat = desk.live?.seats.get(id);
-  return seat && may('manage')
-    ? html`<button type="button" class="close-seat" @click=${() => closeSeats([seat])}>
-      ${sayOfSeat('today.close-seat', id)}</button>`
-    : nothing;
+  if (!seat || !may('manage')) {
+    return nothing;
+  }
+  return canReopen(seat)
+    ? html`<button type="button" @click=${() => reopenSeats([seat], dismissDialog)}>${say('staff.open-seats')}</button>`
+    : html`<button type="button" class="close-seat" @click=${() => closeSeats([seat])}>
+      ${sayOfSeat('today.close-seat', id)}</button>`;
 }

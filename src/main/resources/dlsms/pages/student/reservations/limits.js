@@ -2,9 +2,9 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { parseTime } from '../../times.js';
+import { formatClock, formatEnd, parseTime } from '../../times.js';
 import { say } from '../../words.js';
-import { page } from '../page.js';
+import { page, show } from '../page.js';
 import { createReader } from '../reads.js';
 import { refusalMessage } from './card.js';
 import { asksForPeople } from './party.js';
@@ -38,11 +38,21 @@ export function reachedLimit(proposal, wish) {
   const isTooLong = action.reason.endsWith('TOO_LONG');
   // The server tries shorter periods for one person, which proves nothing about a room that needs several.
   if (isTooLong && (action.end_time || asksForPeople(proposal.seat, rules))) {
-    return { warning: html`<p class="offline limit" role="status">${say('limit.too-long')}</p>` };
+    const button = action.end_time ? earlierEndButton(wish.from, parseTime(action.end_time)) : nothing;
+    return { warning: html`<p class="offline limit" role="status">${say('limit.too-long')} ${button}</p>` };
   }
   const later = action.reason !== 'TOO_MANY_OPEN' && laterStartAction(parseTime(action.details.possible_from_time));
   return {
     refusal: html`${isTooLong ? say('limit.no-time-left') : refusalMessage(action)}
       ${later ? html`<button class="wide" @click=${later.act}>${later.text}</button>` : nothing}`,
   };
+}
+
+/** @param {Date} start @param {Date} end */
+function earlierEndButton(start, end) {
+  const choose = () => {
+    page.minutes = (end.getTime() - start.getTime()) / 60_000;
+    show();
+  };
+  return html`<button @click=${choose}>${formatClock(start)} – ${formatEnd(end, start)}</button>`;
 }
