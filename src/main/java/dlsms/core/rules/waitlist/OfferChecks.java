@@ -199,7 +199,16 @@ public final class OfferChecks {
                 && PartyChecks.check(context, seat, request, request.party()).isEmpty()
                 && (!changesTime
                         || DeadlineRules.checkCancelDeadline(context, own).isEmpty())
-                && (own.status() != Reservation.Status.CHECKED_IN || !wouldBePending(context, seat, request));
+                && !(countsAsCheckedIn(context, own) && wouldBePending(context, seat, request));
+    }
+
+    /** From level 5 on, this includes a reservation whose automatic check-in is due, and precedes the next command. */
+    private static boolean countsAsCheckedIn(RuleContext context, Reservation own) {
+        return own.status() == Reservation.Status.CHECKED_IN
+                || context.has(Behaviour.MOVE_COVERS_OFFER)
+                        && !isUpcoming(context, own)
+                        && (own.startsAutomatically()
+                                || context.state().gateEntryTime(own).isPresent());
     }
 
     /**

@@ -107,6 +107,19 @@ class OfferChecksTest {
         assertThat(offeredPeriod()).contains(campus.from("08:00", "09:00"));
     }
 
+    @Test
+    void roomThatNeedsApprovalIsNotOfferedInsteadOfASeatWhoseCheckInIsDue() {
+        campus.sets("{branch: 'Main', area: 'Rooms', approval_hours: 24}");
+        campus.passes(ann, true, "08:00");
+        Slot wanted = campus.from("08:00", "10:00");
+        ann.waitsFor(Campus.ROOM, wanted);
+        assertThat(ann.offeredSeats()).containsExactly(Campus.ROOM);
+
+        accepted(ann.reserves(DESK, wanted));
+
+        assertThat(ann.offeredSeats()).isEmpty();
+    }
+
     private void waitsForTable(Slot slot) {
         ann.waitsFor(TABLE, slot);
     }
