@@ -28,6 +28,7 @@ public enum Exemption {
     REPLACEMENT(3, "the seat replaces one that the user reported"),
     NO_TIME_GAINED(3, "the user only changed seats under the same quota, which the stay already exceeded"),
     PARTY_ADMITTED(3, "the party was admitted earlier, and only extends or moves its stay"),
+    DAY_OF_25_HOURS(3, "the stay ended over 24 hours ago, on the same day because the clocks went back"),
     CUT_BY_CLOSURE(3, "a closure cut the draw entry, which then need not fit the rules for lengths"),
     USED_UNDER_OTHER_RULES(3, "use that ended under other rules, or on a date with other rules, may count or not"),
     STAY_CHANGED(3, "a stay that the library changed, or that went on under another quota, may count or not"),

@@ -90,9 +90,7 @@ final class LimitCheck {
             Slot added = step.remainder(got.slot())
                     .from(change.before().map(before -> before.slot().end()).orElse(Instant.EPOCH));
             checkDays(step, got, added);
-            checkLength(
-                    got,
-                    observations.settings(got.user(), got.seat(), got.staySlot().start()));
+            checkLength(step, got);
             checkSeatsAtATime(got, added, settings);
             if (observations.isSuspended(got.user(), got.seat())
                     || observations.accountDetails(got.user()).isBlocked()) {
@@ -156,9 +154,20 @@ final class LimitCheck {
         return !(step.command() instanceof LibraryCommand.ChangeEnd || step.command() instanceof LibraryCommand.Move);
     }
 
-    private void checkLength(Reservation got, BookingRules settings) {
-        long max = (long) settings.upperLimit(BookingRule.MINUTES_MAX)
-                + settings.value(BookingRule.EXTRA_MINUTES).orElse(0);
+    /** A delayed draw gives the rest of a period, which keeps the lengths of the day on which it was to begin. */
+    private void checkLength(Step step, Reservation got) {
+        Stream<Instant> requestedStarts = step.changes(DrawEntry.class).stream()
+                .filter(change -> change.cause() == Cause.DRAW_WON)
+                .map(change -> change.record().criteria())
+                .filter(wish -> wish.user().equals(got.user()) && wish.slot().overlaps(got.slot()))
+                .map(wish -> wish.slot().start())
+                .filter(step.time()::isAfter);
+        long max = Stream.concat(Stream.of(got.staySlot().start()), requestedStarts)
+                .map(start -> observations.settings(got.user(), got.seat(), start))
+                .mapToLong(rules -> (long) rules.upperLimit(BookingRule.MINUTES_MAX)
+                        + rules.value(BookingRule.EXTRA_MINUTES).orElse(0))
+                .max()
+                .orElseThrow();
         if (got.staySlot().length().toMinutes() > max + 1
                 && !observations.excuses(
                         Exemption.CUT_BY_CLOSURE, shortenedEntries.contains(List.of(got.user(), got.slot())))) {
@@ -221,6 +230,10 @@ final class LimitCheck {
                 .toList();
         return observations.usage.uses(window).stream()
                 .filter(use -> !later.contains(use.stay()))
+                .filter(use -> !observations.excuses(
+                        Exemption.DAY_OF_25_HOURS,
+                        window.quota().period.isEmpty()
+                                && !use.slot().end().plus(Duration.ofDays(1)).isAfter(step.time())))
                 .toList();
     }
 
