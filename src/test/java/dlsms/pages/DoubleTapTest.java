@@ -32,12 +32,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 @PageFixture(height = 900)
 class DoubleTapTest {
 
-    /** A script that records the page's write requests and the time of the last tap. */
+    /** A script that records the page's writes and the time of the last tap. A preview uses POST, but only reads. */
     private static final String RECORD_WRITES = """
             window.writes = [];
             const ask = window.fetch;
             window.fetch = (path, how) => {
-              if (!['GET', 'HEAD'].includes(how?.method ?? 'GET')) {
+              if (!['GET', 'HEAD'].includes(how?.method ?? 'GET') && !String(path).includes(':preview')) {
                 writes.push({ what: `${how.method} ${path}`, at: performance.now() });
               }
               return ask(path, how);
