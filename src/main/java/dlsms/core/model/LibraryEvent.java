@@ -46,7 +46,7 @@ public sealed interface LibraryEvent
             return Optional.of(this);
         }
 
-        /** Returns the user whose group this change replaces, if any. */
+        /** Returns the user's id if this event changes a user's group. */
         public Optional<UserId> userWithNewGroup() {
             return record() instanceof User user
                             && before.orElse(user) instanceof User old

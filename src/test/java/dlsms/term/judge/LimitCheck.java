@@ -154,7 +154,7 @@ final class LimitCheck {
         return !(step.command() instanceof LibraryCommand.ChangeEnd || step.command() instanceof LibraryCommand.Move);
     }
 
-    /** A delayed draw gives the rest of a period, which keeps the lengths of the day on which it was to begin. */
+    /** After a delayed draw, the maximum length for the requested start is allowed too. */
     private void checkLength(Step step, Reservation got) {
         Stream<Instant> requestedStarts = step.changes(DrawEntry.class).stream()
                 .filter(change -> change.cause() == Cause.DRAW_WON)

@@ -156,7 +156,7 @@ final class SeatReservations {
                 higher(micros).map(live -> Micros.toInstant(live.start)));
     }
 
-    /** Returns at most {@code max} reservations that overlap the interval and match, ordered by start. */
+    /** Returns at most {@code max} reservations that overlap the interval and pass the filter, ordered by start. */
     List<Reservation> overlapping(long start, long end, int max, Predicate<LiveReservation> filter) {
         var found = new ArrayList<Reservation>();
         Optional<LiveReservation> next = firstEndingAfter(start);

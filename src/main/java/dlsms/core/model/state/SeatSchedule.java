@@ -58,7 +58,8 @@ public final class SeatSchedule {
 
     /** Returns the reservations that overlap the period, ordered by start. */
     public List<Reservation> reservationsDuring(Slot period) {
-        return reservationsDuring(period, _ -> true);
+        return reservations.overlapping(
+                Micros.of(period.start()), Micros.of(period.end()), Integer.MAX_VALUE, _ -> true);
     }
 
     /** Filters by slot first, which is much cheaper than building each reservation. */

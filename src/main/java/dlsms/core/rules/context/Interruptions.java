@@ -52,7 +52,7 @@ public final class Interruptions {
                 && after.details().stay().resumableUntil().isEmpty();
     }
 
-    /** Returns whether a change has removed the mark. */
+    /** Returns whether the reservation was marked as interrupted and no longer is. */
     public static boolean isCleared(Reservation before, Reservation after) {
         return before.details().interrupted() && !after.details().interrupted();
     }

@@ -202,7 +202,7 @@ public final class OfferChecks {
                 && !(countsAsCheckedIn(context, own) && wouldBePending(context, seat, request));
     }
 
-    /** From level 5 on, this includes a reservation whose automatic check-in is due, and precedes the next command. */
+    /** From level 5 on, this includes a reservation that is about to be checked in automatically. */
     private static boolean countsAsCheckedIn(RuleContext context, Reservation own) {
         return own.status() == Reservation.Status.CHECKED_IN
                 || context.has(Behaviour.MOVE_COVERS_OFFER)

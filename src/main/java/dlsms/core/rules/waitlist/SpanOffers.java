@@ -132,7 +132,7 @@ public final class SpanOffers {
         }
     }
 
-    /** A user whose entry a closure has cut did not give up its offer, and so doesn't come last. From level 5 on. */
+    /** From level 5 on, users keep their position if a closure shortens their entry and withdraws its offer. */
     private void keepPositionsOfCutEntries(List<LibraryEvent> changes) {
         if (previousHolders.isEmpty() || !context.has(Behaviour.WAITLIST_FOLLOWS_RULES)) {
             return;

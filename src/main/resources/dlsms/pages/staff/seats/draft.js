@@ -86,7 +86,7 @@ export class PlanDraft {
     return this.seats.filter((seat) => !placedIds.has(seat.id));
   }
 
-  /** A label that was given in this draft and that another seat of the area has too. */
+  /** The first changed label that duplicates another seat's label, if any. */
   get newDuplicateLabel() {
     const placedSeats = this.items.filter((each) => each.kind === 'SEAT');
     const labels = [...placedSeats.map((each) => each.text), ...this.unplacedSeats.map((seat) => seat.label)];

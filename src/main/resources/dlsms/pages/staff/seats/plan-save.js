@@ -32,10 +32,10 @@ function shapeOf(item, plan) {
 
 /** Sends only what has changed. @param {PlanDraft} plan @param {{branch: string, area: string}} place */
 export async function savePlan(plan, place) {
-  if (plan.newDuplicateLabel) {
-    throw new Problem(400, { detail: say('plan.label-twice', { label: plan.newDuplicateLabel }) });
+  const { items, newDuplicateLabel } = plan;
+  if (newDuplicateLabel) {
+    throw new Problem(400, { detail: say('plan.label-twice', { label: newDuplicateLabel }) });
   }
-  const { items } = plan;
   const savedItemsByKey = new Map(plan.saved.map((each) => [each.key, each]));
   const seats = items.filter((each) => each.kind === 'SEAT');
   const removedSeats = plan.saved.filter(({ id }) => id && !seats.some((each) => each.id === id));

@@ -108,7 +108,7 @@ class OfferChecksTest {
     }
 
     @Test
-    void roomThatNeedsApprovalIsNotOfferedInsteadOfASeatWhoseCheckInIsDue() {
+    void automaticCheckInWithdrawsTheOfferOfARoomThatNeedsApproval() {
         campus.sets("{branch: 'Main', area: 'Rooms', approval_hours: 24}");
         campus.passes(ann, true, "08:00");
         Slot wanted = campus.from("08:00", "10:00");
