@@ -96,6 +96,9 @@ final class ReservationCommand {
 
         @Option(names = "--weeks", paramLabel = "N", description = "repeat weekly, N times in total")
         private int weeks;
+
+        @Option(names = "--interval-weeks", paramLabel = "N", description = "2 to make --weeks repeat every two weeks")
+        private int intervalWeeks;
     }
 
     @Command(name = "make", description = "Reserves one or more seats for a user. Either all are reserved or none.")
@@ -111,7 +114,7 @@ final class ReservationCommand {
                             defaultValue = "",
                             description = "the answer to the rule room_question")
                     String roomAnswer) {
-        if (seats.size() > 1 || times.weeks > 0) {
+        if (seats.size() > 1 || times.weeks > 0 || times.intervalWeeks != 0) {
             return createBatch(cluster, output, batchRequest(user, seats, times, roomAnswer));
         }
         var request = CreateReservationRequest.newBuilder()
@@ -134,6 +137,7 @@ final class ReservationCommand {
                 .addAllReservations(
                         seats.stream().map(seat -> each.setSeatId(seat).build()).toList())
                 .setWeeks(times.weeks)
+                .setIntervalWeeks(times.intervalWeeks)
                 .setRoomAnswer(roomAnswer)
                 .build();
     }

@@ -216,6 +216,17 @@ class LibraryCommandsTest {
     }
 
     @Test
+    void seatIsReservedEveryTwoWeeks() {
+        Instant start = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(5, ChronoUnit.DAYS);
+        String typed = "reservation make S2021003 9 --from %s --to %s --weeks 2 --interval-weeks 2"
+                .formatted(start, start.plusSeconds(3_600));
+        assertThat(json(typed.split(" ")).getAsJsonArray())
+                .extracting(each ->
+                        Instant.parse(each.getAsJsonObject().get("start_time").getAsString()))
+                .containsExactly(start, start.plus(14, ChronoUnit.DAYS));
+    }
+
+    @Test
     void userSitsDownTakesABreakAndChecksOut() {
         String until = Times.format(Instant.now().plusSeconds(3_600));
         String id = json("reservation", "sit", "S2021004", "12", "--to", until)

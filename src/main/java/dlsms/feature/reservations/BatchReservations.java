@@ -25,10 +25,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * Makes several reservations atomically. The request names either specific seats, optionally repeated weekly, or
- * criteria for choosing seats. Thread-safe.
+ * Makes several reservations atomically. The request names either specific seats, optionally repeated every week or
+ * every two weeks, or criteria for choosing seats. Thread-safe.
  */
 public final class BatchReservations {
+
+    private static final int INTERVAL_WEEKS_MAX = 2;
 
     private final Gateway gateway;
 
@@ -36,14 +38,20 @@ public final class BatchReservations {
         this.gateway = gateway;
     }
 
-    /** @param weeks the number of consecutive weeks; 1 for no repetition */
+    /**
+     * @param weeks the number of weeks with reservations; 1 for no repetition
+     * @param intervalWeeks 1 for every week, 2 for every two weeks
+     */
+    public record Repetition(int weeks, int intervalWeeks) {}
+
     public CompletableFuture<Result<List<Reservations.Detail>>> reserve(
-            Call call, UserId user, List<SeatTime> requested, int weeks, PartyRequest party) {
+            Call call, UserId user, List<SeatTime> requested, Repetition repetition, PartyRequest party) {
         return Inputs.check(
                         Inputs.checkMayQueryUser(call, user),
-                        validate(requested, weeks),
-                        checkInvitationCount(requested.size() * (long) weeks, party))
-                .then(valid -> gateway.read(call, state -> repeatWeekly(state, requested, weeks)))
+                        validate(requested, repetition.weeks()),
+                        Inputs.between("interval_weeks", repetition.intervalWeeks(), 1, INTERVAL_WEEKS_MAX),
+                        checkInvitationCount(requested.size() * (long) repetition.weeks(), party))
+                .then(valid -> gateway.read(call, state -> repeat(state, requested, repetition)))
                 .thenCompose(result -> result.then(all -> gateway.propose(
                         call, new LibraryCommand.ReserveSeveral(user, all, party), CommandAnswer::outcome)))
                 .thenCompose(writeResult -> withDetails(call, writeResult));
@@ -106,10 +114,10 @@ public final class BatchReservations {
                                 + ReserveSeveral.RESERVATIONS_MAX));
     }
 
-    /** Repeats the slots weekly at the same local time, even across a daylight saving change. */
-    private static List<SeatTime> repeatWeekly(LibraryState state, List<SeatTime> requested, int weeks) {
-        return IntStream.range(0, weeks)
-                .boxed()
+    /** Repeats the slots at the same local time, even across a daylight saving change. */
+    private static List<SeatTime> repeat(LibraryState state, List<SeatTime> requested, Repetition repetition) {
+        return IntStream.range(0, repetition.weeks())
+                .mapToObj(date -> date * repetition.intervalWeeks())
                 .flatMap(week -> requested.stream().map(each -> week == 0 ? each : plusWeeks(state, each, week)))
                 .toList();
     }

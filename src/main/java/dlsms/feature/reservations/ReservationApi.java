@@ -188,13 +188,15 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
             UserId user,
             List<LibraryCommand.SeatTime> requested,
             BatchCreateReservationsRequest request) {
-        int weeks = request.getWeeks() == 0 ? 1 : request.getWeeks();
+        var repetition = new BatchReservations.Repetition(
+                request.getWeeks() == 0 ? 1 : request.getWeeks(),
+                request.getIntervalWeeks() == 0 ? 1 : request.getIntervalWeeks());
         Call call = incoming.callWithInputHash(request);
         return rooms.invite(
                 call,
                 user,
                 new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
-                party -> batches.reserve(call, user, requested, weeks, party),
+                party -> batches.reserve(call, user, requested, repetition, party),
                 firstOutcome -> batches.withDetails(call, firstOutcome));
     }
 

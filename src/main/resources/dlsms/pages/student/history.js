@@ -27,9 +27,9 @@ export function recordView() {
     history.pushState({ isSheet: true }, '');
   }
   isSheetEntry = Boolean(history.state?.isSheet);
-  const { start, minutes, weeks, together, area } = page;
+  const { start, minutes, weeks, intervalWeeks, together, area } = page;
   const chosenTime = JSON.stringify(
-    isPlanningAhead() && !page.changing ? { start, minutes, weeks, together, area } : null,
+    isPlanningAhead() && !page.changing ? { start, minutes, weeks, intervalWeeks, together, area } : null,
   );
   if (chosenTime !== storedTime) {
     storedTime = chosenTime;

@@ -72,8 +72,10 @@ export const page = {
   people: 0,
   /** The number of adjacent seats requested. */
   together: 1,
-  /** The number of consecutive weeks to reserve. */
+  /** The number of weeks in which to reserve. */
   weeks: 1,
+  /** 1 if those weeks are consecutive, or 2 for every second week. */
+  intervalWeeks: 1,
   /** Whether the time picker is open. */
   isPickingTime: false,
   /** @type {Reservation | undefined} the reservation for which another seat or time is being chosen */

@@ -24,6 +24,7 @@ export const currentSelection = () =>
     page.minutes,
     page.together,
     page.weeks,
+    page.intervalWeeks,
     guestFormEdits,
     ...page.features,
   ].join();

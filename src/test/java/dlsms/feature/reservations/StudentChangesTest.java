@@ -210,7 +210,7 @@ class StudentChangesTest {
         browser.press(".together option[value='3']");
         browser.press(".when");
         browser.press("[name=day] option[value='" + soon + "']");
-        browser.press("[name=weeks] option[value='3']");
+        browser.press("[name=weeks] option[value='3/1']");
         alice.check("weeks");
         browser.press(".when");
         browser.await(".sheet h2", "Seats A1, A4, A5");

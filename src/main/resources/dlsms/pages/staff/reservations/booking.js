@@ -1,4 +1,4 @@
-/** Lets staff reserve a seat for a user: now, for later or weekly. */
+/** Lets staff reserve a seat for a user: now, for later, or repeated every week or two. */
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -130,6 +130,13 @@ const fieldSetter = (name) => (/** @type {Event} */ event) => {
   show();
 };
 
+const repetitionFields = () => html`
+  ${field(say('staff.dates'), 'weeks', 1, { type: 'number', least: 1, most: weeksMax })}
+  ${select(say('several.repeat'), 'interval_weeks', [
+    { id: 1, text: say('staff.every-week') },
+    { id: 2, text: say('staff.every-two-weeks') },
+  ])}`;
+
 function view() {
   const choices = freeSeats();
   const chosenSeat = desk.live?.seats.get(state.seat);
@@ -170,11 +177,7 @@ function view() {
         @change=${fieldSetter('from')}></label>
       <label class="field">${say('staff.until')} <input type="time" name="until" required .value=${state.until}
         @change=${fieldSetter('until')}></label></div>
-    ${
-      state.isNow
-        ? checkbox(say('staff.sits-down'), 'here')
-        : field(say('staff.weeks'), 'weeks', 1, { type: 'number', least: 1 })
-    }
+    ${state.isNow ? checkbox(say('staff.sits-down'), 'here') : repetitionFields()}
     ${reasonField()}`,
     { text: say('staff.book'), send },
     state.wasSeatChosen ? closeSeatButton(state.seat) : undefined,
@@ -199,7 +202,9 @@ async function send(values) {
     const body = {
       user: String(user.id),
       reservations: [{ seat_id: seat, ...times }],
-      weeks: Math.min(Number(values.weeks ?? 1), weeksMax),
+      weeks: Number(values.weeks),
+      // During an upgrade, older nodes refuse this field, so it is sent only if it is needed.
+      interval_weeks: values.interval_weeks === '2' ? 2 : undefined,
     };
     await ask('/v1/reservations:batchCreate', { verb: 'POST', body });
   }

@@ -1,8 +1,8 @@
-/** The controls for making several reservations at once: adjacent seats, and weekly repetition. */
+/** The controls for making several reservations at once: adjacent seats, and repetition every week or two. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
-import { isoDate, endAfter, libraryNow, toInstant, isoTime } from '../../times.js';
+import { dayMillis, isoDate, endAfter, libraryNow, toInstant, isoTime } from '../../times.js';
 import { say } from '../../words.js';
 import { page, show } from '../page.js';
 import { daysAfter } from './slots.js';
@@ -12,8 +12,13 @@ import { requestedDayDrawTime, rulesAtRequestedStart } from './wish.js';
 
 const adjacentSeatsMax = 4;
 
-/** The week counts offered for a weekly reservation. The largest covers a whole term. */
-const weekChoices = [2, 3, 4, 6, 8, 10, 12, 15];
+const once = { weeks: 1, intervalWeeks: 1 };
+
+/** The repetitions offered. The longest of each interval covers a whole term. */
+const repetitions = [
+  ...[2, 3, 4, 6, 8, 10, 12, 15].map((weeks) => ({ weeks, intervalWeeks: 1 })),
+  ...[2, 3, 4, 5, 6, 7, 8].map((weeks) => ({ weeks, intervalWeeks: 2 })),
+];
 
 /**
  * Returns the maximum number of seats that one user may reserve at once.
@@ -55,38 +60,48 @@ export function seatCountFilter(seats) {
     : nothing;
 }
 
-/** Returns the week counts that the rules allow for the chosen start. */
-function possibleWeeks() {
+/** Returns the repetitions that the rules allow for the chosen start. */
+function possibleRepetitions() {
   const {
     ahead_days_max: days = 366,
     ahead_hours_max: hours = Infinity,
     open_reservations_max: openReservationsMax,
   } = rulesAtRequestedStart();
   const { start } = page;
-  return weekChoices.filter(
-    (weeks) =>
+  return repetitions.filter(({ weeks, intervalWeeks }) => {
+    const daysToLast = 7 * intervalWeeks * (weeks - 1);
+    return (
       start
       && !page.changing
       && weeks * page.together <= (openReservationsMax ?? Infinity)
-      && daysAfter(isoDate(start), 7 * (weeks - 1)) <= daysAfter(isoDate(libraryNow()), days)
-      && start.getTime() - libraryNow().getTime() + (weeks - 1) * 168 * 3.6e6 <= hours * 3.6e6,
-  );
+      && daysAfter(isoDate(start), daysToLast) <= daysAfter(isoDate(libraryNow()), days)
+      && start.getTime() - libraryNow().getTime() + daysToLast * dayMillis <= hours * 3.6e6
+    );
+  });
 }
 
-export const requestedWeeks = () => (page.weeks > 1 && possibleWeeks().includes(page.weeks) ? page.weeks : 1);
+const requestedRepetition = () =>
+  (page.weeks > 1
+    && possibleRepetitions().find((each) => each.weeks === page.weeks && each.intervalWeeks === page.intervalWeeks))
+  || once;
+
+export const requestedWeeks = () => requestedRepetition().weeks;
+
+export const repetitionText = ({ weeks: count, intervalWeeks } = requestedRepetition()) =>
+  count > 1 ? say(intervalWeeks > 1 ? 'several.two-weeks' : 'several.weeks', { count }) : say('several.once');
 
 export function weeksPicker() {
-  const [weekCounts, selectedCount] = [possibleWeeks(), requestedWeeks()];
-  return weekCounts.length
+  const [choices, selected] = [[once, ...possibleRepetitions()], requestedRepetition()];
+  return choices.length > 1
     ? html`
     <select name="weeks" aria-label=${say('several.repeat')}
         @change=${(/** @type {Event} */ event) => {
-          page.weeks = selectedNumber(event);
+          Object.assign(page, choices[/** @type {HTMLSelectElement} */ (event.target).selectedIndex]);
           show();
         }}>
-      ${[1, ...weekCounts].map(
-        (count) => html`<option value=${count} .selected=${count === selectedCount}>
-        ${count > 1 ? say('several.weeks', { count }) : say('several.once')}</option>`,
+      ${choices.map(
+        (each) => html`<option value=${`${each.weeks}/${each.intervalWeeks}`} .selected=${each === selected}>
+        ${repetitionText(each)}</option>`,
       )}
     </select>`
     : nothing;
@@ -100,9 +115,10 @@ export function weeksPicker() {
  * @returns {import('../act.js').Wanted[]}
  */
 export function weeklyReservations(seats, from, until) {
+  const { weeks, intervalWeeks } = requestedRepetition();
   const addWeeks = (/** @type {Date} */ at, /** @type {number} */ week) =>
-    week ? toInstant(daysAfter(isoDate(at), 7 * week), isoTime(at)) : at;
-  return Array.from({ length: requestedWeeks() }, (_, week) => {
+    week ? toInstant(daysAfter(isoDate(at), 7 * intervalWeeks * week), isoTime(at)) : at;
+  return Array.from({ length: weeks }, (_, week) => {
     const start = addWeeks(from, week);
     const end = endAfter(start, addWeeks(until, week), +until - +from);
     return seats.map(({ id }) => ({ seat_id: id, start_time: start, end_time: end }));

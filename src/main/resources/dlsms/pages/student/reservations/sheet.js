@@ -14,7 +14,7 @@ import { hasSpace, moveOffer, resolveOverlap, tooSmallNote } from './own-seat.js
 import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from './party.js';
 import { roomDetails } from '../seats/pictures.js';
 import { featuresOf, seatTitle } from '../seats/rooms.js';
-import { weeklyReservations, requestedWeeks } from './several.js';
+import { repetitionText, weeklyReservations, requestedWeeks } from './several.js';
 import { isWalkInOnly } from './slots.js';
 import { waitlistCards } from './waits.js';
 import { nearestSeatSuggestion } from './ways-out.js';
@@ -125,8 +125,7 @@ export function openSheet({ id }) {
   show();
 }
 
-const weeksNote = () =>
-  requestedWeeks() > 1 ? html`<p class="weeks">${say('several.weeks', { count: requestedWeeks() })}</p>` : nothing;
+const weeksNote = () => (requestedWeeks() > 1 ? html`<p class="weeks">${repetitionText()}</p>` : nothing);
 
 /**
  * Renders the button that reserves the suggested room. It is used only if the rules require no guests. If the
