@@ -98,6 +98,13 @@ final class BranchCommand {
 
         @Option(names = "--floor", paramLabel = "TEXT", description = "the floor of the area")
         private String floor;
+
+        @Option(
+                names = "--public-room-times",
+                arity = "1",
+                paramLabel = "true|false",
+                description = "whether anybody can see when the branch's group rooms are free")
+        private Boolean publicRoomTimes;
     }
 
     @Command(
@@ -116,6 +123,9 @@ final class BranchCommand {
             if (details.area == null && details.floor != null) {
                 output.printNote("--floor was ignored, because only an area has a floor. Add --area AREA.");
             }
+            if (details.area != null && details.publicRoomTimes != null) {
+                output.printNote("--public-room-times was ignored, because it applies to a whole branch. Omit --area.");
+            }
             output.print(() -> "changed", () -> Json.of(changed));
             return ExitCode.OK.number();
         }
@@ -125,6 +135,7 @@ final class BranchCommand {
         var request = UpdateBranchRequest.newBuilder().setBranch(branch);
         Optional.ofNullable(details.name).ifPresent(request::setName);
         Optional.ofNullable(details.contact).ifPresent(request::setContact);
+        Optional.ofNullable(details.publicRoomTimes).ifPresent(request::setPublicRoomTimes);
         request.putAllNames(details.translatedNames);
         Optional.ofNullable(details.englishName).ifPresent(request::setNameEn);
         Optional.ofNullable(details.germanName).ifPresent(request::setNameDe);

@@ -61,7 +61,9 @@ final class ErrorPage {
                 Html.escape(detail));
         context.response()
                 .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                .putHeader("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'");
+                .putHeader(
+                        "Content-Security-Policy",
+                        "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'");
         Responses.send(context, status, StaticPages.contentType("error.html"), ResponseBody.of(page));
     }
 

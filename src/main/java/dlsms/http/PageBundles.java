@@ -46,12 +46,15 @@ final class PageBundles {
             "codes.css",
             "draw.js",
             "draw.css",
+            "rooms.js",
+            "rooms.css",
             "link.js");
 
     /** The sections of a language file that a page gets with one request. */
     private static final Map<String, List<String>> SECTIONS_BY_GROUP = Map.of(
             "student", List.of("student", "refusals", "account"),
             "staff", List.of("student", "refusals", "account", "hall", "staff"),
+            "rooms", List.of("student", "refusals", "rooms"),
             "other", List.of("student", "refusals", "account", "hall", "draw"));
 
     /** Defers reading the files until the first use. */

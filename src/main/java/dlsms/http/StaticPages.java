@@ -49,18 +49,18 @@ final class StaticPages {
     static final String INLINE_SCRIPT = readResource("pages/not-started.js");
 
     private static final String CONTENT_SECURITY_POLICY =
-            "default-src 'self'; img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'self'"
+            "default-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'self'"
                     + "; script-src 'self' 'sha256-%s'"
                             .formatted(Base64.getEncoder()
                                     .encodeToString(
                                             Sha256.digest().digest(INLINE_SCRIPT.getBytes(StandardCharsets.UTF_8))));
 
-    /** The content security policy of the API reference page, which needs inline styles. */
-    private static final String API_PAGE_SECURITY_POLICY =
-            CONTENT_SECURITY_POLICY + "; style-src 'self' 'unsafe-inline'";
-
-    private static final Map<String, String> PAGES =
-            Map.of("/", "/index.html", "/staff", "/staff.html", "/hall", "/hall.html", "/api", "/api.html");
+    private static final Map<String, String> PAGES = Map.of(
+            "/", "/index.html",
+            "/staff", "/staff.html",
+            "/hall", "/hall.html",
+            "/rooms", "/rooms.html",
+            "/api", "/api.html");
 
     /** The pages for paths that contain an id: a seat's QR code, a link in an email, or an allocation. */
     private static final Map<Pattern, String> PAGES_WITH_ID = Map.of(
@@ -147,9 +147,7 @@ final class StaticPages {
 
     private void sendFile(RoutingContext context, String file) {
         context.response()
-                .putHeader(
-                        "Content-Security-Policy",
-                        file.equals("/api.html") ? API_PAGE_SECURITY_POLICY : CONTENT_SECURITY_POLICY)
+                .putHeader("Content-Security-Policy", securityPolicy(file))
                 .putHeader("Referrer-Policy", "same-origin");
         boolean isTemplate = file.endsWith(".html") || file.endsWith(".webmanifest");
         ResponseBody content =
@@ -163,6 +161,16 @@ final class StaticPages {
         // revalidating it on each visit.
         Responses.sendCacheable(
                 context, contentType(file), content, file.equals("/worker.js") ? "max-age=86400" : "no-cache");
+    }
+
+    private static String securityPolicy(String file) {
+        return CONTENT_SECURITY_POLICY
+                + switch (file) {
+                    // Other sites may embed this page, because it uses no session and changes nothing.
+                    case "/rooms.html" -> "; frame-ancestors *";
+                    case "/api.html" -> "; frame-ancestors 'none'; style-src 'self' 'unsafe-inline'";
+                    default -> "; frame-ancestors 'none'";
+                };
     }
 
     static String contentType(String file) {

@@ -36,6 +36,7 @@ import dlsms.feature.reservations.RoomApi;
 import dlsms.feature.reservations.WaitlistApi;
 import dlsms.feature.seats.PictureApi;
 import dlsms.feature.seats.Pictures;
+import dlsms.feature.seats.PublicRoomTimes;
 import dlsms.feature.seats.SeatApi;
 import dlsms.feature.seats.SeatFeed;
 import dlsms.feature.settings.BookingRulesApi;
@@ -89,7 +90,8 @@ public record ApiServices(
                 new LibraryApi(useCases.places()),
                 new PictureApi(new Pictures(gateway), gate.permits()),
                 new TextApi(new LibraryTexts(gateway)),
-                new SeatApi(useCases.seats(), useCases.places(), feed, useCases.notices()),
+                new SeatApi(
+                        useCases.seats(), useCases.places(), feed, useCases.notices(), new PublicRoomTimes(gateway)),
                 new ReservationApi(
                         gateway,
                         useCases.reservations(),

@@ -1,6 +1,7 @@
 /** Sends API requests on behalf of the signed-in user. */
 
 import { refusalText } from './refusals.js';
+import { readStored } from './storage.js';
 import { trackWrite } from './taps.js';
 import { setClock } from './times.js';
 import { localName } from './words.js';
@@ -98,7 +99,7 @@ let unansweredWrite;
 /** Storage key for the highest log index that this tab has seen. */
 const indexKey = 'dlsms.index';
 
-let seenIndex = Number(sessionStorage.getItem(indexKey));
+let seenIndex = Number(readStored('sessionStorage', indexKey));
 
 /**
  * Whether to save the log index in session storage, so that it survives a reload. False on a kiosk, which doesn't need

@@ -1,5 +1,7 @@
 /** Requests the texts in the user's language. */
 
+import { readStored } from './storage.js';
+
 /**
  * A section of a language file. The server chooses the language and fills gaps with English.
  * @typedef {object} Section
@@ -12,15 +14,15 @@
  */
 
 const storageKey = 'dlsms.language';
+const storedLanguage = readStored('localStorage', storageKey);
 const preferredLanguagesMax = 10;
 
 /** The language that the user has chosen on this device, followed by the browser's languages. */
-export const preferredLanguages = [localStorage.getItem(storageKey) ?? '', ...navigator.languages, 'en']
+export const preferredLanguages = [storedLanguage ?? '', ...navigator.languages, 'en']
   .filter((tag) => /^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}$/i.test(tag))
   .slice(0, preferredLanguagesMax);
 
 const linkedTextsAddress = document.getElementById('texts')?.getAttribute('href');
-const storedLanguage = localStorage.getItem(storageKey);
 const languageOverride = preferredLanguages.find(
   (tag) => tag === storedLanguage && tag !== document.documentElement.lang,
 );

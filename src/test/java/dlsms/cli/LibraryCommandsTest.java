@@ -177,6 +177,15 @@ class LibraryCommandsTest {
     }
 
     @Test
+    void branchChangeCommandTurnsPublicRoomTimesOnAndOff() {
+        for (String isOn : new String[] {"true", "false"}) {
+            assertThat(json("branch", "change", "Main Library", "--public-room-times", isOn)
+                            .toString())
+                    .contains("\"public_room_times\":" + isOn);
+        }
+    }
+
+    @Test
     void floorWithoutAnAreaIsIgnoredWithANote() {
         CliTestNode.Said said = node.type("branch", "change", "Main Library", "--floor", "2");
         assertThat(said.code()).isZero();

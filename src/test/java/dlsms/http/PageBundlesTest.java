@@ -40,7 +40,17 @@ class PageBundlesTest extends SingleNodeTestBase {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"/", "/s/1", "/staff", "/hall", "/hall/here.html", "/hall/codes.html", "/draw", "/link.html"})
+            strings = {
+                "/",
+                "/s/1",
+                "/staff",
+                "/hall",
+                "/hall/here.html",
+                "/hall/codes.html",
+                "/draw",
+                "/rooms",
+                "/link.html"
+            })
     @SharedNode
     void onlyTheHtmlIsRevalidated(String page) {
         assertThat(caching(page)).isEqualTo("200 no-cache");

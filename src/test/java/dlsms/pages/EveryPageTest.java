@@ -62,6 +62,8 @@ class EveryPageTest {
     void studentPagesAreTranslatedAndAccessible() {
         var crawler = new PageCrawler(browser, PHONE, PHONE_LARGE_TEXT, DESK);
         crawler.crawl("sign-in", node.uri("/"), ".sign-in");
+        library.librarian.ok("PATCH /v1/branches/" + GreekLibrary.BRANCH, "{'public_room_times':true}");
+        crawler.crawl("room-times", node.uri("/rooms"), "a.free");
         crawler.crawl("draw", node.uri("/draw/1"), "main h2");
         String link = node.actionLink(library.host.id(), ActionLink.Action.GIVE_BACK, 1, library.hours(0));
         crawler.crawl("link", node.uri(link), () -> browser.await(".state", "11:00")); // the library's time

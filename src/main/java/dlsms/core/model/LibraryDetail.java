@@ -7,7 +7,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A library-wide setting other than the name, such as the logo or a link on the public pages. */
+/**
+ * A setting other than the name, such as the logo or a link on the public pages. All but {@link #PUBLIC_ROOM_TIMES} are
+ * library-wide.
+ */
 public enum LibraryDetail implements NamedField {
     COLOUR(7, LibraryDetail::hasContrastOnWhite, "a colour such as #1d4f91, with a contrast of 3 to white or more"),
     LOGO(
@@ -38,7 +41,9 @@ public enum LibraryDetail implements NamedField {
     /** The language to use if a user's own language is unknown or unavailable. Needs level 4. */
     DEFAULT_LANGUAGE(35, "[A-Za-z0-9-]+", "a language tag, such as de"),
     /** The translations of {@link #TERMS_TEXT}, in the storage format of {@link TermsOfUse}. Needs level 4. */
-    TERMS_TRANSLATIONS(100_000, "(?s).*", "text");
+    TERMS_TRANSLATIONS(100_000, "(?s).*", "text"),
+    /** Set on a branch that shows the free times of its rooms without sign-in. Needs level 5. */
+    PUBLIC_ROOM_TIMES(1, "1", "1");
 
     /**
      * Matches an image data URL. The alternatives after the comma are the base64-encoded PNG, JPEG and WebP signatures.
@@ -70,6 +75,7 @@ public enum LibraryDetail implements NamedField {
     public static LibraryDetail[] publicValues() {
         return Stream.of(values())
                 .filter(each -> each != UNUSED_MONTHS && each != USE_NOTED_SINCE && each != AUDITED)
+                .filter(each -> each != PUBLIC_ROOM_TIMES)
                 .filter(each ->
                         each != TERMS_VERSION && each != TERMS_TEXT && each != TERMS_URL && each != TERMS_TRANSLATIONS)
                 .toArray(LibraryDetail[]::new);

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * @param floor the floor of an area; may be empty
  * @param contact the contact for questions; may be empty
  * @param plan the shapes on an area's floor plan, other than seats
- * @param library the library-wide details; empty for branches and areas
+ * @param library the settings of the library or of a branch; empty for areas
  * @param screenOutage the most recent period in which an area needed no check-in code because its screens were offline
  * @param translatedNames translations of {@code name}, by language tag
  * @param picture the picture behind an area's floor plan
@@ -98,6 +98,10 @@ public record PlaceDetails(
         return library.containsKey(LibraryDetail.AUDITED);
     }
 
+    public boolean hasPublicRoomTimes() {
+        return library.containsKey(LibraryDetail.PUBLIC_ROOM_TIMES);
+    }
+
     public PlaceDetails asAudited() {
         var auditedDetails = new TreeMap<>(library);
         auditedDetails.put(LibraryDetail.AUDITED, "1");
@@ -146,6 +150,13 @@ public record PlaceDetails(
         /** Returns a copy that also sets the translated names. */
         public Change with(SortedMap<String, String> names) {
             return new Change(name, floor, contact, plan, library, names);
+        }
+
+        /** Returns a copy that also turns a branch's public room times on or off. */
+        public Change withPublicRoomTimes(boolean isOn) {
+            var settings = new TreeMap<>(library);
+            settings.put(LibraryDetail.PUBLIC_ROOM_TIMES, isOn ? "1" : "");
+            return new Change(name, floor, contact, plan, settings, translatedNames);
         }
 
         public PlaceDetails applyTo(PlaceDetails before) {

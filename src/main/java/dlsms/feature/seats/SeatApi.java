@@ -27,6 +27,7 @@ import dlsms.wire.v1.ChangePreview;
 import dlsms.wire.v1.CreateSeatRequest;
 import dlsms.wire.v1.EndSeatReportRequest;
 import dlsms.wire.v1.GetAvailabilityRequest;
+import dlsms.wire.v1.GetRoomTimesRequest;
 import dlsms.wire.v1.GetSeatLabelRequest;
 import dlsms.wire.v1.GetSeatReportRequest;
 import dlsms.wire.v1.GetSeatRequest;
@@ -36,6 +37,7 @@ import dlsms.wire.v1.ListBranchesRequest;
 import dlsms.wire.v1.ListBranchesResponse;
 import dlsms.wire.v1.ListSeatsRequest;
 import dlsms.wire.v1.ListSeatsResponse;
+import dlsms.wire.v1.RoomTimes;
 import dlsms.wire.v1.Seat;
 import dlsms.wire.v1.SeatLabel;
 import dlsms.wire.v1.SeatReport;
@@ -73,6 +75,9 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     private final Places places;
     private final SeatFeed feed;
     private final NoticeFeed notices;
+    private final PublicRoomTimes roomTimes;
+    private final IdentityCache<PublicRoomTimes.Library, RoomTimes> roomTimesCache =
+            new IdentityCache<>(CACHED_RESPONSES_MAX, RoomTimesProtos::toProto);
     private final IdentityCache<List<Seats.SeatView>, ListSeatsResponse> listResponseCache =
             new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::toListResponse);
     private final IdentityCache<List<Seats.SeatView>, Map<Scope, Long>> areaSizeCache =
@@ -80,11 +85,12 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     private final IdentityCache<SeatFeed.Change, SeatsChange> changeProtoCache =
             new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::toProto);
 
-    public SeatApi(Seats seats, Places places, SeatFeed feed, NoticeFeed notices) {
+    public SeatApi(Seats seats, Places places, SeatFeed feed, NoticeFeed notices, PublicRoomTimes roomTimes) {
         this.seats = seats;
         this.places = places;
         this.feed = feed;
         this.notices = notices;
+        this.roomTimes = roomTimes;
     }
 
     @Override
@@ -284,6 +290,11 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                 to,
                 incoming -> seats.label(new SeatId(request.getSeatId())),
                 label -> SeatLabel.newBuilder().setLabel(label).build());
+    }
+
+    @Override
+    public void getRoomTimes(GetRoomTimesRequest request, StreamObserver<RoomTimes> to) {
+        Replies.sendSized(to, incoming -> roomTimes.current(), PublicRoomTimes.Library::roomCount, roomTimesCache::get);
     }
 
     @Override

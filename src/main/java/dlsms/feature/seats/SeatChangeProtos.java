@@ -29,12 +29,13 @@ final class SeatChangeProtos {
     private SeatChangeProtos() {}
 
     static PlaceDetails.Change toChange(UpdateBranchRequest request) {
-        return new PlaceDetails.Change(
+        PlaceDetails.Change change = new PlaceDetails.Change(
                         request.hasName() ? Optional.of(request.getName()) : Optional.empty(),
                         Optional.empty(),
                         request.hasContact() ? Optional.of(request.getContact()) : Optional.empty(),
                         Optional.empty())
                 .with(parseTranslatedNames(request, request.getNamesMap()));
+        return request.hasPublicRoomTimes() ? change.withPublicRoomTimes(request.getPublicRoomTimes()) : change;
     }
 
     static Result<PlaceDetails.Change> toChange(UpdateAreaRequest request) {

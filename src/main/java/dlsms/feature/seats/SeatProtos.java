@@ -114,6 +114,7 @@ public final class SeatProtos {
                 .putFeatureCounts(MONITOR, branch.withMonitor());
         Optional.ofNullable(details.get(new Scope(branch.name(), ""))).ifPresent(placeDetails -> {
             message.setName(placeDetails.displayName()).setContact(placeDetails.contact());
+            message.setPublicRoomTimes(placeDetails.hasPublicRoomTimes());
             message.putAllNames(placeDetails.translatedNames());
             NamedFieldCodec.write(PlaceNameField.namesWithField(placeDetails.translatedNames()), message);
         });

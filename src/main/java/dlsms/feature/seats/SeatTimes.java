@@ -86,6 +86,14 @@ public record SeatTimes(
                         .findFirst();
     }
 
+    /** Returns the parts of a period in which the seat is not taken, in order. */
+    static List<Slot> freeParts(SeatSchedule seat, Slot period) {
+        return period.withoutAll(
+                Stream.concat(seat.reservationsDuring(period).stream().map(TakenPeriod::of), blockedPeriods(seat))
+                        .map(TakenPeriod::slot)
+                        .toList());
+    }
+
     private static List<TakenPeriod> takenPeriodsAfter(SeatSchedule seat, Instant moment, int max) {
         return Stream.concat(
                         seat.reservationsEndingAfter(moment, max).stream().map(TakenPeriod::of), blockedPeriods(seat))

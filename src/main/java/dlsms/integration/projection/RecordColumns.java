@@ -238,6 +238,10 @@ final class RecordColumns {
             text("floor", PlaceDetails::floor),
             text("contact", PlaceDetails::contact),
             text("plan", place -> place.plan().stream().map(PlanShape::toString).collect(Collectors.joining("\n"))),
+            new RecordColumn<PlaceDetails>(
+                            "public_room_times",
+                            place -> place.hasPublicRoomTimes() ? Optional.of(true) : Optional.empty())
+                    .auditedOnlyIfSet(),
             pictureColumn(PlaceDetails::picture),
             descriptionsColumn(PlaceDetails::picture)));
 

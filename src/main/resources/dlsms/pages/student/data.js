@@ -4,6 +4,7 @@ import { ask, Problem } from '../api.js';
 import { useLibraryExceptLogo } from '../library.js';
 import { LiveSeats } from '../live.js';
 import { noticeText } from '../notices.js';
+import { linkedRoom } from '../room-link.js';
 import { mayHaveSession } from '../session.js';
 import { hasOffer, offeredSeatId, isRoom, seatLabel, offersFingerprint, isStillWaiting } from '../standing.js';
 import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../times.js';
@@ -24,7 +25,7 @@ import {
 } from './page.js';
 import { daysAfter } from './reservations/slots.js';
 import { daysAheadMax } from './reservations/starts.js';
-import { rulesForStart } from './reservations/wish.js';
+import { adjustStart, rulesForStart } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
@@ -64,9 +65,11 @@ let runningEnterCalls = 0;
 
 /** Loads the first view with one request, and opens the seat stream. */
 export async function loadFirstView() {
+  const link = linkedRoom();
+  const isRoomSelected = link && (await selectLinkedRoom(link));
   const lastBranch = localStorage.getItem(lastBranchKey) ?? '';
   const isShown = Boolean(page.live && page.open);
-  const restoredArea = page.start ? page.area : ''; // restored after a reload
+  const restoredArea = page.start || isRoomSelected ? page.area : ''; // restored after a reload, or linked
   runningEnterCalls += 1;
   try {
     if (lastBranch && !page.desk && !page.live) {
@@ -91,12 +94,46 @@ export async function loadFirstView() {
       }
       await usePlace(place);
     }
+    if (link) {
+      finishRoomLink(link, Boolean(isRoomSelected));
+    }
     startSession(user);
     saveForOffline();
   } finally {
     runningEnterCalls -= 1;
   }
   onSeatsChanged();
+}
+
+/** @typedef {NonNullable<ReturnType<typeof linkedRoom>>} RoomLink */
+
+/** Selects the room and time of a link. Returns false if there is no such room. @param {RoomLink} link */
+async function selectLinkedRoom(link) {
+  try {
+    const { branch, area } = await ask(`/v1/seats/${link.seat_id}`);
+    watchBranch(branch, area);
+    showSeatOnPlan({ ...link, branch, area });
+    return true;
+  } catch (error) {
+    if (error instanceof Problem && error.status === 404) {
+      return false;
+    }
+    throw error;
+  }
+}
+
+/**
+ * Removes a link from the address, and tells the user if the page can't offer its time.
+ * @param {RoomLink} link @param {boolean} isRoomSelected
+ */
+function finishRoomLink(link, isRoomSelected) {
+  history.replaceState(null, '', '/');
+  page.tab = 'seats';
+  adjustStart();
+  const start = page.start ?? libraryNow();
+  if (!isRoomSelected || start < parseTime(link.start_time) || start >= parseTime(link.end_time)) {
+    page.notice = say('room.link-unavailable');
+  }
 }
 
 const retryMillis = 1_500;

@@ -4,6 +4,7 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
+import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.ClaimMapping;
 import dlsms.integration.auth.OidcClientConfig;
@@ -153,6 +154,22 @@ class UniversitySignInFlowTest {
             browser.press(".university a[href$='stay=yes']");
             browser.find("nav");
             assertThat((String) browser.ask("return document.cookie")).contains("dlsms_stays=yes");
+        }
+    }
+
+    @Test
+    @NeedsBrowser
+    void freeTimeOfARoomIsStillSelectedAfterTheSignIn() {
+        JsonCalls staff = JsonCalls.staff(node);
+        staff.ok("PATCH /v1/seats/3", "{'group_room':true,'people':6,'label':'G1'}");
+        staff.ok("PATCH /v1/branches/Main Library", "{'public_room_times':true}");
+        try (var browser = new Browser(390, 844)) {
+            browser.open(node.uri("/rooms"));
+            browser.press(".days button:nth-child(3)");
+            browser.press("a.free:nth-of-type(4)");
+            browser.press("a[href^='/sign-in']");
+            browser.await(".sheet h2", "Room G1");
+            browser.await(".sheet .main", "3:00 AM – 4:00 AM");
         }
     }
 

@@ -49,7 +49,8 @@ class TextsOverHttpTest extends SingleNodeTestBase {
                 .doesNotContain("gone");
         assertThat(page("/")).contains("lang=\"cy\"", "<title>&lt;Sedd&gt; &quot;$1&quot;</title>");
         assertThat(page("/manifest.webmanifest")).contains("\"<Sedd> \\\"$1\\\"\"");
-        for (String path : List.of("/staff", "/hall", "/draw", "/link.html", "/hall/codes.html", "/hall/here.html")) {
+        for (String path :
+                List.of("/staff", "/hall", "/draw", "/rooms", "/link.html", "/hall/codes.html", "/hall/here.html")) {
             assertThat(page(path)).contains("lang=\"cy\"").doesNotContain("{{");
         }
         assertThat(upload("cy", download("cy"))).contains("\"unknown_keys\":[]");

@@ -247,6 +247,23 @@ class ProjectorTest {
     }
 
     @Test
+    void auditLogShowsWhenPublicRoomTimesWereOn() {
+        site.library.furnished(1, 2);
+        site.start("n1");
+        var nothing = new PlaceDetails.Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        for (boolean isOn : List.of(true, false)) {
+            site.library.apply(
+                    new LibraryCommand.ChangePlace(new Scope("Main", ""), nothing.withPublicRoomTimes(isOn)));
+        }
+        site.caughtUp();
+
+        assertThat(site.rows("SELECT before->>'public_room_times', after->>'public_room_times' FROM audit_log"
+                        + " ORDER BY log_index, ordinal"))
+                .endsWith("null|true", "true|null");
+        site.isRight();
+    }
+
+    @Test
     void auditLogHasOneRowPerEventWithOldAndNewValues() {
         site.library.furnished(1, 1);
         site.start("n1");

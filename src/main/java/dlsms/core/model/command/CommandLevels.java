@@ -149,6 +149,9 @@ final class CommandLevels {
     }
 
     private static Behaviour requiredBehaviour(LibraryCommand.ChangePlace place) {
+        if (place.change().library().containsKey(LibraryDetail.PUBLIC_ROOM_TIMES)) {
+            return Behaviour.PUBLIC_ROOM_TIMES;
+        }
         if (place.change().library().containsKey(LibraryDetail.DEFAULT_LANGUAGE)) {
             return Behaviour.FALLBACK_LANGUAGES;
         }

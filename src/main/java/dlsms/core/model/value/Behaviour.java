@@ -403,7 +403,9 @@ public enum Behaviour {
     /** The report of a problem with a seat can say what is wrong. */
     REPORT_DESCRIPTIONS(Level.FIVE),
     /** A reported room that is given up and taken back counts towards its guests' quotas again. */
-    UNDO_RECOUNTS_GUESTS(Level.FIVE);
+    UNDO_RECOUNTS_GUESTS(Level.FIVE),
+    /** A branch can show the free times of its rooms without sign-in. */
+    PUBLIC_ROOM_TIMES(Level.FIVE);
 
     private final Level level;
 

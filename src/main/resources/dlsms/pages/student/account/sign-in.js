@@ -3,6 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { nameAndLogo, languageButtons, legalLinks } from '../../library.js';
 import { createPasswordReset } from '../../password-reset.js';
+import { linkedRoom } from '../../room-link.js';
 import {
   saveReturnFragment,
   accountLinkForm,
@@ -111,7 +112,7 @@ export function signInPage(notice) {
         ? html`
       ${staySignedInBox(methods)}
       <p class="university" @click=${() =>
-        saveReturnFragment(['loans', 'mine'].includes(page.tab) ? location.hash : '')}>
+        saveReturnFragment(['loans', 'mine'].includes(page.tab) || linkedRoom() ? location.hash : '')}>
         ${universityLinks(methods, location.pathname, wantsToStaySignedIn)}</p>
       ${
         methods.passwords && !isPasswordFormOpen

@@ -1,0 +1,111 @@
+package dlsms.feature.seats;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.value.Slot;
+import dlsms.feature.seats.SharedRead.StateCopy;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * The free times of group rooms, for callers who are not signed in. It lists only what is free, so it can't reveal who
+ * has a room, why it is taken, or where one reservation ends and the next begins. Thread-safe.
+ */
+public final class PublicRoomTimes {
+
+    private static final int DAYS_SHOWN = 7;
+
+    /** The students' page offers no shorter stay, so a shorter gap would only show where two reservations meet. */
+    private static final Duration FREE_LENGTH_MIN = Duration.ofMinutes(15);
+
+    private final SharedRead<Library> times;
+
+    public PublicRoomTimes(Gateway gateway) {
+        this.times = new SharedRead<>(gateway, PublicRoomTimes::compute);
+    }
+
+    record Library(PlaceDetails details, List<Branch> branches) {
+
+        int roomCount() {
+            return branches.stream().mapToInt(each -> each.rooms().size()).sum();
+        }
+    }
+
+    record Branch(PlaceDetails details, String timeZone, List<LocalDate> days, List<Room> rooms) {}
+
+    record Room(Seat seat, List<Slot> freePeriods) {}
+
+    CompletableFuture<Result<Library>> current() {
+        return times.get();
+    }
+
+    private static Library compute(StateCopy state, Instant now) {
+        var roomsByBranch = state.seats().seats().stream()
+                .filter(each -> each.seat().isRoom() && !each.seat().details().retired())
+                .collect(Collectors.groupingBy(each -> each.seat().branch(), TreeMap::new, Collectors.toList()));
+        List<Branch> branches = roomsByBranch.keySet().stream()
+                .map(id -> state.details(new Scope(id, "")))
+                .filter(PlaceDetails::hasPublicRoomTimes)
+                .map(details ->
+                        branch(state, details, roomsByBranch.get(details.scope().branch()), now))
+                .toList();
+        return new Library(state.details(Scope.ALL), branches);
+    }
+
+    private static Branch branch(StateCopy state, PlaceDetails details, List<SeatSchedule> rooms, Instant now) {
+        Calendar calendar = state.calendars().at(details.scope());
+        LocalDate today = calendar.day(now);
+        LocalDate end = today.plusDays(DAYS_SHOWN);
+        var shown = new Slot(now.truncatedTo(ChronoUnit.MINUTES), calendar.startOfDay(end));
+        return new Branch(
+                details,
+                calendar.zone().zone(),
+                today.datesUntil(end).toList(),
+                rooms.stream()
+                        .map(room -> new Room(room.seat(), freePeriods(state, room, shown)))
+                        .toList());
+    }
+
+    private static List<Slot> freePeriods(StateCopy state, SeatSchedule room, Slot shown) {
+        if (room.seat().maintenance()) {
+            return List.of();
+        }
+        return openPeriods(state.calendars().at(room.seat()), shown).stream()
+                .flatMap(open -> SeatTimes.freeParts(room, open).stream())
+                .map(PublicRoomTimes::wholeMinutes)
+                .filter(free -> free.length().compareTo(FREE_LENGTH_MIN) >= 0)
+                .toList();
+    }
+
+    private static List<Slot> openPeriods(Calendar calendar, Slot shown) {
+        var periods = new ArrayList<Slot>();
+        Instant from = shown.start();
+        while (from.isBefore(shown.end())) {
+            Instant until = calendar.openUntil(from, shown.end());
+            if (until.isAfter(from)) {
+                periods.add(new Slot(from, until));
+            }
+            from = calendar.nextOpening(until).orElse(shown.end());
+        }
+        return periods;
+    }
+
+    /** Shrinks a period to whole minutes. Seconds would show that somebody has sat down or left early. */
+    private static Slot wholeMinutes(Slot free) {
+        return new Slot(
+                free.start().minusNanos(1).truncatedTo(ChronoUnit.MINUTES).plus(1, ChronoUnit.MINUTES),
+                free.end().truncatedTo(ChronoUnit.MINUTES));
+    }
+}

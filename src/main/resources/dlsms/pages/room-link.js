@@ -1,0 +1,12 @@
+/** The address that leads from the public free times, through sign-in, to a room and a time on the students' page. */
+
+/** @param {number} seat @param {number} fromMillis @param {number} untilMillis */
+export const roomLink = (seat, fromMillis, untilMillis) =>
+  `/#room/${seat}/${fromMillis / 1_000}/${untilMillis / 1_000}`;
+
+/** Returns the room and time in the current address, if it has any. */
+export function linkedRoom() {
+  const [, seat, from, until] = (location.hash.match(/^#room\/(\d{1,9})\/(\d{10})\/(\d{10})$/) ?? []).map(Number);
+  const isoText = (/** @type {number} */ seconds) => new Date(seconds * 1_000).toISOString();
+  return from < until ? { seat_id: seat, start_time: isoText(from), end_time: isoText(until) } : undefined;
+}

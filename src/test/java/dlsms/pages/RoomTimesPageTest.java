@@ -1,0 +1,218 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import dlsms.browser.Browser;
+import dlsms.browser.PageFixture;
+import dlsms.http.JsonCalls;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The public free times of rooms, from the staff's setting to a reservation. */
+@NeedsBrowser
+@PageFixture
+class RoomTimesPageTest {
+
+    private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
+    private static final String PAGE = "/rooms?branch=Main%20Library";
+    private static final String MARKUP = "<b>G2</b>";
+
+    /** A browser that blocks third-party cookies does this in a frame. */
+    private static final String BLOCK_STORAGE_IN_FRAMES = """
+            if (self !== top) {
+              for (const name of ['localStorage', 'sessionStorage']) {
+                Object.defineProperty(window, name, { get() { throw new DOMException('', 'SecurityError'); } });
+              }
+              addEventListener('message', ({ data, source }) => source.postMessage(
+                JSON.stringify(document.querySelector(data)?.getBoundingClientRect() ?? null), '*'));
+            }""";
+
+    /** Returns the position in the window of an element in the frame, or null. */
+    private static final String FIND_IN_FRAME = """
+            const frame = document.querySelector('iframe');
+            frame.contentWindow.postMessage(arguments[0], '*');
+            const box = await new Promise((resolve) => {
+              onmessage = ({ data }) => resolve(JSON.parse(data));
+              setTimeout(resolve, 500);
+            });
+            const { x, y } = frame.getBoundingClientRect();
+            return box ? [x + box.x + box.width / 2, y + box.y + box.height / 2].map(Math.round) : null;""";
+
+    private StudentFixture alice;
+    private WebNode node;
+    private Browser browser;
+    private JsonCalls staff;
+    private LocalDate today;
+    private HttpServer website;
+
+    @BeforeEach
+    void furnish() throws IOException {
+        today = LocalDate.now(ZONE).plusDays(1);
+        alice.travelTo(at(0, "09:05"));
+        staff = JsonCalls.staff(node);
+        staff.ok("POST /v1/openingHours:set", """
+                {'time_zone':'Europe/Berlin','week':[{'opens':'08:00','closes':'20:00',
+                 'days':['MONDAY','TUESDAY','WEDNESDAY','THURSDAY','FRIDAY','SATURDAY','SUNDAY']}]}""");
+        staff.ok("PATCH /v1/seats/3", "{'group_room':true,'people':6,'label':'G1'}");
+        staff.ok("PATCH /v1/seats/4", "{'group_room':true,'people':4,'label':'" + MARKUP + "'}");
+        alice.othersTake(3, at(0, "10:00"), Duration.ofMinutes(90));
+        alice.othersTake(4, at(1, "08:00"), Duration.ofHours(2));
+        website = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        website.start();
+    }
+
+    @AfterEach
+    void stopWebsite() {
+        website.stop(0);
+    }
+
+    @Test
+    void staffPublishTheTimesAndAVisitorOfTheirWebsiteReservesOne() {
+        alice.open(PAGE);
+        browser.await("main", "Free times are shown after you sign in.");
+        alice.check("room-times-off");
+        String code = turnOnAsLibrarian();
+
+        browser.resize(390, 780);
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", BLOCK_STORAGE_IN_FRAMES));
+        browser.open(onWebsite(code));
+        findInFrame("a.free");
+        browser.picture(Librarian.PICTURES.resolve("room-times-embedded.png"));
+        tapInFrame(".days button:nth-child(2)");
+        tapInFrame(link(4, 1, "10:00"));
+        browser.find(".sign-in");
+        assertThat(browser.ask("return location.origin + '/'"))
+                .isEqualTo(node.uri("/").toString());
+        alice.signIn("S2021001", "password123");
+        browser.await(".sheet h2", MARKUP);
+        alice.check("room-times-after-sign-in");
+        assertThat(browser.texts("[role=alert]")).isEmpty();
+        browser.press(".sheet .main");
+
+        await().until(() -> !alice.reservations().isEmpty());
+        assertThat(alice.reservations()).singleElement().satisfies(made -> {
+            assertThat(made.get("seat_id").getAsInt()).isEqualTo(4);
+            assertThat(Instant.parse(made.get("start_time").getAsString())).isEqualTo(at(1, "10:00"));
+            assertThat(Instant.parse(made.get("end_time").getAsString())).isEqualTo(at(1, "11:00"));
+        });
+    }
+
+    @Test
+    void pageShowsFreeHoursAndAsksOnlyForTheCachedTimes() {
+        publish();
+        List<String> requests = node.recordRequests();
+        alice.open(PAGE);
+        browser.await("[data-seat='4'] h3", MARKUP);
+
+        assertThat(browser.texts("[data-seat='3'] a.free").subList(1, 3)).containsExactly("11:30 AM", "12:00 PM");
+        assertThat(requests).filteredOn(path -> path.startsWith("/v1/")).containsOnly("/v1/roomTimes");
+        assertThat(browser.complaints()).isEmpty();
+        alice.check("room-times-phone");
+        browser.resize(1_280, 820);
+        browser.goDark();
+        alice.check("room-times-desk");
+    }
+
+    @Test
+    void signedInStudentGoesStraightToTheRoomAndIsToldIfTheRulesRefuseItsTime() {
+        publish();
+        staff.ok("POST /v1/bookingRules:set", "{'ahead_days_max':1}");
+        alice.signIn("/");
+        alice.open(PAGE);
+        browser.press("[data-seat='4'] a.free");
+        browser.await(".sheet h2", MARKUP);
+        assertThat(browser.texts("[role=alert]")).isEmpty();
+
+        alice.open(PAGE);
+        browser.press(".days button:nth-child(4)");
+        browser.press(link(3, 3, "09:00"));
+        browser.await("[role=alert]", "can’t be reserved at the moment");
+        alice.check("room-times-too-early");
+
+        alice.open(PAGE);
+        alice.open("/#room/9999/%d/%d"
+                .formatted(at(1, "10:00").getEpochSecond(), at(1, "11:00").getEpochSecond()));
+        browser.await("[role=alert]", "can’t be reserved at the moment");
+    }
+
+    @Test
+    void browserRefusesToFrameTheStudentsPage() {
+        browser.open(onWebsite("<iframe src='%s'></iframe>".formatted(node.uri("/"))));
+
+        await().until(() -> browser.complaints().toString().contains("frame-ancestors 'none'"));
+    }
+
+    /** Returns the code for embedding the page. */
+    private String turnOnAsLibrarian() {
+        browser.resize(1_280, 900);
+        Librarian.signIn(node, browser);
+        browser.press("option[value='Main Library']");
+        browser.press("a[href='#screens']");
+        browser.press("[name=public_room_times]");
+        browser.await(".room-times code", "<iframe");
+        browser.ask("document.querySelector('.room-times').scrollIntoView()");
+        browser.picture(Librarian.PICTURES.resolve("room-times-staff.png"));
+        assertThat(browser.barriers()).isEmpty();
+        String code = browser.texts(".room-times code").getLast();
+        browser.awaitResponses();
+        alice.open("/icon.svg");
+        browser.run("await fetch('/v1/sessions/current', { method: 'DELETE' }); localStorage.clear()");
+        node.testNode.clock.advance(Duration.ofSeconds(5)); // the cached answer expires
+        return code;
+    }
+
+    private void publish() {
+        staff.ok("PATCH /v1/branches/Main Library", "{'public_room_times':true}");
+    }
+
+    /** Serves a page under another host name than the node's, which makes it another site. */
+    private URI onWebsite(String content) {
+        byte[] page = ("<!doctype html><meta name=viewport content='width=device-width'><title>Library</title>"
+                        + "<h1>The library's website</h1>" + content)
+                .getBytes(StandardCharsets.UTF_8);
+        website.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.getResponseHeaders().set("Content-Type", "text/html; charset=utf-8");
+                exchange.sendResponseHeaders(200, page.length);
+                exchange.getResponseBody().write(page);
+            }
+        });
+        return URI.create("http://localhost:" + website.getAddress().getPort() + "/");
+    }
+
+    private List<?> findInFrame(String css) {
+        return (List<?>) await().atMost(Duration.ofMinutes(1))
+                .pollInSameThread()
+                .until(() -> browser.run(FIND_IN_FRAME, css), found -> found != null);
+    }
+
+    private void tapInFrame(String css) {
+        List<?> position = findInFrame(css);
+        browser.drag((Long) position.get(0), (Long) position.get(1), 0, 0);
+    }
+
+    private String link(int room, int day, String time) {
+        return "a[href^='/#room/%d/%d/']".formatted(room, at(day, time).getEpochSecond());
+    }
+
+    private Instant at(int day, String time) {
+        return today.plusDays(day).atTime(LocalTime.parse(time)).atZone(ZONE).toInstant();
+    }
+}
