@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
+import dlsms.feature.seats.SeatTimes;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
@@ -150,6 +151,26 @@ class RoomTimesPageTest {
         alice.open("/#room/9999/%d/%d"
                 .formatted(at(1, "10:00").getEpochSecond(), at(1, "11:00").getEpochSecond()));
         browser.await("[role=alert]", "can’t be reserved at the moment");
+    }
+
+    @Test
+    void freeTimeAfterManyReservationsOfTheRoomCanBeReserved() {
+        publish();
+        for (int hour = 0; hour <= SeatTimes.TAKEN_PERIODS_MAX; hour++) {
+            alice.othersTake(3, at(1, "08:00").plus(Duration.ofHours(hour)), Duration.ofHours(1));
+        }
+        alice.othersTake(3, at(2, "12:00"), Duration.ofHours(1));
+        alice.signIn("/");
+        alice.open(PAGE);
+        browser.press(".days button:nth-child(3)");
+        browser.press(link(3, 2, "09:00"));
+        browser.await(".sheet .main", "9:00 AM – 10:00 AM");
+        browser.await(".sheet small", "12:00 PM");
+        alice.check("room-times-busy-room");
+        browser.press(".sheet .main");
+
+        await().until(() -> !alice.reservations().isEmpty());
+        assertThat(alice.reservations().getFirst().get("seat_id").getAsInt()).isEqualTo(3);
     }
 
     @Test

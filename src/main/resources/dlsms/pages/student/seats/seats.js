@@ -19,6 +19,7 @@ import { areaQuotas } from '../account/rules.js';
 import { drawPage, isDrawClosed } from '../daily-draw/enter.js';
 import { awaitResults } from '../daily-draw/entries.js';
 import { offlineNotice } from '../reservations/card.js';
+import { withLaterFreeTime } from './busy-seats.js';
 import { bestSeat, favourites, nearestTo, adjacentFreeSeats } from './choice.js';
 import { dock } from './dock.js';
 import { seatsHeader } from './header.js';
@@ -66,7 +67,7 @@ function areaSeats(wish) {
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
   const size = requestedRoomSize(seats);
   const mine = otherReservations();
-  return seats
+  return withLaterFreeTime(seats, wish)
     .map(withoutChangedReservation)
     .sort((one, other) => (one.id ?? 0) - (other.id ?? 0))
     .map((seat) => ({
