@@ -101,7 +101,7 @@ class EveryPageTest {
                 (List<?>) browser.ask("return testWaits.all('.menu a[href^=\"#\"]').map(a => a.hash.slice(1))")) {
             crawler.crawl("staff-" + page, node.uri("/staff#" + page), "#content h1");
         }
-        for (String page : List.of("accounts", "terms", "texts")) {
+        for (String page : List.of("accounts", "terms", "texts", "emails")) {
             crawler.crawl("staff-" + page, node.uri("/staff#" + page), "#content h1");
         }
         Librarian.unfoldToday(browser);

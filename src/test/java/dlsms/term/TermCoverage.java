@@ -33,7 +33,7 @@ final class TermCoverage {
     private static final String MESSAGES = "people get their notices directly, without delivery";
     private static final String CLUSTER = "a term has no cluster, one level and a correct clock";
     private static final String HISTORY = "concerns only reservations that are over";
-    private static final String APPEARANCE = "changes only what the pages say about the library";
+    private static final String APPEARANCE = "changes only the pages' texts and the delivery of messages";
 
     /** The commands, or families of commands, that the terms need not use, with the reason. */
     private static final Map<Class<?>, String> OPTIONAL_COMMANDS = Map.ofEntries(

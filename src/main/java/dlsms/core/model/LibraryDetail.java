@@ -43,7 +43,13 @@ public enum LibraryDetail implements NamedField {
     /** The translations of {@link #TERMS_TEXT}, in the storage format of {@link TermsOfUse}. Needs level 4. */
     TERMS_TRANSLATIONS(100_000, "(?s).*", "text"),
     /** Set on a branch that shows the free times of its rooms without sign-in. Needs level 5. */
-    PUBLIC_ROOM_TIMES(1, "1", "1");
+    PUBLIC_ROOM_TIMES(1, "1", "1"),
+    /**
+     * The default channels of messages. Together with {@link #EARLY_REMINDER_HOURS}, it stores the {@link
+     * MessageDefaults}. Both need level 5.
+     */
+    MESSAGE_CHANNELS(200, MessagePreferences.PATTERN, "choices such as 'reminders:mail+phone reservations:mail'"),
+    EARLY_REMINDER_HOURS(3, "[0-9]+", "a number of hours");
 
     /**
      * Matches an image data URL. The alternatives after the comma are the base64-encoded PNG, JPEG and WebP signatures.
@@ -78,6 +84,7 @@ public enum LibraryDetail implements NamedField {
                 .filter(each -> each != PUBLIC_ROOM_TIMES)
                 .filter(each ->
                         each != TERMS_VERSION && each != TERMS_TEXT && each != TERMS_URL && each != TERMS_TRANSLATIONS)
+                .filter(each -> each != MESSAGE_CHANNELS && each != EARLY_REMINDER_HOURS)
                 .toArray(LibraryDetail[]::new);
     }
 

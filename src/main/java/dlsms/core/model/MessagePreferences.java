@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -13,7 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * A user's preferred message channels for each {@link Group}. The page always shows all notices. {@link
- * ProfileField#MESSAGES} stores the preferences as a string such as {@code offers:mail reminders:none}.
+ * ProfileField#MESSAGES} stores the preferences as a string such as {@code offers:mail reminders:none}. It
+ * contains only the groups for which the user has made a choice. The others follow the {@link MessageDefaults}.
  */
 public final class MessagePreferences {
 
@@ -40,10 +42,14 @@ public final class MessagePreferences {
         /** Notices about the account, such as suspensions, blocks and password changes. */
         ACCOUNT(MessageChannel.MAIL, MessageChannel.PHONE);
 
-        private final Set<MessageChannel> defaultChannels;
+        private final Set<MessageChannel> builtInChannels;
 
-        Group(MessageChannel... defaultChannels) {
-            this.defaultChannels = Collections.unmodifiableSet(new TreeSet<>(List.of(defaultChannels)));
+        Group(MessageChannel... builtInChannels) {
+            this.builtInChannels = Collections.unmodifiableSet(new TreeSet<>(List.of(builtInChannels)));
+        }
+
+        Set<MessageChannel> builtInChannels() {
+            return builtInChannels;
         }
 
         private String prefix() {
@@ -55,7 +61,7 @@ public final class MessagePreferences {
                 case DRAW_WON, DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> OFFERS;
                 case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED -> OFFERS;
                 case SEAT_FREE, WAITS_ON, CLOSED_THEN, WAIT_ENDED, TAKEN_OFF_WAITLIST, OFFER_OVER -> OFFERS;
-                case CHECK_IN_SOON, MEETING_SOON, ENDS_SOON, CLOSES_SOON -> REMINDERS;
+                case CHECK_IN_SOON, MEETING_SOON, ENDS_SOON, CLOSES_SOON, EARLY_REMINDER -> REMINDERS;
                 case OWN_RESERVED, OWN_CHANGED, OWN_CANCELLED, OWN_ACCEPTED, OWN_DECLINED -> RESERVATIONS;
                 case OWN_CHECKED_IN, OWN_CHECKED_OUT -> RESERVATIONS;
                 case RESERVED, CANCELLED, MOVED, CHANGED, NO_SHOW, STAYED_AWAY, SEAT_RESTORED, NO_SHOW_WITHDRAWN ->
@@ -73,8 +79,8 @@ public final class MessagePreferences {
      * Returns the channels for a notice. Emails about loans can't be turned off, because they are receipts or set
      * deadlines. Receipts are never sent as push notifications.
      */
-    public static Set<MessageChannel> channelsFor(User user, PersonalNotice notice) {
-        Set<MessageChannel> chosen = channelsFor(user, notice.kind());
+    public static Set<MessageChannel> channelsFor(User user, PersonalNotice notice, MessageDefaults defaults) {
+        Set<MessageChannel> chosen = channelsFor(user, notice.kind(), defaults);
         return notice.loan()
                 .<Set<MessageChannel>>map(update ->
                         chosen.contains(MessageChannel.PHONE) && !update.step().isReceipt()
@@ -84,22 +90,26 @@ public final class MessagePreferences {
     }
 
     /** Returns the user's channels for this kind of notice. An empty set means the notice appears only on the page. */
-    public static Set<MessageChannel> channelsFor(User user, PersonalNotice.Kind kind) {
+    public static Set<MessageChannel> channelsFor(User user, PersonalNotice.Kind kind, MessageDefaults defaults) {
         if (kind.isOnlyForWebhooks()) {
             return EnumSet.noneOf(MessageChannel.class);
         }
-        // Users can't turn off warnings that their account ends or that somebody has set its password.
+        // Nobody can turn off warnings that an account ends or that somebody has set its password.
         boolean isMandatory = kind == PersonalNotice.Kind.ACCOUNT_ENDS || kind == PersonalNotice.Kind.PASSWORD_SET;
-        return isMandatory ? Group.ACCOUNT.defaultChannels : channelsFor(user, Group.of(kind));
+        return isMandatory ? Group.ACCOUNT.builtInChannels : channelsFor(user, Group.of(kind), defaults);
     }
 
-    /** Returns the channels that the user chose for a group, or the group's default channels. */
-    public static Set<MessageChannel> channelsFor(User user, Group group) {
-        return Stream.of(user.details().profile().get(ProfileField.MESSAGES).split(" "))
+    /** Returns the channels that the user chose for a group, or else the library's default channels. */
+    public static Set<MessageChannel> channelsFor(User user, Group group, MessageDefaults defaults) {
+        return findChoice(user.details().profile().get(ProfileField.MESSAGES), group)
+                .orElseGet(() -> defaults.channelsFor(group));
+    }
+
+    static Optional<Set<MessageChannel>> findChoice(String preferences, Group group) {
+        return Stream.of(preferences.split(" "))
                 .filter(choice -> choice.startsWith(group.prefix()))
                 .findFirst()
-                .map(choice -> parseChannels(choice.substring(group.prefix().length())))
-                .orElse(group.defaultChannels);
+                .map(choice -> parseChannels(choice.substring(group.prefix().length())));
     }
 
     /** Merges two preference strings. Entries in {@code changed} override those in {@code before}. */

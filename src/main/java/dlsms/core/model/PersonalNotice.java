@@ -100,8 +100,7 @@ public record PersonalNotice(
     }
 
     public MessagePriority priority() {
-        return loan.map(update -> update.step().priority())
-                .orElse(kind.isUrgent() ? MessagePriority.URGENT : MessagePriority.NORMAL);
+        return loan.map(update -> update.step().priority()).orElse(kind.priority());
     }
 
     /**
@@ -344,7 +343,9 @@ public record PersonalNotice(
         /** The user has been checked in, or has taken a free seat without reserving it first. */
         OWN_CHECKED_IN,
         /** The user has checked out. */
-        OWN_CHECKED_OUT;
+        OWN_CHECKED_OUT,
+        /** The user's reservation starts in some hours; see {@link MessageDefaults#earlyReminderHours}. */
+        EARLY_REMINDER;
 
         public boolean isOnlyForWebhooks() {
             return this == OWN_CHECKED_IN || this == OWN_CHECKED_OUT;
@@ -359,7 +360,7 @@ public record PersonalNotice(
                 case SEAT_RESTORED, NO_SHOW_WITHDRAWN, PAUSED_HERE, PAUSE_LIFTED, LENT_SEAT_CLOSED -> true;
                 case DRAW_WON, DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> true;
                 case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED, ACCESSIBILITY_LOST -> true;
-                case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON, APPROVAL_REQUESTED -> true;
+                case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON, APPROVAL_REQUESTED, EARLY_REMINDER -> true;
                 default -> false;
             };
         }
@@ -376,9 +377,15 @@ public record PersonalNotice(
 
         /** Returns whether the user has to act within minutes. */
         public boolean isUrgent() {
+            return priority() == MessagePriority.URGENT || priority() == MessagePriority.REMINDER;
+        }
+
+        private MessagePriority priority() {
             return switch (this) {
-                case SEAT_FREE, CHECK_IN_SOON, MEETING_SOON, ENDS_SOON, CLOSES_SOON, REPORTED_EMPTY -> true;
-                default -> false;
+                case SEAT_FREE, REPORTED_EMPTY -> MessagePriority.URGENT;
+                case CHECK_IN_SOON, MEETING_SOON, ENDS_SOON, CLOSES_SOON -> MessagePriority.REMINDER;
+                case DRAW_WON, DRAW_LOST, DRAW_REFUSED, DRAW_PARTY_WON, EARLY_REMINDER -> MessagePriority.BULK;
+                default -> MessagePriority.NORMAL;
             };
         }
 

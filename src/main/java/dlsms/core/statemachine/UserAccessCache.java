@@ -2,6 +2,7 @@ package dlsms.core.statemachine;
 
 import dlsms.core.model.EndedSessions;
 import dlsms.core.model.LibraryEvent.Changed;
+import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.RevokedSessions;
 import dlsms.core.model.User;
@@ -90,7 +91,7 @@ public final class UserAccessCache {
     }
 
     private static boolean wantsOwnActionMessages(User user) {
-        return !MessagePreferences.channelsFor(user, MessagePreferences.Group.RESERVATIONS)
+        return !MessagePreferences.channelsFor(user, MessagePreferences.Group.RESERVATIONS, MessageDefaults.BUILT_IN)
                 .isEmpty();
     }
 
@@ -145,7 +146,7 @@ public final class UserAccessCache {
         return staffWithPassword.contains(user.value());
     }
 
-    /** Returns whether the user wants messages that confirm their own reservations. */
+    /** Returns whether the user has turned on messages that confirm their own reservations. */
     public boolean wantsOwnActionMessages(UserId user) {
         return ownActionSubscribers.contains(user.value());
     }

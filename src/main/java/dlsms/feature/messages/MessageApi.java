@@ -1,6 +1,7 @@
 package dlsms.feature.messages;
 
 import com.google.protobuf.Empty;
+import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.PushSubscription;
@@ -15,12 +16,14 @@ import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
+import dlsms.service.grpc.CallContext;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.ActionLink;
 import dlsms.wire.v1.AddPushSubscriptionRequest;
 import dlsms.wire.v1.ConfirmEmailRequest;
 import dlsms.wire.v1.GetActionLinkRequest;
+import dlsms.wire.v1.GetMessageDefaultsRequest;
 import dlsms.wire.v1.GetMessageSettingsRequest;
 import dlsms.wire.v1.MessageChoice;
 import dlsms.wire.v1.MessageServiceGrpc;
@@ -29,6 +32,7 @@ import dlsms.wire.v1.RemovePushSubscriptionRequest;
 import dlsms.wire.v1.ResumeMailRequest;
 import dlsms.wire.v1.SendEmailCodeRequest;
 import dlsms.wire.v1.SendTestNotificationRequest;
+import dlsms.wire.v1.SetMessageDefaultsRequest;
 import dlsms.wire.v1.UpdateMessageSettingsRequest;
 import dlsms.wire.v1.UseActionLinkRequest;
 import io.grpc.stub.StreamObserver;
@@ -40,6 +44,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Implements the gRPC service dlsms.v1.MessageService. */
 public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase {
@@ -64,11 +70,10 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
 
     @Override
     public void getMessageSettings(GetMessageSettingsRequest request, StreamObserver<MessageSettings> to) {
-        Replies.send(
+        sendSettings(
                 to,
                 incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> accounts.get(incoming.read(), user)),
-                this::toMessage);
+                        incoming.read(), request.getUser(), user -> accounts.get(incoming.read(), user)));
     }
 
     @Override
@@ -76,14 +81,13 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
         Optional<String> language = request.hasLanguage() ? Optional.of(request.getLanguage()) : Optional.empty();
         Optional<String> pageLanguage =
                 request.hasPageLanguage() ? Optional.of(request.getPageLanguage()) : Optional.empty();
-        Replies.send(
+        sendSettings(
                 to,
                 incoming -> parseChoices(request.getChoicesList())
                         .then(choices -> accounts.withUser(
                                 incoming.read(),
                                 request.getUser(),
-                                user -> settings.update(incoming.call(""), user, language, pageLanguage, choices))),
-                this::toMessage);
+                                user -> settings.update(incoming.call(""), user, language, pageLanguage, choices))));
     }
 
     private static Result<Map<MessagePreferences.Group, Set<MessageChannel>>> parseChoices(
@@ -127,7 +131,7 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
 
     @Override
     public void confirmEmail(ConfirmEmailRequest request, StreamObserver<MessageSettings> to) {
-        Replies.send(
+        sendSettings(
                 to,
                 incoming -> accounts.withUser(
                         incoming.read(),
@@ -139,35 +143,73 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                                         user,
                                         request.getEmail(),
                                         request.getCode(),
-                                        knowsPassword)))),
-                this::toMessage);
+                                        knowsPassword)))));
     }
 
     @Override
     public void resumeMail(ResumeMailRequest request, StreamObserver<MessageSettings> to) {
-        Replies.send(
+        sendSettings(
                 to,
                 incoming -> accounts.withUser(
                                 incoming.read(), request.getUser(), user -> accounts.get(incoming.read(), user))
-                        .thenCompose(result -> result.then(user -> settings.resumeMail(incoming.call(""), user))),
-                this::toMessage);
+                        .thenCompose(result -> result.then(user -> settings.resumeMail(incoming.call(""), user))));
     }
 
-    private MessageSettings toMessage(User user) {
+    /** Responds with the settings of the user that {@code work} returns, completed by the library's defaults. */
+    private void sendSettings(
+            StreamObserver<MessageSettings> to, Function<CallContext, CompletableFuture<Result<User>>> work) {
+        Replies.send(
+                to,
+                incoming -> settings.defaults(incoming.read())
+                        .thenCompose(read -> read.then(defaults -> work.apply(incoming)
+                                .thenApply(result -> result.map(user -> toMessage(user, defaults))))),
+                response -> response);
+    }
+
+    private MessageSettings toMessage(User user, MessageDefaults defaults) {
         var message = MessageSettings.newBuilder()
                 .setEmail(user.details().profile().get(ProfileField.EMAIL))
                 .setLanguage(user.details().profile().get(ProfileField.LANGUAGE))
                 .setSendsMail(settings.sendsMail())
                 .setPushKey(subscriptions.publicKey());
         user.details().profile().bouncedAt().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
-        for (MessagePreferences.Group group : MessagePreferences.Group.values()) {
-            Set<MessageChannel> channels = MessagePreferences.channelsFor(user, group);
-            message.addChoices(MessageChoice.newBuilder()
-                    .setTopic(MessageChoice.Topic.valueOf(group.name()))
-                    .setMail(channels.contains(MessageChannel.MAIL))
-                    .setPhone(channels.contains(MessageChannel.PHONE)));
-        }
-        return message.build();
+        return message.addAllChoices(toChoices(group -> MessagePreferences.channelsFor(user, group, defaults)))
+                .build();
+    }
+
+    private static List<MessageChoice> toChoices(Function<MessagePreferences.Group, Set<MessageChannel>> channelsOf) {
+        return Stream.of(MessagePreferences.Group.values())
+                .map(group -> MessageChoice.newBuilder()
+                        .setTopic(MessageChoice.Topic.valueOf(group.name()))
+                        .setMail(channelsOf.apply(group).contains(MessageChannel.MAIL))
+                        .setPhone(channelsOf.apply(group).contains(MessageChannel.PHONE))
+                        .build())
+                .toList();
+    }
+
+    @Override
+    public void getMessageDefaults(
+            GetMessageDefaultsRequest request, StreamObserver<dlsms.wire.v1.MessageDefaults> to) {
+        Replies.send(to, incoming -> settings.defaults(incoming.read()), this::toDefaultsMessage);
+    }
+
+    @Override
+    public void setMessageDefaults(
+            SetMessageDefaultsRequest request, StreamObserver<dlsms.wire.v1.MessageDefaults> to) {
+        Replies.send(
+                to,
+                incoming -> parseChoices(request.getChoicesList())
+                        .then(choices ->
+                                settings.setDefaults(incoming.call(""), choices, request.getEarlyReminderHours())),
+                this::toDefaultsMessage);
+    }
+
+    private dlsms.wire.v1.MessageDefaults toDefaultsMessage(MessageDefaults defaults) {
+        return dlsms.wire.v1.MessageDefaults.newBuilder()
+                .addAllChoices(toChoices(defaults::channelsFor))
+                .setEarlyReminderHours(defaults.earlyReminderHours())
+                .setSendsMail(settings.sendsMail())
+                .build();
     }
 
     @Override

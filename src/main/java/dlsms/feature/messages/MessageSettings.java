@@ -1,11 +1,15 @@
 package dlsms.feature.messages;
 
+import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.MessagePreferences;
+import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.Profile;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.TextRule;
@@ -28,7 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
-/** Manages a user's email address, language and message preferences. Thread-safe. */
+/** Manages a user's email address, language and message preferences, and the library's defaults. Thread-safe. */
 public final class MessageSettings {
 
     private final Gateway gateway;
@@ -44,6 +48,28 @@ public final class MessageSettings {
 
     public boolean sendsMail() {
         return mailSender.isPresent();
+    }
+
+    CompletableFuture<Result<MessageDefaults>> defaults(Call call) {
+        return gateway.read(call, LibraryState::messageDefaults);
+    }
+
+    /** @param choices a topic that is missing gets its built-in channels */
+    CompletableFuture<Result<MessageDefaults>> setDefaults(
+            Call call, Map<MessagePreferences.Group, Set<MessageChannel>> choices, int earlyReminderHours) {
+        MessageDefaults defaults = MessageDefaults.of(choices, earlyReminderHours);
+        return Inputs.check(
+                        Inputs.between(
+                                "early_reminder_hours", earlyReminderHours, 0, MessageDefaults.EARLY_REMINDER_HOURS_MAX),
+                        // The student's page has no switch for these, so nobody could turn them off.
+                        Inputs.require(
+                                !defaults.channelsFor(MessagePreferences.Group.RESERVATIONS)
+                                        .contains(MessageChannel.PHONE),
+                                "choices",
+                                "RESERVATIONS can't have phone by default"))
+                .then(valid -> gateway.change(
+                        call, new LibraryCommand.ChangePlace(Scope.ALL, defaults.toChange()), PlaceDetails.class))
+                .thenApply(result -> result.map(MessageDefaults::of));
     }
 
     /** Returns the sender of codes for forgotten passwords, or empty if the library sends no emails. */

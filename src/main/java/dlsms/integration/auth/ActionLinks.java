@@ -46,6 +46,7 @@ public final class ActionLinks {
     public static List<ActionLink> linksFor(PersonalNotice notice) {
         return switch (notice.kind()) {
             case SEAT_FREE -> offerLinks(notice);
+            case EARLY_REMINDER -> reservationLinks(notice, Action.GIVE_BACK);
             case CHECK_IN_SOON ->
                 notice.isReminderWithoutCheckIn()
                         ? reservationLinks(notice, Action.GIVE_BACK)

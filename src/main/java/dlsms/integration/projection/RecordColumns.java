@@ -293,7 +293,18 @@ final class RecordColumns {
                                         .map(each -> each.getKey() + ": " + each.getValue())
                                         .reduce((one, other) -> one + "\n\n" + other))
                         .auditedOnlyIfSet());
-        return Stream.concat(columns.stream(), Stream.concat(details, languages))
+        Stream<RecordColumn<PlaceDetails>> messages = Stream.of(
+                new RecordColumn<PlaceDetails>(
+                                "message_channels",
+                                place -> Optional.ofNullable(place.library().get(LibraryDetail.MESSAGE_CHANNELS)))
+                        .auditedOnlyIfSet(),
+                new RecordColumn<PlaceDetails>(
+                                "early_reminder_hours",
+                                place -> Optional.ofNullable(place.library().get(LibraryDetail.EARLY_REMINDER_HOURS))
+                                        .map(Integer::valueOf))
+                        .auditedOnlyIfSet());
+        return Stream.of(columns.stream(), details, languages, messages)
+                .flatMap(Function.identity())
                 .toList();
     }
 

@@ -246,7 +246,7 @@ public enum NodeOption {
             "COUNT",
             "20000",
             "with --mail-server: maximum number of emails that this node sends per hour. A tenth is"
-                    + " reserved for offers of free seats and reminders"),
+                    + " reserved for offers of free seats and the reminders 15 minutes ahead"),
     OPERATOR_EMAIL("ADDRESS", "", "with --mail-server: address that gets the new findings of the daily health checks"),
     PUSH_SERVICES(
             "HOST,...",

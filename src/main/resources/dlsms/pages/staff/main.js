@@ -142,6 +142,12 @@ const pages = {
     needs: ['administer'],
     tabOf: 'library',
   },
+  emails: {
+    title: 'staff.defaults',
+    page: async () => (await import('./messages/defaults.js')).messageDefaultsPage,
+    needs: ['administer'],
+    tabOf: 'library',
+  },
   import: {
     title: 'transfer.title',
     page: async () => (await import('./imports/transfer.js')).importExportPage,

@@ -8,7 +8,9 @@ import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,25 +25,49 @@ class MessagePreferencesTest {
 
     @Test
     void defaultChannelsApplyIfNoPreferenceIsSet() {
-        assertThat(MessagePreferences.channelsFor(who(""), PersonalNotice.Kind.SEAT_FREE))
+        assertThat(MessagePreferences.channelsFor(who(""), PersonalNotice.Kind.SEAT_FREE, MessageDefaults.BUILT_IN))
                 .containsExactlyInAnyOrder(MAIL, PHONE);
-        assertThat(MessagePreferences.channelsFor(who("reminders:mail"), PersonalNotice.Kind.CANCELLED))
+        assertThat(MessagePreferences.channelsFor(who("reminders:mail"), PersonalNotice.Kind.CANCELLED, MessageDefaults.BUILT_IN))
                 .containsExactlyInAnyOrder(MAIL, PHONE);
-        assertThat(MessagePreferences.channelsFor(who(""), MessagePreferences.Group.REMINDERS))
+        assertThat(MessagePreferences.channelsFor(who(""), MessagePreferences.Group.REMINDERS, MessageDefaults.BUILT_IN))
                 .containsExactly(PHONE);
-        assertThat(MessagePreferences.channelsFor(who(""), MessagePreferences.Group.RESERVATIONS))
+        assertThat(MessagePreferences.channelsFor(who(""), MessagePreferences.Group.RESERVATIONS, MessageDefaults.BUILT_IN))
                 .isEmpty();
     }
 
     @Test
     void preferenceAppliesOnlyToItsNoticeGroup() {
         User user = who("offers:none changes:mail account:phone");
-        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.SEAT_FREE))
+        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.SEAT_FREE, MessageDefaults.BUILT_IN))
                 .isEmpty();
-        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.MOVED))
+        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.MOVED, MessageDefaults.BUILT_IN))
                 .containsExactly(MAIL);
-        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.BLOCKED))
+        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.BLOCKED, MessageDefaults.BUILT_IN))
                 .containsExactly(PHONE);
+    }
+
+    @Test
+    void ownChoiceWinsOverTheLibraryEvenIfItEqualsTheBuiltInChannels() {
+        var defaults = new MessageDefaults("reminders:mail reservations:mail", 24);
+        // Release 1.0.0 stored this for a user who turned confirmations on and off again.
+        User user = who("reservations:none");
+
+        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.OWN_RESERVED, defaults))
+                .isEmpty();
+        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.EARLY_REMINDER, defaults))
+                .containsExactly(MAIL);
+        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.SEAT_FREE, defaults))
+                .containsExactlyInAnyOrder(MAIL, PHONE);
+    }
+
+    @Test
+    void libraryCannotTurnOffWarningsAboutAnAccount() {
+        var defaults = MessageDefaults.of(Map.of(MessagePreferences.Group.ACCOUNT, Set.of()), 0);
+
+        assertThat(MessagePreferences.channelsFor(who(""), PersonalNotice.Kind.BLOCKED, defaults))
+                .isEmpty();
+        assertThat(MessagePreferences.channelsFor(who(""), PersonalNotice.Kind.PASSWORD_SET, defaults))
+                .contains(MAIL);
     }
 
     @Test

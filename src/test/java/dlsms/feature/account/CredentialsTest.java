@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.User;
@@ -430,9 +431,9 @@ class CredentialsTest extends SingleNodeTestBase {
                         .join())
                 .value();
 
-        assertThat(MessagePreferences.channelsFor(alice, PersonalNotice.Kind.BLOCKED))
+        assertThat(MessagePreferences.channelsFor(alice, PersonalNotice.Kind.BLOCKED, MessageDefaults.BUILT_IN))
                 .isEmpty();
-        assertThat(MessagePreferences.channelsFor(alice, PersonalNotice.Kind.PASSWORD_SET))
+        assertThat(MessagePreferences.channelsFor(alice, PersonalNotice.Kind.PASSWORD_SET, MessageDefaults.BUILT_IN))
                 .contains(MessageChannel.MAIL);
     }
 

@@ -12,6 +12,7 @@ import dlsms.core.model.AccountDetails;
 import dlsms.core.model.PushSubscription;
 import dlsms.core.model.User;
 import dlsms.core.model.value.UserId;
+import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
 import dlsms.integration.auth.ActionLink.Action;
 import dlsms.integration.auth.ActionLinks;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 class MessagesOverHttpTest extends SingleNodeTestBase {
 
     private static final String EMAIL = "bob@uni.example";
+    private static final String SET_DEFAULTS = "POST /v1/messageDefaults:set";
 
     private JsonObject settings(String change) {
         return json(node.send(node.by(BOB, "/v1/users/me/messageSettings")
@@ -68,6 +70,44 @@ class MessagesOverHttpTest extends SingleNodeTestBase {
                 .isEqualTo("BAD_VALUE");
         assertThat(reason(json(node.send(node.by(ALICE, "/v1/users/" + BOB + "/messageSettings")))))
                 .isEqualTo("NOT_ALLOWED");
+    }
+
+    @Test
+    void libraryDefaultsApplyToTheTopicsThatAUserHasNotChosen() {
+        JsonCalls staff = JsonCalls.staff(node);
+        JsonObject builtIn = staff.get("/v1/messageDefaults");
+        assertThat(builtIn.get("choices")).isEqualTo(settings("{}").get("choices"));
+        settings("{\"choices\":[{\"topic\":\"RESERVATIONS\"}]}");
+
+        JsonObject saved = staff.ok(
+                SET_DEFAULTS,
+                "{'choices':[{'topic':'RESERVATIONS','mail':true},{'topic':'REMINDERS','mail':true}],"
+                        + "'early_reminder_hours':168}");
+
+        assertThat(staff.get("/v1/messageDefaults")).isEqualTo(saved);
+        assertThat(saved.get("early_reminder_hours").getAsInt()).isEqualTo(168);
+        assertThat(choice(saved, "OFFERS")).isEqualTo(choice(builtIn, "OFFERS"));
+        JsonObject own = settings("{\"language\":\"de\"}");
+        assertThat(choice(own, "RESERVATIONS")).doesNotContain("true");
+        assertThat(choice(own, "REMINDERS")).contains("\"mail\":true").doesNotContain("phone\":true");
+
+        assertThat(staff.ok(SET_DEFAULTS, "{}")).isEqualTo(builtIn);
+        assertThat(choice(settings("{}"), "REMINDERS")).isEqualTo(choice(builtIn, "REMINDERS"));
+    }
+
+    @Test
+    void badDefaultsAreRefused() {
+        JsonCalls staff = JsonCalls.staff(node);
+        assertThat(List.of(
+                        "{'early_reminder_hours':169}",
+                        "{'early_reminder_hours':-1}",
+                        "{'choices':[{'mail':true}]}",
+                        "{'choices':[{'topic':'OFFERS'},{'topic':'OFFERS'}]}",
+                        "{'choices':[{'topic':'RESERVATIONS','phone':true}]}"))
+                .allSatisfy(
+                        body -> assertThat(staff.outcome(SET_DEFAULTS, body)).isEqualTo("BAD_VALUE"));
+        assertThat(JsonCalls.student(node, "eve").send(SET_DEFAULTS, "{}").statusCode())
+                .isEqualTo(403);
     }
 
     private JsonObject subscribe(String endpoint) {

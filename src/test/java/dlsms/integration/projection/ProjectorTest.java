@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.core.model.BookingRule;
+import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlanShape;
 import dlsms.core.model.ProfileField;
@@ -14,6 +15,7 @@ import dlsms.core.model.command.AccountCommand;
 import dlsms.core.model.command.ImportReservations;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -260,6 +262,22 @@ class ProjectorTest {
         assertThat(site.rows("SELECT before->>'public_room_times', after->>'public_room_times' FROM audit_log"
                         + " ORDER BY log_index, ordinal"))
                 .endsWith("null|true", "true|null");
+        site.isRight();
+    }
+
+    @Test
+    void messageDefaultsAreCopiedAndAudited() {
+        site.library.furnished(1, 1);
+        site.library.apply(new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
+        var defaults = new MessageDefaults("reservations:mail", 24);
+        site.library.apply(new LibraryCommand.ChangePlace(Scope.ALL, defaults.toChange()));
+        site.start("n1");
+        site.caughtUp();
+
+        assertThat(site.rows("SELECT message_channels, early_reminder_hours FROM places"))
+                .containsExactly("reservations:mail|24");
+        assertThat(site.rows("SELECT after->>'early_reminder_hours' FROM audit_log"))
+                .contains("24");
         site.isRight();
     }
 

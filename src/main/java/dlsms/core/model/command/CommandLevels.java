@@ -92,6 +92,8 @@ final class CommandLevels {
             when choice.pageLanguage().isPresent() -> Behaviour.FALLBACK_LANGUAGES;
             case LibraryCommand.ChooseMessages choice when choice.withoutPassword() -> Behaviour.PASSWORD_RESETS;
             case MessagingCommand.SetWebhook(Webhook webhook)
+            when webhook.extraKinds().contains(PersonalNotice.Kind.EARLY_REMINDER) -> Behaviour.MESSAGE_DEFAULTS;
+            case MessagingCommand.SetWebhook(Webhook webhook)
             when webhook.extraKinds().contains(PersonalNotice.Kind.ACCESSIBILITY_LOST) ->
                 Behaviour.LOST_ACCESSIBILITY_NOTICES;
             case MessagingCommand.SetWebhook(Webhook webhook)
@@ -151,6 +153,10 @@ final class CommandLevels {
     private static Behaviour requiredBehaviour(LibraryCommand.ChangePlace place) {
         if (place.change().library().containsKey(LibraryDetail.PUBLIC_ROOM_TIMES)) {
             return Behaviour.PUBLIC_ROOM_TIMES;
+        }
+        if (place.change().library().containsKey(LibraryDetail.MESSAGE_CHANNELS)
+                || place.change().library().containsKey(LibraryDetail.EARLY_REMINDER_HOURS)) {
+            return Behaviour.MESSAGE_DEFAULTS;
         }
         if (place.change().library().containsKey(LibraryDetail.DEFAULT_LANGUAGE)) {
             return Behaviour.FALLBACK_LANGUAGES;

@@ -8,6 +8,7 @@ import dlsms.core.model.LibraryDetail;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Loan;
 import dlsms.core.model.LoanRecord;
+import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.Offer;
 import dlsms.core.model.OpeningHours;
@@ -258,6 +259,10 @@ public final class LibraryState {
 
     public TermsOfUse terms() {
         return places().details().get(Scope.ALL).map(TermsOfUse::of).orElse(TermsOfUse.NONE);
+    }
+
+    public MessageDefaults messageDefaults() {
+        return places().details().get(Scope.ALL).map(MessageDefaults::of).orElse(MessageDefaults.BUILT_IN);
     }
 
     /** Returns the tag of the library's default language, or an empty string if staff have chosen none. */

@@ -396,6 +396,8 @@ public enum Behaviour {
     WAITLIST_FOLLOWS_RULES(Level.FIVE),
     /** A user is notified if their reserved desk is no longer accessible. */
     LOST_ACCESSIBILITY_NOTICES(Level.FIVE),
+    /** The library can set the default channels of messages, and a reminder some hours before a start. */
+    MESSAGE_DEFAULTS(Level.FIVE),
     /** One command of the daily draw decides fewer entries, so that other requests wait less. */
     SMALLER_DRAW_BATCHES(Level.FIVE),
     /** One command can change several seats, so that no reservation moves to a seat that is closed next. */

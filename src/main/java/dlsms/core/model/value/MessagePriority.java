@@ -4,6 +4,8 @@ package dlsms.core.model.value;
 public enum MessagePriority {
     /** The recipient has to act within minutes. */
     URGENT,
+    /** A reminder minutes before a start or an end. Thousands can be due at once, and must not delay offers. */
+    REMINDER,
     /** The recipient has to answer within hours or days. */
     DEADLINE,
     NORMAL,

@@ -166,7 +166,7 @@ public final class MessageFactory {
 
     private Stream<QueuedMessage> create(User user, PersonalNotice notice, String id) {
         Instant expiry = OpenRequests.lastEnd(state, notice).orElseGet(() -> expiresAt(notice));
-        return MessagePreferences.channelsFor(user, notice).stream()
+        return MessagePreferences.channelsFor(user, notice, state.messageDefaults()).stream()
                 .filter(channels::contains)
                 .flatMap(channel -> RecipientAddresses.targets(user, channel).stream()
                         .map(target ->
@@ -181,6 +181,8 @@ public final class MessageFactory {
         return switch (notice.kind()) {
             case SEAT_FREE, CHECK_IN_SOON, MEETING_SOON, ENDS_SOON, CLOSES_SOON, ACCOUNT_ENDS ->
                 notice.until().orElse(notice.time().plus(FREE_SEAT_LIFETIME));
+            case EARLY_REMINDER ->
+                notice.reservation().orElseThrow().slot().start().minus(Reminders.LEAD_TIME); // the next one is due
             case LOAN -> notice.until().orElse(notice.time().plus(DEFAULT_LIFETIME));
             default ->
                 notice.reservation()
@@ -225,7 +227,7 @@ public final class MessageFactory {
     Optional<PersonalNotice> refresh(PersonalNotice notice) {
         return switch (notice.kind()) {
             case SEAT_FREE -> refreshFreeSeat(notice, WaitlistEntry::requestedPeriod);
-            case CHECK_IN_SOON -> keepIfUnchanged(notice, Reservation.Status.CONFIRMED);
+            case CHECK_IN_SOON, EARLY_REMINDER -> keepIfUnchanged(notice, Reservation.Status.CONFIRMED);
             case ENDS_SOON, CLOSES_SOON ->
                 keepIfUnchanged(notice, Reservation.Status.CHECKED_IN).map(this::adjustForClosingTime);
             case INVITED ->

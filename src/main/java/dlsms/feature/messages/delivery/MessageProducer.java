@@ -1,6 +1,8 @@
 package dlsms.feature.messages.delivery;
 
 import dlsms.core.model.Announcement;
+import dlsms.core.model.MessageDefaults;
+import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.MessageProgress;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
@@ -8,6 +10,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.MessageQueue;
+import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.NoticeId;
@@ -77,6 +80,9 @@ public final class MessageProducer implements AutoCloseable {
     private NoticeId localPosition = NoticeId.after(0);
     private Instant remindedUntil = Instant.MIN;
     private Optional<LeftoverNotices> leftoverNotices = Optional.empty();
+    // A new leader rereads the notices after the stored position. So the position is stored when the defaults change,
+    // or everybody would get messages about what happened before the change.
+    private MessageDefaults defaultsAtCheckpoint = MessageDefaults.BUILT_IN;
 
     /**
      * Notices that were read but did not fit into the previous batch.
@@ -146,20 +152,23 @@ public final class MessageProducer implements AutoCloseable {
     }
 
     /** @param appliedIndex the index of the last entry that this node has applied */
-    private record Position(MessageProgress progress, long appliedIndex) {}
+    private record Position(MessageProgress progress, long appliedIndex, MessageDefaults defaults) {}
+
+    private record QueueState(MessageQueue.QueueStatus status, MessageDefaults defaults) {}
 
     /** Returns the position from which to create messages, or empty if none should be created now. */
     private Optional<Position> readPosition() {
         boolean isCatchingUp = isCatchingUp();
         long appliedIndex = gateway.appliedIndex();
         // A stalled leader may have been replaced, so this read is confirmed by a majority.
-        MessageQueue.QueueStatus queueStatus = read(state -> state.messages().status());
+        QueueState queue = read(state -> new QueueState(state.messages().status(), state.messageDefaults()));
+        MessageQueue.QueueStatus queueStatus = queue.status();
         if (queueStatus.progress().isEmpty() && !isCatchingUp) {
             // Start at the current entry: events from before messages were enabled are not sent.
             propose(Optional.empty(), new MessageProgress(NoticeId.after(appliedIndex), gateway.now()));
         }
         return queueStatus.userMessageCount() < QUEUED_MESSAGES_MAX
-                ? queueStatus.progress().map(known -> new Position(known, appliedIndex))
+                ? queueStatus.progress().map(known -> new Position(known, appliedIndex, queue.defaults()))
                 : Optional.empty();
     }
 
@@ -179,7 +188,7 @@ public final class MessageProducer implements AutoCloseable {
         PersonalNotices.Batch batch = leftoverNotices
                 .filter(left -> left.lastProcessed().equals(from))
                 .map(LeftoverNotices::batch)
-                .orElseGet(() -> readNoticesFrom(from));
+                .orElseGet(() -> readNoticesFrom(from, position.defaults()));
         List<PersonalNotice> nextNotices = batch.notices().stream()
                 .filter(notice -> notice.id().compareTo(from) > 0)
                 .limit(MESSAGES_PER_ENTRY_MAX)
@@ -195,10 +204,12 @@ public final class MessageProducer implements AutoCloseable {
         List<Announcement.Part> announcementParts = announcementParts(nextNotices);
         if (!messages.isEmpty()
                 || !announcementParts.isEmpty()
+                || !position.defaults().equals(defaultsAtCheckpoint)
                 || to.index() - stored.lastProcessed().index() > CHECKPOINT_INTERVAL_ENTRIES) {
             var progress = new MessageProgress(to, stored.remindedUntil());
             propose(new MessagingCommand.QueueMessages(
                     Optional.of(stored.lastProcessed()), Optional.of(progress), messages, announcementParts));
+            defaultsAtCheckpoint = position.defaults();
             // Reset the in-memory position, so that the next batch starts from the position in the replicated state.
             // Another leader may have advanced that position before this node's command was applied.
             localPosition = NoticeId.after(0);
@@ -208,8 +219,10 @@ public final class MessageProducer implements AutoCloseable {
         return to.index() <= position.appliedIndex();
     }
 
-    private PersonalNotices.Batch readNoticesFrom(NoticeId from) {
-        boolean includesAllUsers = channels.contains(MessageChannel.WEBHOOK)
+    private PersonalNotices.Batch readNoticesFrom(NoticeId from, MessageDefaults defaults) {
+        boolean confirmsByDefault =
+                !defaults.channelsFor(MessagePreferences.Group.RESERVATIONS).isEmpty();
+        boolean includesAllUsers = confirmsByDefault || channels.contains(MessageChannel.WEBHOOK)
                 && read(state -> state.messages().webhooks()).stream()
                         .anyMatch(each -> each.isEnabled() && each.ownActions());
         PersonalNotices.Batch batch = notices.forMessages(
@@ -261,8 +274,12 @@ public final class MessageProducer implements AutoCloseable {
             return;
         }
         NoticeId readTo = position.progress().lastProcessed();
-        List<Reminders.Reminder> dueReminders =
-                Reminders.findDue(read(LibraryState::timetable), time, readTo).toList();
+        Timetable timetable = read(LibraryState::timetable);
+        List<Reminders.Reminder> dueReminders = Stream.concat(
+                        Reminders.findDue(timetable, time, readTo),
+                        position.defaults().earlyReminderLeadTime().stream()
+                                .flatMap(leadTime -> Reminders.findDueEarly(timetable, time, readTo, leadTime)))
+                .toList();
         boolean hasQueued = false;
         for (int at = 0; at < dueReminders.size(); at += MESSAGES_PER_ENTRY_MAX) {
             List<Reminders.Reminder> part =

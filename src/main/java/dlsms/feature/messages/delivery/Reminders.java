@@ -43,6 +43,26 @@ final class Reminders {
     }
 
     /**
+     * Finds the library's early reminders. Only those that fall due in the period are returned, so turning them on
+     * sends none for the reservations that start sooner than {@code leadTime}.
+     */
+    static Stream<Reminder> findDueEarly(Timetable timetable, Slot period, NoticeId position, Duration leadTime) {
+        // A slot excludes its end, but a reminder that is due at the period's end belongs to the period.
+        var starts = new Slot(
+                period.start().plus(leadTime), period.end().plus(leadTime).plusSeconds(1));
+        return timetable.seats().stream()
+                .flatMap(seat -> seat.reservationsDuring(starts, slot -> starts.contains(slot.start())).stream())
+                .filter(reservation -> reservation.status() == Reservation.Status.CONFIRMED
+                        && isDue(reservation, reservation.slot().start().minus(leadTime), period))
+                .map(reservation -> create(
+                        reservation,
+                        PersonalNotice.Kind.EARLY_REMINDER,
+                        reservation.slot().start(),
+                        period,
+                        position));
+    }
+
+    /**
      * Reminds users who have just had the same desk, but whose check-in didn't carry over. The earlier reminder may
      * have come before they could check in, or have said that they needn't.
      */

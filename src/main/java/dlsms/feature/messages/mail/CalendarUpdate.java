@@ -30,7 +30,7 @@ public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, I
             case MEETING_MOVED, MEETING_CHANGED, MEETING_CONFIRMED ->
                 mayBeInCalendar(notice) ? of(content, false) : Optional.empty();
             case MEETING_CANCELLED -> mayBeInCalendar(notice) ? of(content, true) : Optional.empty();
-            case INVITED, MEETING_SOON, APPROVAL_REQUESTED, LOAN, REPORTED_EMPTY -> Optional.empty();
+            case INVITED, MEETING_SOON, EARLY_REMINDER, APPROVAL_REQUESTED, LOAN, REPORTED_EMPTY -> Optional.empty();
             case SEAT_FREE,
                     WAITS_ON,
                     CLOSED_THEN,

@@ -5,9 +5,10 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the number of emails sent in any hour. Urgent emails may use the whole limit, ordinary emails 90% of it, and
- * bulk emails 70%. As a result, the offer of a free seat (urgent) goes out even while thousands of users are notified
- * of a closure, and an allocation's offers (ordinary) can overtake bulk emails. Thread-safe.
+ * Limits the number of emails sent in any hour. Urgent emails may use the whole limit, reminders 95% of it, ordinary
+ * emails 90%, and bulk emails 70%. As a result, the offer of a free seat (urgent) goes out even while thousands of
+ * users are reminded or notified of a closure, and an allocation's offers (ordinary) can overtake bulk emails.
+ * Thread-safe.
  */
 final class HourlyLimit {
 
@@ -26,13 +27,13 @@ final class HourlyLimit {
     /** Acquires a permit for one email and returns zero, or returns how long to wait for a permit. */
     synchronized Duration tryAcquire(MessagePriority priority) {
         long now = nanoClock.getAsLong();
-        int reservedPermits = sendTimesNanos.length
-                / 10
-                * switch (priority) {
-                    case URGENT -> 0;
-                    case DEADLINE, NORMAL -> 1;
-                    case BULK -> 3;
-                };
+        int tenth = sendTimesNanos.length / 10;
+        int reservedPermits = switch (priority) {
+            case URGENT -> 0;
+            case REMINDER -> tenth / 2;
+            case DEADLINE, NORMAL -> tenth;
+            case BULK -> 3 * tenth;
+        };
         if (sentCount >= sendTimesNanos.length - reservedPermits) {
             long waitNanos =
                     sendTimesNanos[(int) ((sentCount + reservedPermits) % sendTimesNanos.length)] + HOUR_NANOS - now;

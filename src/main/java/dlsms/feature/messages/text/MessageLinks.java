@@ -58,6 +58,7 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                     CLOSED_THEN,
                     LENT_SEAT_CLOSED,
                     ACCESSIBILITY_LOST,
+                    EARLY_REMINDER,
                     CHECK_IN_SOON,
                     ENDS_SOON,
                     CLOSES_SOON,

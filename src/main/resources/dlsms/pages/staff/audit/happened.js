@@ -9,6 +9,7 @@ import {
   parseTime,
   weekdayList,
 } from '../../times.js';
+import { topics } from '../../message-topics.js';
 import { languageName, say } from '../../words.js';
 import { seatName } from '../desk.js';
 import { catalogue, ruleLabel, ruleNames, valueText } from '../settings/rule-catalogue.js';
@@ -256,6 +257,7 @@ function formatValue(name, value, areaName) {
         .join(', '),
     language: () => languageName(value),
     default_language: () => languageName(value),
+    message_channels: () => value.split(' ').map(describeChannels).join('; '),
     page_language: () => languageName(value),
     terms_language: () => languageName(value),
     presence: () => optionalText(`staff.choice-${value}`),
@@ -265,6 +267,13 @@ function formatValue(name, value, areaName) {
     staff_role: () => optionalText(`staff.role-${value}`),
   };
   return formatters[name]?.() ?? String(value);
+}
+
+/** @param {string} choice a topic's stored channels, such as `reminders:mail+phone` */
+function describeChannels(choice) {
+  const [topic, channels] = choice.split(':');
+  const names = channels.split('+').map((channel) => optionalText(`staff.channel-${channel}`) || say('did.nothing'));
+  return `${say(topics[/** @type {keyof typeof topics} */ (topic.toUpperCase())])} (${names.join(', ')})`;
 }
 
 /**

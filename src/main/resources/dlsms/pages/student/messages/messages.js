@@ -2,6 +2,7 @@
 
 import { ask } from '../../api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { hasChannel, topics } from '../../message-topics.js';
 import { language, say } from '../../words.js';
 import { attempt, page, show } from '../page.js';
 import { createReader } from '../reads.js';
@@ -10,15 +11,6 @@ import { createReader } from '../reads.js';
 /** @typedef {import('dlsms/api').components['schemas']['MessageChoice']} MessageChoice */
 
 const path = '/v1/users/me/messageSettings';
-
-/** The message topics, in display order. */
-const topics = /** @type {const} */ ({
-  OFFERS: 'messages.offers',
-  REMINDERS: 'messages.reminders',
-  CHANGES: 'messages.changes',
-  RESERVATIONS: 'messages.reservations',
-  ACCOUNT: 'messages.account',
-});
 
 const emailState = {
   /** The email address to which a confirmation code was sent. */
@@ -158,7 +150,7 @@ const bounceNotice = (email) => html`
   <button class="main" @click=${changeAddress}>${say('messages.correct')}</button>
   <button class="quiet" @click=${resume}>${say('messages.resume')}</button>`;
 
-/** @typedef {'mail' | 'phone'} Channel */
+/** @typedef {import('../../message-topics.js').Channel} Channel */
 
 /**
  * Renders the topic switches for a channel.
@@ -168,7 +160,7 @@ export const topicSwitches = (channel) =>
   settingsRead().value
   && html`
   <ul class="switches">${Object.entries(topics)
-    .filter(([topic]) => channel === 'mail' || topic !== 'RESERVATIONS') // these messages are for calendars
+    .filter(([topic]) => hasChannel(topic, channel))
     .map(
       ([topic, text]) => html`
       <li><label>${say(text)}

@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpServer;
 import dlsms.core.model.Actor;
+import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.ProfileField;
@@ -242,9 +243,9 @@ class MessageQueuesTest {
         User user = MessageDispatcher.valueOrThrow(
                 node.gateway.read(CALL, state -> state.user(ann).orElseThrow()).join());
 
-        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.OWN_RESERVED))
+        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.OWN_RESERVED, MessageDefaults.BUILT_IN))
                 .isNotEmpty();
-        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.OWN_CHECKED_IN))
+        assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.OWN_CHECKED_IN, MessageDefaults.BUILT_IN))
                 .isEmpty();
     }
 

@@ -49,11 +49,11 @@ class MessagePriorityTest {
     void hourlyLimitReservesCapacityForHigherPriorities() {
         var limit = new HourlyLimit(5_000, () -> 0);
 
-        assertThat(Stream.of(MessagePriority.BULK, MessagePriority.DEADLINE, MessagePriority.URGENT)
+        assertThat(Stream.of(MessagePriority.BULK, MessagePriority.DEADLINE, MessagePriority.REMINDER, MessagePriority.URGENT)
                         .map(priority -> Stream.generate(() -> limit.tryAcquire(priority))
                                 .limit(5_200)
                                 .filter(Duration::isZero)
                                 .count()))
-                .containsExactly(3_500L, 1_000L, 500L);
+                .containsExactly(3_500L, 1_000L, 250L, 250L);
     }
 }

@@ -1,0 +1,165 @@
+package dlsms.feature.messages.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.core.model.Actor;
+import dlsms.core.model.MessageDefaults;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PersonalNotice.Kind;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Webhook;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.feature.messages.SampleMessages;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Tests the library's default channels and its early reminder, on a real node. */
+class MessageDefaultsTest extends MessageProducerFixture {
+
+    @Test
+    void everybodyGetsConfirmationsExceptThoseWhoTurnedThemOff() {
+        switchOn();
+        choose(BEN, "reservations:none");
+        setDefaults("reservations:mail", 0);
+
+        reservesOwn(BEN, 2);
+        reservesOwn(ANN, 4);
+
+        awaitAllSent();
+        assertThat(letters()).containsExactly(ANN + " OWN_RESERVED");
+    }
+
+    @Test
+    void newLeaderConfirmsNothingFromBeforeTheDefaultWasSet() {
+        switchOn();
+        reservesOwn(ANN, 2);
+        awaitAllSent();
+        setDefaults("reservations:mail", 0);
+        awaitAllSent();
+
+        courier.close();
+        courier = courier();
+        reservesOwn(BEN, 4);
+
+        awaitAllSent();
+        assertThat(letters()).containsExactly(BEN + " OWN_RESERVED");
+    }
+
+    @Test
+    void earlyReminderIsSentOnceAndBesideTheUsualOne() {
+        switchOn();
+        setDefaults("", 24);
+        reservesOwn(ANN, 30);
+
+        advanceTo(inHours(6).minusSeconds(600));
+        assertThat(letters()).isEmpty();
+        advanceTo(inHours(6));
+        courier.close();
+        courier = courier();
+        advanceTo(inHours(6).plusSeconds(120));
+        advanceTo(inHours(30).minusSeconds(600));
+
+        assertThat(letters()).containsExactly(ANN + " EARLY_REMINDER", ANN + " CHECK_IN_SOON");
+    }
+
+    @Test
+    void noEarlyReminderIsSentUnlessSetOrToThoseWhoTurnedRemindersOff() {
+        switchOn();
+        choose(BEN, "reminders:none");
+        reservesOwn(ANN, 5);
+        reservesOwn(BEN, 7);
+
+        advanceTo(inHours(3));
+        setDefaults("reminders:mail", 2);
+        advanceTo(inHours(3).plusSeconds(60));
+        advanceTo(inHours(4));
+        assertThat(letters()).isEmpty();
+        does(student(ANN), new LibraryCommand.Cancel(reservesOwn(ANN, 8).id()));
+        advanceTo(inHours(5));
+        advanceTo(inHours(6));
+
+        assertThat(letters()).noneMatch(letter -> letter.endsWith("EARLY_REMINDER"));
+    }
+
+    @Test
+    void userWhoReservesAfterTheReminderWasDueGetsNone() {
+        switchOn();
+        setDefaults("", 2);
+        node.clock.advance(Duration.between(node.gateway.now(), inHours(3).plusSeconds(60)));
+        reservesOwn(ANN, 5);
+
+        advanceTo(inHours(3).plusSeconds(120));
+
+        assertThat(letters()).isEmpty();
+    }
+
+    @Test
+    void delayedEarlyReminderIsDroppedIfTheReservationIsCancelled() {
+        switchOn();
+        setDefaults("", 2);
+        Reservation reservation = reservesOwn(ANN, 5);
+        mail.failOnce(Duration.ofMinutes(5));
+        node.clock.advance(Duration.between(node.gateway.now(), inHours(3)));
+        awaitLetters(Kind.EARLY_REMINDER);
+
+        does(student(ANN), new LibraryCommand.Cancel(reservation.id()));
+        await().until(() -> {
+            courier.createAndSend();
+            return read(queue -> queue.all().stream().allMatch(message -> message.attempts() == 1));
+        });
+        advanceTo(inHours(3).plusSeconds(600));
+
+        assertThat(mail.letters).hasSize(1);
+    }
+
+    @Test
+    void settingsNeedLevelFiveAndWebhooksMustAskForEarlyReminders() {
+        var existing = new Webhook("sms", "https://sms.uni.example", "secret", Instant.EPOCH, "");
+        var asking = new Webhook(
+                "sms", "https://sms.uni.example", "secret", Instant.EPOCH, "", List.of(Kind.EARLY_REMINDER), false, "");
+
+        assertThat(List.<LibraryCommand>of(
+                        new LibraryCommand.ChangePlace(Scope.ALL, MessageDefaults.BUILT_IN.toChange()),
+                        new MessagingCommand.SetWebhook(asking)))
+                .allMatch(command -> command.requiredLevel() == Level.FIVE);
+        assertThat(List.of(existing, asking))
+                .filteredOn(webhook -> webhook.isSubscribedTo(SampleMessages.notice(Kind.EARLY_REMINDER, 1, "")))
+                .containsExactly(asking);
+    }
+
+    private void setDefaults(String channels, int earlyReminderHours) {
+        var defaults = new MessageDefaults(channels, earlyReminderHours);
+        does(Actor.SYSTEM, new LibraryCommand.ChangePlace(Scope.ALL, defaults.toChange()));
+    }
+
+    private void choose(UserId user, String choice) {
+        does(student(user), new LibraryCommand.ChooseMessages(user, new TreeMap<>(Map.of(ProfileField.MESSAGES, choice))));
+    }
+
+    private Reservation reservesOwn(UserId user, int hour) {
+        var reserve = new LibraryCommand.Reserve(user, SEAT, new Slot(inHours(hour), inHours(hour + 1)));
+        return ((Outcome.Reserved) does(student(user), reserve)).reservation();
+    }
+
+    private void advanceTo(Instant time) {
+        node.clock.advance(Duration.between(node.gateway.now(), time));
+        awaitAllSent();
+    }
+
+    private List<String> letters() {
+        return mail.letters.stream()
+                .map(letter -> letter.recipient().id() + " " + letter.notice().kind())
+                .toList();
+    }
+}
