@@ -46,7 +46,7 @@ export const messageDefaultsPage = {
 const editor = () => html`
   <form class="message-defaults" novalidate @input=${onInput} @submit=${save}>
     ${state.sendsMail ? nothing : mailOffNotice()}
-    <section class="card"><h2>${say('field.message_channels')}</h2>
+    <section class="card"><h2>${say('staff.defaults-channels')}</h2>
       ${Object.entries(topics).map(([topic, text]) => topicRow(topic, say(text)))}
       <p class="small">${say('staff.defaults-always')}</p></section>
     <section class="card columns"><h2>${say('staff.early-reminder')}</h2>

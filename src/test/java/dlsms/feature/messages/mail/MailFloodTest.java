@@ -53,7 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks with a real SMTP server that thousands of emails stay within their share of the hourly limit, and that offers
  * overtake them.
  */
-@Tier.All
+@Tier.Release
 class MailFloodTest {
 
     private static final int PEOPLE = 2_000;
@@ -108,11 +108,7 @@ class MailFloodTest {
                         new DrawCommand.EnterDraw(
                                 new SeatCriteria(new UserId(number), slot, anySeat, PartyRequest.ALONE), List.of())));
         advanceTo(slot.start().minus(Duration.ofDays(2)));
-        await().atMost(Duration.ofMinutes(5)).until(() -> node.gateway
-                .machine()
-                .nextTickAt()
-                .filter(due -> due.isBefore(node.gateway.now()))
-                .isEmpty());
+        await().atMost(Duration.ofMinutes(5)).until(() -> read(MailFloodTest::hasEverybodyWonOrLost));
         mail.runRound();
 
         offerOvertakes(1, 1);
@@ -176,6 +172,12 @@ class MailFloodTest {
         cancelOn(3);
         sendDue();
         assertThat(count(OFFER)).as("when the reminders have used their share").isEqualTo(3);
+    }
+
+    private static boolean hasEverybodyWonOrLost(LibraryState state) {
+        return IntStream.rangeClosed(1, PEOPLE)
+                .mapToObj(UserId::new)
+                .noneMatch(user -> state.reservationsOf(user).isEmpty() && state.waitlistOf(user).isEmpty());
     }
 
     /** Frees a seat while most of the people await an email, and checks that its offer doesn't wait for them. */
