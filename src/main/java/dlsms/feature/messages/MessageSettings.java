@@ -60,7 +60,10 @@ public final class MessageSettings {
         MessageDefaults defaults = MessageDefaults.of(choices, earlyReminderHours);
         return Inputs.check(
                         Inputs.between(
-                                "early_reminder_hours", earlyReminderHours, 0, MessageDefaults.EARLY_REMINDER_HOURS_MAX),
+                                "early_reminder_hours",
+                                earlyReminderHours,
+                                0,
+                                MessageDefaults.EARLY_REMINDER_HOURS_MAX),
                         // The student's page has no switch for these, so nobody could turn them off.
                         Inputs.require(
                                 !defaults.channelsFor(MessagePreferences.Group.RESERVATIONS)

@@ -27,11 +27,14 @@ class MessagePreferencesTest {
     void defaultChannelsApplyIfNoPreferenceIsSet() {
         assertThat(MessagePreferences.channelsFor(who(""), PersonalNotice.Kind.SEAT_FREE, MessageDefaults.BUILT_IN))
                 .containsExactlyInAnyOrder(MAIL, PHONE);
-        assertThat(MessagePreferences.channelsFor(who("reminders:mail"), PersonalNotice.Kind.CANCELLED, MessageDefaults.BUILT_IN))
+        assertThat(MessagePreferences.channelsFor(
+                        who("reminders:mail"), PersonalNotice.Kind.CANCELLED, MessageDefaults.BUILT_IN))
                 .containsExactlyInAnyOrder(MAIL, PHONE);
-        assertThat(MessagePreferences.channelsFor(who(""), MessagePreferences.Group.REMINDERS, MessageDefaults.BUILT_IN))
+        assertThat(MessagePreferences.channelsFor(
+                        who(""), MessagePreferences.Group.REMINDERS, MessageDefaults.BUILT_IN))
                 .containsExactly(PHONE);
-        assertThat(MessagePreferences.channelsFor(who(""), MessagePreferences.Group.RESERVATIONS, MessageDefaults.BUILT_IN))
+        assertThat(MessagePreferences.channelsFor(
+                        who(""), MessagePreferences.Group.RESERVATIONS, MessageDefaults.BUILT_IN))
                 .isEmpty();
     }
 

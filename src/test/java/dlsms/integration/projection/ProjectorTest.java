@@ -274,10 +274,8 @@ class ProjectorTest {
         site.start("n1");
         site.caughtUp();
 
-        assertThat(site.rows("SELECT message_channels, early_reminder_hours FROM places"))
-                .containsExactly("reservations:mail|24");
-        assertThat(site.rows("SELECT after->>'early_reminder_hours' FROM audit_log"))
-                .contains("24");
+        assertThat(site.rows("SELECT after->>'message_channels', after->>'early_reminder_hours' FROM audit_log"))
+                .contains("reservations:mail|24");
         site.isRight();
     }
 

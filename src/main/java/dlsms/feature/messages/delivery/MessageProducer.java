@@ -222,9 +222,10 @@ public final class MessageProducer implements AutoCloseable {
     private PersonalNotices.Batch readNoticesFrom(NoticeId from, MessageDefaults defaults) {
         boolean confirmsByDefault =
                 !defaults.channelsFor(MessagePreferences.Group.RESERVATIONS).isEmpty();
-        boolean includesAllUsers = confirmsByDefault || channels.contains(MessageChannel.WEBHOOK)
-                && read(state -> state.messages().webhooks()).stream()
-                        .anyMatch(each -> each.isEnabled() && each.ownActions());
+        boolean includesAllUsers = confirmsByDefault
+                || channels.contains(MessageChannel.WEBHOOK)
+                        && read(state -> state.messages().webhooks()).stream()
+                                .anyMatch(each -> each.isEnabled() && each.ownActions());
         PersonalNotices.Batch batch = notices.forMessages(
                 from.index() - 1,
                 includesAllUsers ? user -> true : gateway.machine().userAccess()::wantsOwnActionMessages);

@@ -144,7 +144,9 @@ class MessageDefaultsTest extends MessageProducerFixture {
     }
 
     private void choose(UserId user, String choice) {
-        does(student(user), new LibraryCommand.ChooseMessages(user, new TreeMap<>(Map.of(ProfileField.MESSAGES, choice))));
+        does(
+                student(user),
+                new LibraryCommand.ChooseMessages(user, new TreeMap<>(Map.of(ProfileField.MESSAGES, choice))));
     }
 
     private Reservation reservesOwn(UserId user, int hour) {

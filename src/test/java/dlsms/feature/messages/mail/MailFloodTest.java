@@ -73,7 +73,10 @@ class MailFloodTest {
     @BeforeEach
     void start(@TempDir Path folder) {
         node = TestNode.empty(folder);
-        Instant start = node.gateway.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(3).plusHours(9));
+        Instant start = node.gateway
+                .now()
+                .truncatedTo(ChronoUnit.DAYS)
+                .plus(Duration.ofDays(3).plusHours(9));
         slot = new Slot(start, start.plus(Duration.ofHours(4)));
         IntStream.rangeClosed(1, PEOPLE)
                 .mapToObj(number -> new LibraryCommand.UserRow(
@@ -98,8 +101,8 @@ class MailFloodTest {
         setDefaults(24);
         does(new LibraryCommand.SetBookingRules(
                 BRANCH,
-                new TreeMap<>(
-                        Map.of(BookingRule.DAILY_DRAW, 1, BookingRule.AHEAD_DAYS_MAX, 2, BookingRule.OFFER_MINUTES, 0))));
+                new TreeMap<>(Map.of(
+                        BookingRule.DAILY_DRAW, 1, BookingRule.AHEAD_DAYS_MAX, 2, BookingRule.OFFER_MINUTES, 0))));
         var anySeat = List.of(new SeatPreference(Optional.empty(), BRANCH, List.of(), Optional.empty()));
         forEach(
                 PEOPLE,
@@ -140,8 +143,8 @@ class MailFloodTest {
                         Optional.of("old-" + number),
                         ImportReservations.Extras.NONE))
                 .gather(Gatherers.windowFixed(100))
-                .forEach(rows -> does(
-                        new ImportReservations(rows, read(state -> state.lastIds().reservation()))));
+                .forEach(rows -> does(new ImportReservations(
+                        rows, read(state -> state.lastIds().reservation()))));
         setDefaults(MessageDefaults.EARLY_REMINDER_HOURS_MAX);
         node.clock.advance(Duration.ofMinutes(1));
         sendDue();
@@ -177,7 +180,8 @@ class MailFloodTest {
     private static boolean hasEverybodyWonOrLost(LibraryState state) {
         return IntStream.rangeClosed(1, PEOPLE)
                 .mapToObj(UserId::new)
-                .noneMatch(user -> state.reservationsOf(user).isEmpty() && state.waitlistOf(user).isEmpty());
+                .noneMatch(user -> state.reservationsOf(user).isEmpty()
+                        && state.waitlistOf(user).isEmpty());
     }
 
     /** Frees a seat while most of the people await an email, and checks that its offer doesn't wait for them. */
@@ -196,7 +200,8 @@ class MailFloodTest {
     }
 
     private void cancelOn(int seat) {
-        Reservation held = read(state -> state.findOverlapping(new SeatId(seat), slot)).orElseThrow();
+        Reservation held =
+                read(state -> state.findOverlapping(new SeatId(seat), slot)).orElseThrow();
         accept(propose(new Actor(held.user(), Role.STUDENT, ""), new LibraryCommand.Cancel(held.id())));
     }
 
@@ -258,7 +263,8 @@ class MailFloodTest {
     }
 
     private <R> R read(Function<LibraryState, R> query) {
-        return MessageDispatcher.valueOrThrow(
-                node.gateway.read(Call.bySystem("", Duration.ofMinutes(1)), query).join());
+        return MessageDispatcher.valueOrThrow(node.gateway
+                .read(Call.bySystem("", Duration.ofMinutes(1)), query)
+                .join());
     }
 }

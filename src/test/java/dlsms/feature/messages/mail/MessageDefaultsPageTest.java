@@ -39,7 +39,8 @@ class MessageDefaultsPageTest {
         JsonCalls.staff(node).ok("PATCH /v1/users/" + ALICE, "{'email':'alice@uni.example'}");
         try (var mail = new MailedNode(node.testNode, node.uri(""), 100)) {
             staffTurnOnEmails();
-            Instant start = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(5));
+            Instant start =
+                    node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(5));
             new JsonCalls(node, node.token(ALICE, Role.STUDENT))
                     .ok(
                             "POST /v1/reservations",
@@ -53,7 +54,8 @@ class MessageDefaultsPageTest {
             assertThat(mail.subjects().getLast()).startsWith("Reminder: seat 3, ");
             String html = html(mail.received().getLast());
             scannerOpensEveryLink(html);
-            browser.open(Files.writeString(folder.resolve("reminder.html"), html).toUri());
+            browser.open(
+                    Files.writeString(folder.resolve("reminder.html"), html).toUri());
             browser.picture(Path.of("target/pictures/student/early-reminder-email.png"));
             browser.awaitNavigation(() -> browser.press("a[href*='/do/']"));
             browser.await("button.main", "Release seat");
@@ -101,7 +103,10 @@ class MessageDefaultsPageTest {
         browser.awaitResponses();
         browser.find(".messages [name=RESERVATIONS]:not(:checked)");
         alice.check("message-defaults-account");
-        assertThat(JsonCalls.staff(node).get("/v1/users/" + ALICE).get("messages").getAsString())
+        assertThat(JsonCalls.staff(node)
+                        .get("/v1/users/" + ALICE)
+                        .get("messages")
+                        .getAsString())
                 .as("the other subjects still follow the library")
                 .isEqualTo("reservations:none");
     }

@@ -49,7 +49,11 @@ class MessagePriorityTest {
     void hourlyLimitReservesCapacityForHigherPriorities() {
         var limit = new HourlyLimit(5_000, () -> 0);
 
-        assertThat(Stream.of(MessagePriority.BULK, MessagePriority.DEADLINE, MessagePriority.REMINDER, MessagePriority.URGENT)
+        assertThat(Stream.of(
+                                MessagePriority.BULK,
+                                MessagePriority.DEADLINE,
+                                MessagePriority.REMINDER,
+                                MessagePriority.URGENT)
                         .map(priority -> Stream.generate(() -> limit.tryAcquire(priority))
                                 .limit(5_200)
                                 .filter(Duration::isZero)
