@@ -1,6 +1,7 @@
 package dlsms.cli;
 
 import com.google.protobuf.Timestamp;
+import dlsms.core.model.SeatFeature;
 import dlsms.server.exit.ExitCode;
 import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.SeatClosing;
@@ -16,8 +17,7 @@ import picocli.CommandLine.Option;
 /** The options of {@code seat change}. */
 final class SeatChanges {
 
-    private static final Set<String> FEATURES =
-            new TreeSet<>(Set.of("power", "monitor", "window", "quiet", "accessible", "standing", "group_room"));
+    private static final Set<String> FEATURES = new TreeSet<>(SeatFeature.BUILT_IN_IDS);
 
     @Option(names = "--label", paramLabel = "TEXT", description = "the label on the desk")
     private String label;
@@ -133,9 +133,15 @@ final class SeatChanges {
     }
 
     private static void setFeature(UpdateSeatRequest.Builder request, String feature, boolean isPresent) {
-        if (!FEATURES.contains(feature)) {
-            throw new FatalCondition(ExitCode.USAGE, "'" + feature + "' is none of " + String.join(", ", FEATURES));
+        if (FEATURES.contains(feature)) {
+            request.setField(UpdateSeatRequest.getDescriptor().findFieldByName(feature), isPresent);
+        } else if (SeatFeature.isWellFormed(feature)) {
+            request.putOwnFeatures(feature, isPresent);
+        } else {
+            throw new FatalCondition(
+                    ExitCode.USAGE,
+                    "'" + feature + "' is none of " + String.join(", ", FEATURES)
+                            + ", or the ids that 'dlsms seat features' lists");
         }
-        request.setField(UpdateSeatRequest.getDescriptor().findFieldByName(feature), isPresent);
     }
 }

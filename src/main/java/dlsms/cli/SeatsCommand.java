@@ -4,17 +4,25 @@ import com.google.gson.JsonObject;
 import dlsms.client.LibraryClient;
 import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.CreateSeatRequest;
+import dlsms.wire.v1.DeleteSeatFeatureRequest;
 import dlsms.wire.v1.ImportServiceGrpc;
+import dlsms.wire.v1.LibraryServiceGrpc;
+import dlsms.wire.v1.ListSeatFeaturesRequest;
 import dlsms.wire.v1.ListSeatReservationsRequest;
 import dlsms.wire.v1.ListSeatsRequest;
 import dlsms.wire.v1.ListSeatsResponse;
 import dlsms.wire.v1.Reservation;
 import dlsms.wire.v1.ReservationServiceGrpc;
 import dlsms.wire.v1.Seat;
+import dlsms.wire.v1.SeatFeature;
 import dlsms.wire.v1.SeatServiceGrpc;
+import dlsms.wire.v1.SetSeatFeatureRequest;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,7 +74,7 @@ final class SeatsCommand {
                 "Imports seats from a spreadsheet: adds new seats and updates existing ones. Shows only a"
                         + " preview unless --yes is given.",
                 "Columns: branch, area, label, number, power, monitor, closed, people, window, quiet, accessible,"
-                        + " standing, group_room, plan_x, plan_y, retired."
+                        + " standing, group_room, plan_x, plan_y, retired, and the ids of the library's own features."
             })
     int importSeats(@Mixin TableFiles table, @Mixin TableFiles.ImportOptions options) {
         return table.importTable(ImportServiceGrpc.getImportSeatsMethod(), options, Optional.empty());
@@ -114,6 +122,72 @@ final class SeatsCommand {
             Seat changed = client.call(SeatServiceGrpc.getUpdateSeatMethod(), changes.toRequest(seat));
             output.print(() -> TextTable.of(HEADER, List.of(changed), SeatsCommand::row), () -> Json.of(changed));
             return ExitCode.OK.number();
+        }
+    }
+
+    @Command(name = "features", description = "Lists the library's own seat features.")
+    int features(@Mixin ClusterOptions cluster, @Mixin Output output) {
+        try (LibraryClient client = cluster.open()) {
+            var response = client.call(
+                    LibraryServiceGrpc.getListSeatFeaturesMethod(), ListSeatFeaturesRequest.getDefaultInstance());
+            return printFeatures(output, response.getSeatFeaturesList());
+        }
+    }
+
+    @Command(name = "set-feature", description = "Adds one of the library's own seat features, or replaces its names.")
+    int setFeature(@Mixin ClusterOptions cluster, @Mixin Output output, @Mixin FeatureOptions feature) {
+        try (LibraryClient client = cluster.open()) {
+            return printFeatures(
+                    output, List.of(client.call(LibraryServiceGrpc.getSetSeatFeatureMethod(), feature.request())));
+        }
+    }
+
+    @Command(name = "remove-feature", description = "Removes one of the library's own seat features, if it is unused.")
+    int removeFeature(
+            @Mixin ClusterOptions cluster,
+            @Mixin Output output,
+            @Parameters(paramLabel = "ID", description = "the feature's id") String id) {
+        var request = DeleteSeatFeatureRequest.newBuilder().setFeatureId(id).build();
+        try (LibraryClient client = cluster.open()) {
+            var remaining = client.call(LibraryServiceGrpc.getDeleteSeatFeatureMethod(), request);
+            output.print(() -> "feature " + id + " removed", () -> Json.of(remaining));
+            return ExitCode.OK.number();
+        }
+    }
+
+    private static int printFeatures(Output output, List<SeatFeature> features) {
+        output.print(
+                () -> TextTable.of(List.of("ID", "NAME", "TRANSLATIONS"), features, SeatsCommand::featureRow),
+                () -> Json.list(features, Json::of));
+        return ExitCode.OK.number();
+    }
+
+    private static List<String> featureRow(SeatFeature feature) {
+        String translations = feature.getNamesMap().entrySet().stream()
+                .map(each -> each.getKey() + "=" + each.getValue())
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return List.of(feature.getId(), feature.getName(), translations.isEmpty() ? "-" : translations);
+    }
+
+    /** The options of {@code seat set-feature}. */
+    static final class FeatureOptions {
+
+        @Parameters(paramLabel = "ID", description = "own_ and lower-case letters or digits, such as own_dock")
+        private String id;
+
+        @Option(names = "--name", paramLabel = "TEXT", required = true, description = "the name that users see")
+        private String name;
+
+        @Option(names = "--name-in", paramLabel = "TAG=TEXT", description = "the name in a language, such as de=Lampe")
+        private Map<String, String> translatedNames = new TreeMap<>();
+
+        SetSeatFeatureRequest request() {
+            return SetSeatFeatureRequest.newBuilder()
+                    .setFeatureId(id)
+                    .setName(name)
+                    .putAllNames(translatedNames)
+                    .build();
         }
     }
 

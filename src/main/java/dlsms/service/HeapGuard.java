@@ -11,6 +11,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
@@ -155,7 +156,7 @@ public final class HeapGuard {
             case LibraryCommand.LeaveWaitlist _, LibraryCommand.Notify _, LibraryCommand.Operation _ -> false;
             case LibraryCommand.ChangeSeat _, LibraryCommand.ChangePlace _, LibraryCommand.SetPicture _ -> false;
             case LibraryCommand.SetBookingRules _, LibraryCommand.SetOpeningHours _ -> false;
-            case LibraryCommand.RenewTimeZone _, LibraryCommand.SetTexts _ -> false;
+            case LibraryCommand.RenewTimeZone _, LibraryCommand.SetTexts _, OwnFeatureCommand _ -> false;
             case LibraryCommand.LinkPerson _, LibraryCommand.ChangeUser _, LibraryCommand.EraseUser _ -> false;
             case LibraryCommand.SetPassword _, LibraryCommand.SetCode _, LibraryCommand.SignOut _ -> false;
             case LibraryCommand.InitializeCluster _, LibraryCommand.RaiseLevel _ -> false;

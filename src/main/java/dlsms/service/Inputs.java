@@ -2,6 +2,7 @@ package dlsms.service;
 
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TextField;
 import dlsms.core.model.value.TextRule;
@@ -68,6 +69,15 @@ public final class Inputs {
     private static Optional<Failure> checkLanguage(String field, String subject, String tag) {
         return require(
                 LanguageTags.normalize(tag).isPresent(), field, subject + " " + LanguageTags.INVALID_TAG_MESSAGE);
+    }
+
+    /** Parses the id of one of the library's own seat features. The feature need not exist. */
+    public static Result<SeatFeature> ownFeature(String field, String id) {
+        return SeatFeature.of(id)
+                .filter(SeatFeature::isOwn)
+                .map(Result::ok)
+                .orElseGet(() -> Result.failed(
+                        invalid(field, "the id of the library's own feature is " + SeatFeature.OWN_ID_FORMAT)));
     }
 
     /** Validates the branch, area and group to which a setting applies. */

@@ -161,6 +161,23 @@ class LibraryCommandsTest {
     }
 
     @Test
+    void ownFeaturesAreDefinedUsedAndRemoved() {
+        json("seat", "set-feature", "own_dock", "--name", "Docking station", "--name-in", "de=Dock");
+        assertThat(node.type("seat", "features").out()).contains("own_dock", "Docking station", "de=Dock");
+
+        json("seat", "change", "11", "--with", "own_dock");
+        assertThat(json("seat", "list", "--with", "own_dock").getAsJsonArray()).hasSize(1);
+        assertThat(node.type("seat", "change", "11", "--without", "own_dok").err())
+                .contains("no seat feature own_dok");
+        assertThat(node.type("seat", "remove-feature", "own_dock").err()).contains("still have this feature");
+
+        json("seat", "change", "11", "--without", "own_dock");
+        assertThat(node.type("seat", "remove-feature", "own_dock").out()).contains("feature own_dock removed");
+        assertThat(node.type("log", "tail", "-n", "200").out())
+                .contains("set the seat feature own_dock: Docking station", "change seat 11: own_dock yes");
+    }
+
+    @Test
     void branchChangeCommandRenamesABranch() {
         json("branch", "change", "Main Library", "--name", "Old Library", "--contact", "Desk 1");
         assertThat(node.type("branch", "list").out()).contains("Main Library", "Old Library", "Desk 1");

@@ -93,6 +93,8 @@ class RefusalTextsTest {
             Map.entry("groups", "doctoral, staff"),
             Map.entry("extend_within_days", "30"),
             Map.entry("extension_days", "30"),
+            Map.entry("entries", "3"),
+            Map.entry("seats", "3"),
             Map.entry("open_reservations_max", "5"));
 
     /** Example details for the reasons that the default examples don't fit. */

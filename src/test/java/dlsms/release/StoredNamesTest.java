@@ -89,7 +89,6 @@ class StoredNamesTest {
             entry("refusal", Refusal.class),
             entry("reservation-status", Reservation.Status.class),
             entry("role", Role.class),
-            entry("seat-feature", SeatFeature.class),
             entry("seat-problem", SeatProblem.Kind.class),
             entry("seat-quantity", SeatQuantity.class),
             entry("seat-text", SeatText.class),
@@ -108,6 +107,7 @@ class StoredNamesTest {
     @Test
     void releasedConstantsKeepTheirNamesAndOrder() throws IOException {
         Map<String, String[]> pinned = pinned();
+        assertThat(SeatFeature.BUILT_IN).map(SeatFeature::storedName).startsWith(pinned.remove("seat-feature"));
         assertThat(pinned).hasSize(BY_NAME.size() + BY_ORDINAL.size());
         BY_NAME.forEach((key, type) -> assertThat(names(type)).as(key).containsSubsequence(pinned.get(key)));
         BY_ORDINAL.forEach((key, type) -> assertThat(names(type)).as(key).startsWith(pinned.get(key)));

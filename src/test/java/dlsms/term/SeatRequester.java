@@ -4,6 +4,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatPreference;
@@ -74,8 +75,20 @@ final class SeatRequester {
         return new SeatCriteria(
                 person.id(),
                 slot,
-                List.of(pages.anyIn("", isHost ? ROOM_FEATURES : person.needs())),
+                List.of(pages.anyIn("", isHost ? ROOM_FEATURES : wantedFeatures())),
                 isHost ? person.party() : PartyRequest.ALONE);
+    }
+
+    /** Somebody who needs power also asks for one of the library's own features, if a usable desk has one. */
+    private List<String> wantedFeatures() {
+        if (!person.needs().contains(Seat.POWER)) {
+            return person.needs();
+        }
+        Stream<String> ownFeatures = pages.usableSeats().stream()
+                .flatMap(seat -> seat.details().features().stream())
+                .filter(SeatFeature::isOwn)
+                .map(SeatFeature::fieldName);
+        return Stream.concat(person.needs().stream(), ownFeatures.limit(1)).toList();
     }
 
     private void enterDraw(LocalDate day, SeededRandom dice) {

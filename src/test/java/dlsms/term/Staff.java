@@ -5,6 +5,7 @@ import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Actor;
 import dlsms.core.model.IssuedKey;
+import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.Picture;
 import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.Reservation;
@@ -18,6 +19,7 @@ import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.command.ImportReservations;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.command.SeatChange;
@@ -76,6 +78,7 @@ final class Staff {
                                         service.send(new LibraryCommand.EndSeatReport(seat.id(), dice.chance(50))))),
                 new RandomEvent("credentials", 7, this::useCredentials),
                 new RandomEvent("pictures", 3, this::setPicture),
+                new RandomEvent("own features", 7, this::changeOwnFeature),
                 new RandomEvent("special days", 0.8, this::setSpecialDay),
                 new RandomEvent(
                         "new hours",
@@ -163,6 +166,28 @@ final class Staff {
             changeSeat(old.id(), SeatChanges.unequipped(SeatFeature.ACCESSIBLE), dice);
             changeSeat(next.id(), SeatChanges.equipped(SeatFeature.ACCESSIBLE, 1), dice);
         });
+    }
+
+    /** Names one of the library's own features, and then gives it to a desk with power, or tries to remove it. */
+    private void changeOwnFeature(SeededRandom dice) {
+        var feature = new SeatFeature(dice.oneOf(List.of("own_dock", "own_lamp")));
+        service.send(new OwnFeatureCommand.SetSeatFeature(
+                feature, new OwnFeatures.Names("Name " + dice.between(1, 3), new TreeMap<>())));
+        if (dice.chance(60)) {
+            dice.anyOf(state.seats().stream().filter(Seat::power).toList())
+                    .ifPresent(seat -> changeSeat(
+                            seat.id(),
+                            SeatChange.builder().feature(feature, true).build(),
+                            dice));
+            return;
+        }
+        if (dice.chance(60)) {
+            state.seats().stream()
+                    .filter(seat -> seat.details().features().contains(feature))
+                    .toList()
+                    .forEach(seat -> changeSeat(seat.id(), SeatChanges.unequipped(feature), dice));
+        }
+        service.send(new OwnFeatureCommand.RemoveSeatFeature(feature));
     }
 
     private void loseScreen(SeededRandom dice) {

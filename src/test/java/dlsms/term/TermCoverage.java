@@ -5,6 +5,7 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatPreference;
 import dlsms.core.model.User;
 import dlsms.core.model.command.AccountCommand;
@@ -69,6 +70,9 @@ final class TermCoverage {
             step -> prefers(step, first -> first.seat().isPresent()),
             "a preference for an area",
             step -> prefers(step, first -> !first.place().area().isEmpty()),
+            "a preference for an own feature",
+            step -> step.command() instanceof LibraryCommand.ReserveAny any
+                    && any.criteria().features().stream().anyMatch(SeatFeature::isOwn),
             "waiting without a period",
             step -> step.command() instanceof LibraryCommand.JoinWaitlist join
                     && join.end().isEmpty(),

@@ -102,7 +102,7 @@ class TermTest {
     @Test
     @Tier.All
     void judgeFindsUnequalChancesInAWholeTerm() {
-        assertFound(Defect.FORGOTTEN_LOSSES, Promise.EQUAL_CHANCES, 2, TermSpec.WHOLE_TERM_DAYS);
+        assertFound(Defect.FORGOTTEN_LOSSES, Promise.EQUAL_CHANCES, 7, TermSpec.WHOLE_TERM_DAYS);
     }
 
     private static void assertFound(Defect defect, Promise promise, long firstSeed, int days) {

@@ -7,6 +7,7 @@ import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.value.Micros;
@@ -109,6 +110,11 @@ final class CommandDecoder {
                             command.getSetPassword().getPasswordHash(),
                             command.getSetPassword().getProof())),
             decoderEntry(BodyCase.SET_TEXTS, command -> CustomTextCodec.decode(command.getSetTexts())),
+            decoderEntry(BodyCase.SET_SEAT_FEATURE, command -> SeatCodec.decode(command.getSetSeatFeature())),
+            decoderEntry(
+                    BodyCase.REMOVE_SEAT_FEATURE,
+                    command -> new OwnFeatureCommand.RemoveSeatFeature(
+                            SeatCodec.decodeFeature(command.getRemoveSeatFeature()))),
             decoderEntry(BodyCase.SET_PICTURE, command -> PictureCodec.decode(command.getSetPicture())),
             decoderEntry(BodyCase.CHANGE_PLACE, command -> PlaceCodec.decode(command.getChangePlace())),
             decoderEntry(

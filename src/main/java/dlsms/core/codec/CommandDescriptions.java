@@ -16,6 +16,7 @@ import dlsms.core.model.command.LendingCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
@@ -175,6 +176,11 @@ final class CommandDescriptions {
             case LibraryCommand.SetTexts set ->
                 (set.replace() ? "replace the own texts with " : "change ")
                         + set.texts().size() + " texts in " + set.language();
+            case OwnFeatureCommand.SetSeatFeature set ->
+                "set the seat feature " + set.feature().fieldName() + ": "
+                        + toOneLine(set.names().name());
+            case OwnFeatureCommand.RemoveSeatFeature remove ->
+                "remove the seat feature " + remove.feature().fieldName();
             case LibraryCommand.SetPicture set ->
                 "change the picture"
                         + set.seat().map(seat -> " of seat " + seat).orElse(describePlace(set.area()));

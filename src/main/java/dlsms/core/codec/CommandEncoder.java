@@ -11,6 +11,7 @@ import dlsms.core.model.command.LendingCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
@@ -118,6 +119,9 @@ final class CommandEncoder {
                         .setPasswordHash(hash)
                         .setProof(proof));
             case LibraryCommand.SetTexts set -> target.setSetTexts(CustomTextCodec.encode(set));
+            case OwnFeatureCommand.SetSeatFeature set -> target.setSetSeatFeature(SeatCodec.encode(set));
+            case OwnFeatureCommand.RemoveSeatFeature remove ->
+                target.setRemoveSeatFeature(remove.feature().storedName());
             case LibraryCommand.SetPicture set -> target.setSetPicture(PictureCodec.encode(set));
             case LibraryCommand.ChangePlace change -> target.setChangePlace(PlaceCodec.encode(change));
             case LibraryCommand.SetBookingRules set -> target.setSetBookingRules(PlaceCodec.encode(set));

@@ -11,6 +11,7 @@ import dlsms.core.model.command.LendingCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
@@ -52,7 +53,7 @@ public final class CommandIdentity {
             case LibraryCommand.Undo undo -> undo.proof().isPresent();
             case LibraryCommand.Move move -> move.proof().isPresent();
             case PresenceCommand.ReportEmpty report -> report.proof().isPresent();
-            case LibraryCommand.ReserveAny _, DrawCommand _, CredentialCommand _ -> false;
+            case LibraryCommand.ReserveAny _, DrawCommand _, CredentialCommand _, OwnFeatureCommand _ -> false;
             case LibraryCommand.ReserveSeveral _, LibraryCommand.ChangeEnd _, LibraryCommand.StepAway _ -> false;
             case LibraryCommand.End _, LibraryCommand.Cancel _, ImportReservations _, PartyCommand _ -> false;
             case LibraryCommand.JoinWaitlist _, LibraryCommand.LeaveWaitlist _, LibraryCommand.Notify _ -> false;

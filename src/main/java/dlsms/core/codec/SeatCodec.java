@@ -1,12 +1,14 @@
 package dlsms.core.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatReport;
 import dlsms.core.model.SeatText;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.SeatId;
@@ -19,6 +21,7 @@ import dlsms.wire.command.ImportedSeat;
 import dlsms.wire.command.SeatClosing;
 import dlsms.wire.command.SeatPosition;
 import dlsms.wire.command.SeatRecord;
+import dlsms.wire.command.SetSeatFeature;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -57,7 +60,7 @@ public final class SeatCodec {
         var encoded = dlsms.wire.command.SeatDetails.newBuilder()
                 .setPeople(details.people()) // level 1 also stores the default value
                 .setRetired(details.retired());
-        details.features().forEach(feature -> encoded.addFeatures(feature.name()));
+        details.features().forEach(feature -> encoded.addFeatures(feature.storedName()));
         details.closings().stream().findFirst().map(SeatCodec::encode).ifPresent(encoded::setClosing);
         details.closings().stream().skip(1).map(SeatCodec::encode).forEach(encoded::addMoreClosings);
         details.position().map(SeatCodec::encode).ifPresent(encoded::setPosition);
@@ -89,7 +92,7 @@ public final class SeatCodec {
 
     private static SeatDetails decode(dlsms.wire.command.SeatDetails details) {
         return new SeatDetails(
-                details.getFeaturesList().stream().map(SeatFeature::valueOf).toList(),
+                details.getFeaturesList().stream().map(SeatCodec::decodeFeature).toList(),
                 NamedFieldCodec.readQuantities(details),
                 Stream.concat(
                                 details.hasClosing() ? Stream.of(details.getClosing()) : Stream.empty(),
@@ -102,6 +105,26 @@ public final class SeatCodec {
                 details.getLentList().stream().map(ValueCodec::decode).toList(),
                 details.hasReport() ? Optional.of(decode(details.getReport())) : Optional.empty(),
                 PictureCodec.decode(details.getPicture()));
+    }
+
+    /** @throws CorruptDataException if the name is not that of a feature */
+    static SeatFeature decodeFeature(String name) {
+        return SeatFeature.ofStoredName(name)
+                .orElseThrow(() -> new CorruptDataException("no feature of a seat is called " + name));
+    }
+
+    static SetSeatFeature encode(OwnFeatureCommand.SetSeatFeature command) {
+        return SetSeatFeature.newBuilder()
+                .setFeature(command.feature().storedName())
+                .setName(command.names().name())
+                .putAllTranslatedNames(command.names().translations())
+                .build();
+    }
+
+    static LibraryCommand decode(SetSeatFeature command) {
+        return new OwnFeatureCommand.SetSeatFeature(
+                decodeFeature(command.getFeature()),
+                new OwnFeatures.Names(command.getName(), new TreeMap<>(command.getTranslatedNamesMap())));
     }
 
     private static SeatReport decode(dlsms.wire.command.SeatReport report) {
@@ -168,7 +191,7 @@ public final class SeatCodec {
         change.power().ifPresent(encoded::setHasPower);
         change.monitor().ifPresent(encoded::setHasMonitor);
         change.maintenance().ifPresent(encoded::setMaintenance);
-        change.features().forEach((feature, isPresent) -> encoded.putFeatures(feature.name(), isPresent));
+        change.features().forEach((feature, isPresent) -> encoded.putFeatures(feature.storedName(), isPresent));
         NamedFieldCodec.write(change.quantities(), encoded);
         change.closing().map(SeatCodec::encode).ifPresent(encoded::setClosing);
         change.position().map(SeatCodec::encode).ifPresent(encoded::setPosition);
@@ -191,7 +214,7 @@ public final class SeatCodec {
 
     private static SeatChange decodeChange(ChangeSeat change) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
-        change.getFeaturesMap().forEach((name, isPresent) -> features.put(SeatFeature.valueOf(name), isPresent));
+        change.getFeaturesMap().forEach((name, isPresent) -> features.put(decodeFeature(name), isPresent));
         return new SeatChange(
                 change.hasLabel() ? Optional.of(change.getLabel()) : Optional.empty(),
                 change.hasHasPower() ? Optional.of(change.getHasPower()) : Optional.empty(),

@@ -49,7 +49,9 @@ public enum LibraryDetail implements NamedField {
      * MessageDefaults}. Both need level 5.
      */
     MESSAGE_CHANNELS(200, MessagePreferences.PATTERN, "choices such as 'reminders:mail+phone reservations:mail'"),
-    EARLY_REMINDER_HOURS(3, "[0-9]+", "a number of hours");
+    EARLY_REMINDER_HOURS(3, "[0-9]+", "a number of hours"),
+    /** The library's own seat features, in the storage format of {@link OwnFeatures}. Needs level 5. */
+    SEAT_FEATURES(300_000, "(?s).*", "text");
 
     /**
      * Matches an image data URL. The alternatives after the comma are the base64-encoded PNG, JPEG and WebP signatures.
@@ -81,7 +83,7 @@ public enum LibraryDetail implements NamedField {
     public static LibraryDetail[] publicValues() {
         return Stream.of(values())
                 .filter(each -> each != UNUSED_MONTHS && each != USE_NOTED_SINCE && each != AUDITED)
-                .filter(each -> each != PUBLIC_ROOM_TIMES)
+                .filter(each -> each != PUBLIC_ROOM_TIMES && each != SEAT_FEATURES)
                 .filter(each ->
                         each != TERMS_VERSION && each != TERMS_TEXT && each != TERMS_URL && each != TERMS_TRANSLATIONS)
                 .filter(each -> each != MESSAGE_CHANNELS && each != EARLY_REMINDER_HOURS)

@@ -26,6 +26,8 @@ public enum Refusal {
     SEAT_UNKNOWN(Kind.NOT_FOUND, "Seat not found"),
     /** No area or seat has a picture with this hash. */
     PICTURE_UNKNOWN(Kind.NOT_FOUND, "Picture not found"),
+    /** The library has no seat feature with this id. Reports the id. */
+    SEAT_FEATURE_UNKNOWN(Kind.NOT_FOUND, "The library has no seat feature %s"),
     /** No reservation has this number, or it was deleted. */
     RESERVATION_UNKNOWN(Kind.NOT_FOUND, "Reservation not found"),
     /** No waitlist entry has this number, or it was removed. */
@@ -113,6 +115,10 @@ public enum Refusal {
      * The seat to be closed has reservations, and the request doesn't cancel or move them. Reports how many there are.
      */
     SEAT_HAS_RESERVATIONS(Kind.PRECONDITION, "%s reservations of this seat must be cancelled first", "reservations"),
+    /** A seat feature can't be removed while users ask for it. Reports the number of their entries. */
+    SEAT_FEATURE_REQUESTED(Kind.PRECONDITION, "%s draw or waitlist entries ask for this feature", "entries"),
+    /** A seat feature can't be removed while seats have it. Reports their number. */
+    SEAT_FEATURE_IN_USE(Kind.PRECONDITION, "%s seats still have this feature", "seats"),
     /** Only a confirmed or checked-in reservation can be cancelled. Reports the actual status. */
     CANNOT_CANCEL(Kind.PRECONDITION, "Cannot cancel: reservation status is %s"),
     /** Only a confirmed or checked-in reservation can be extended or shortened. Reports the actual status. */

@@ -30,6 +30,12 @@ public record SeatCriteria(UserId user, Slot slot, List<SeatPreference> preferen
         return new SeatCriteria(user, slot, preferences, people);
     }
 
+    /** Returns the features that any of the preferences requires, besides power and a monitor. */
+    public List<SeatFeature> features() {
+        return SeatFeature.allOf(
+                preferences.stream().flatMap(each -> each.features().stream()).toList());
+    }
+
     /** Describes the preferences for the audit log. */
     public String describePreferences() {
         return preferences.stream().map(SeatPreference::describe).collect(Collectors.joining("; "));

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The properties that only some seats have.
  *
- * @param features the features, in declaration order
+ * @param features the features, in their natural order
  * @param quantities the quantities that differ from their default
  * @param closings the closures, ordered by start; below level 3 there is at most one
  * @param position the position on the area's floor plan, if set
@@ -164,7 +164,7 @@ public record SeatDetails(
             return;
         }
         hash.add(features.size());
-        features.forEach(feature -> hash.add(feature.name()));
+        features.forEach(feature -> hash.add(feature.storedName()));
         hash.add(people());
         closings.forEach(closed -> hash.add(closed.reason())
                 .add(Micros.of(closed.slot().start()))

@@ -2,40 +2,98 @@ package dlsms.core.model;
 
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.VersionedField;
-import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Features of a seat besides power and a monitor. The constant names are stored on disk and appear in the API. */
-public enum SeatFeature implements VersionedField {
+/**
+ * A feature of a seat besides power and a monitor: a built-in one, or one of the library's {@link OwnFeatures}. The
+ * built-in features sort first, in the order of {@link #BUILT_IN}.
+ *
+ * @param fieldName the id in the API, in tables and in {@link Seat#features}
+ */
+public record SeatFeature(String fieldName) implements VersionedField, Comparable<SeatFeature> {
+
     /** The seat is at a window. */
-    WINDOW,
+    public static final SeatFeature WINDOW = new SeatFeature("window");
     /** The seat is in a quiet zone. */
-    QUIET,
+    public static final SeatFeature QUIET = new SeatFeature("quiet");
     /** The seat has step-free access and room for a wheelchair. */
-    ACCESSIBLE,
+    public static final SeatFeature ACCESSIBLE = new SeatFeature("accessible");
     /** The desk is a standing desk or is height-adjustable. */
-    STANDING,
+    public static final SeatFeature STANDING = new SeatFeature("standing");
     /** The seat is a room for a group. */
-    GROUP_ROOM;
+    public static final SeatFeature GROUP_ROOM = new SeatFeature("group_room");
+
+    /** The order affects encoded seats and the state's hash, so it must not change. */
+    public static final List<SeatFeature> BUILT_IN = List.of(WINDOW, QUIET, ACCESSIBLE, STANDING, GROUP_ROOM);
+
+    /** The ids of all built-in features, including power and a monitor. */
+    public static final List<String> BUILT_IN_IDS = Stream.concat(
+                    Stream.of(Seat.POWER, Seat.MONITOR), BUILT_IN.stream().map(SeatFeature::fieldName))
+            .toList();
+
+    /** Keeps the library's ids apart from the features and import columns of this and later releases. */
+    public static final String OWN_PREFIX = "own_";
+
+    public static final String OWN_ID_FORMAT = OWN_PREFIX + " and 1 to 40 lower-case letters or digits";
+
+    /** Allows no punctuation, which imports ignore in column titles. */
+    private static final Pattern OWN_ID = Pattern.compile(OWN_PREFIX + "[a-z0-9]{1,40}");
+
+    private static final Comparator<SeatFeature> ORDER = Comparator.<SeatFeature>comparingInt(
+                    feature -> feature.isOwn() ? BUILT_IN.size() : BUILT_IN.indexOf(feature))
+            .thenComparing(SeatFeature::fieldName);
+
+    /** Returns the feature if the id is built in or has the form of an own one, which need not be defined. */
+    public static Optional<SeatFeature> of(String id) {
+        var feature = new SeatFeature(id);
+        return BUILT_IN.contains(feature) || OWN_ID.matcher(id).matches() ? Optional.of(feature) : Optional.empty();
+    }
+
+    /** Returns the features with these ids, without power, a monitor and malformed ids. */
+    public static List<SeatFeature> allOf(List<String> ids) {
+        return ids.stream().flatMap(id -> of(id).stream()).distinct().sorted().toList();
+    }
+
+    /** Returns whether the id can appear in {@link Seat#features}. */
+    public static boolean isWellFormed(String id) {
+        return BUILT_IN_IDS.contains(id) || of(id).isPresent();
+    }
+
+    /** The inverse of {@link #storedName}. */
+    public static Optional<SeatFeature> ofStoredName(String name) {
+        return of(name.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns the name in the log, on disk and in the state's hash. */
+    public String storedName() {
+        return fieldName.toUpperCase(Locale.ROOT);
+    }
+
+    public boolean isOwn() {
+        return fieldName.startsWith(OWN_PREFIX);
+    }
 
     @Override
     public Behaviour behaviour() {
-        return switch (this) {
-            case WINDOW, QUIET, ACCESSIBLE, STANDING -> Behaviour.SEAT_DETAILS;
-            case GROUP_ROOM -> Behaviour.GROUP_ROOMS;
-        };
+        if (isOwn()) {
+            return Behaviour.OWN_SEAT_FEATURES;
+        }
+        return equals(GROUP_ROOM) ? Behaviour.GROUP_ROOMS : Behaviour.SEAT_DETAILS;
     }
 
     @Override
-    public String fieldName() {
-        return name().toLowerCase(Locale.ROOT);
+    public int compareTo(SeatFeature other) {
+        return ORDER.compare(this, other);
     }
 
-    /** Returns the feature with this field name, or empty if there is none. */
-    public static Optional<SeatFeature> of(String name) {
-        return Arrays.stream(values())
-                .filter(feature -> feature.fieldName().equals(name))
-                .findFirst();
+    /** Must not change, because the request ids of imports and the keys of cached lists include it. */
+    @Override
+    public String toString() {
+        return storedName();
     }
 }

@@ -17,6 +17,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
@@ -64,6 +65,7 @@ import dlsms.core.rules.settings.CatalogueRules;
 import dlsms.core.rules.settings.CustomTextRules;
 import dlsms.core.rules.settings.LevelRules;
 import dlsms.core.rules.settings.MessageRules;
+import dlsms.core.rules.settings.OwnFeatureRules;
 import dlsms.core.rules.settings.PictureRules;
 import dlsms.core.rules.settings.PlaceRules;
 import dlsms.core.rules.settings.TimeRules;
@@ -289,6 +291,7 @@ public final class LibraryRules {
             case AccountCommand accounts -> AccountExpiryRules.decide(context, accounts);
             case LoanCommand loan -> loanRules.decide(context, loan);
             case AllocationCommand allocation -> allocationRules.decide(context, allocation);
+            case OwnFeatureCommand own -> OwnFeatureRules.decide(context, own);
             case DrawCommand.EnterDraw enter -> DrawEntryRules.enter(context, enter);
             case DrawCommand.LeaveDraw leave -> DrawEntryRules.leave(context, leave);
             case DrawCommand.ServeDraw _ -> Decision.of(new Outcome.Done()); // handled in apply()

@@ -21,6 +21,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.command.UserChange;
@@ -140,6 +141,7 @@ final class StaffRights {
                 ? state.user(scopedCommand.user()).stream().allMatch(StaffRights::isStudentRole)
                 : command instanceof AccountCommand
                         || command instanceof LibraryCommand.SetTexts
+                        || command instanceof OwnFeatureCommand
                         || command instanceof ImportLoans
                         || command instanceof ImportReservations
                         || command instanceof PrivacyCommand.SetTerms
@@ -191,7 +193,7 @@ final class StaffRights {
                         set.seat().isPresent()
                                 ? branchOf(state, set.seat().get())
                                 : resolveBranch(state, set.area().branch()));
-            case LibraryCommand.SetTexts _ -> Stream.empty();
+            case LibraryCommand.SetTexts _, OwnFeatureCommand _ -> Stream.empty();
             case LibraryCommand.ChangePlace change ->
                 Stream.of(resolveBranch(state, change.scope().branch()));
             case ImportLoans _ -> Stream.empty();

@@ -59,7 +59,11 @@ public final class Imports {
     public CompletableFuture<Result<ImportReport>> importFile(
             Call call, Kind kind, Upload upload, boolean validateOnly) {
         return queue.submit(
-                        call, kind.name(), upload, validateOnly, job -> importFile(job, tableFor(kind), validateOnly))
+                        call,
+                        kind.name(),
+                        upload,
+                        validateOnly,
+                        job -> importFile(job, job.read(tableFor(kind)::forLibrary), validateOnly))
                 .thenCompose(result -> kind == Kind.PEOPLE && result.basis().replayed()
                         ? result.thenRead(report -> codes(call, call.requestId())
                                 .thenApply(
@@ -124,17 +128,20 @@ public final class Imports {
                         : CompletableFuture.completedFuture(file));
     }
 
-    private record ExportData<R>(List<R> records, Calendars calendars) {}
+    private record ExportData<R extends StateRecord>(ImportTable<?, R> table, List<R> records, Calendars calendars) {}
 
     private <W, R extends StateRecord> CompletableFuture<Result<byte[]>> export(
             Call call, ImportTable<W, R> table, boolean asExcel) {
-        return gateway.read(call, state -> new ExportData<>(table.existingRecords(state), state.calendars()))
-                .thenCompose(result -> result.then(data ->
-                        gateway.runAsync(() -> new Result.Ok<>(writeFile(table, data, asExcel), result.basis()))));
+        return gateway.read(
+                        call,
+                        state -> new ExportData<>(
+                                table.forLibrary(state), table.existingRecords(state), state.calendars()))
+                .thenCompose(result -> result.then(
+                        data -> gateway.runAsync(() -> new Result.Ok<>(writeFile(data, asExcel), result.basis()))));
     }
 
-    private static <W, R extends StateRecord> byte[] writeFile(
-            ImportTable<W, R> table, ExportData<R> data, boolean asExcel) {
+    private static <R extends StateRecord> byte[] writeFile(ExportData<R> data, boolean asExcel) {
+        ImportTable<?, R> table = data.table();
         // Skip erased accounts: they are removed soon, and importing their rows would then create new accounts.
         List<R> records = data.records().stream()
                 .filter(record -> !(record instanceof User user && user.isErasedPlaceholder()))

@@ -116,6 +116,7 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
         var message = PlaceOverview.newBuilder()
                 .setLibrary(LibraryApi.library(catalogue.detailsOf(Scope.ALL)).toBuilder()
                         .clearLogo())
+                .addAllSeatFeatures(LibraryApi.seatFeatures(catalogue.detailsOf(Scope.ALL)))
                 .setBranch(view.area().branch())
                 .setArea(view.area().area())
                 .setBookingRules(BookingRulesApi.message(view.rules()))

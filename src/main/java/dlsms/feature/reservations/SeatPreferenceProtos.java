@@ -1,6 +1,7 @@
 package dlsms.feature.reservations;
 
 import com.google.protobuf.Timestamp;
+import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
@@ -21,10 +22,6 @@ import java.util.stream.Stream;
 final class SeatPreferenceProtos {
 
     private static final String PREFERENCES_FIELD = "preferences";
-    private static final List<String> FEATURES = Stream.concat(
-                    Stream.of(Seat.POWER, Seat.MONITOR),
-                    Stream.of(SeatFeature.values()).map(SeatFeature::fieldName))
-            .toList();
 
     private SeatPreferenceProtos() {}
 
@@ -47,8 +44,17 @@ final class SeatPreferenceProtos {
         if (input.getSeatId() != 0) {
             return Result.ok(SeatPreference.of(new SeatId(input.getSeatId())));
         }
-        if (!FEATURES.containsAll(input.getFeaturesList())) {
-            return Convert.badValue(PREFERENCES_FIELD, "features must be among " + String.join(", ", FEATURES));
+        List<String> ids = input.getFeaturesList();
+        if (!ids.stream().allMatch(SeatFeature::isWellFormed)) {
+            return Convert.badValue(
+                    PREFERENCES_FIELD, "features must be among " + String.join(", ", SeatFeature.BUILT_IN_IDS));
+        }
+        List<String> features = Stream.concat(
+                        Stream.of(Seat.POWER, Seat.MONITOR).filter(ids::contains),
+                        SeatFeature.allOf(ids).stream().map(SeatFeature::fieldName))
+                .toList();
+        if (features.size() > SeatFeature.BUILT_IN_IDS.size() + OwnFeatures.FEATURES_MAX) {
+            return Convert.badValue(PREFERENCES_FIELD, "features has more items than a library can have");
         }
         var place = new Scope(input.getBranch(), input.getArea());
         return Inputs.check(
@@ -60,9 +66,7 @@ final class SeatPreferenceProtos {
                 .map(valid -> new SeatPreference(
                         Optional.empty(),
                         place,
-                        FEATURES.stream()
-                                .filter(input.getFeaturesList()::contains)
-                                .toList(),
+                        features,
                         Optional.of(input.getNearSeatId()).filter(id -> id > 0).map(SeatId::new)));
     }
 

@@ -56,7 +56,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Implements the gRPC service dlsms.v1.SeatService. */
 public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
@@ -65,10 +64,6 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     private static final int PAGE_SIZE_MAX = 5_000;
 
     private static final String ALL_BRANCHES = "-";
-    private static final List<String> FEATURES = Stream.concat(
-                    Stream.of(SeatProtos.POWER, SeatProtos.MONITOR),
-                    Stream.of(SeatFeature.values()).map(SeatFeature::fieldName))
-            .toList();
     private static final int CACHED_RESPONSES_MAX = 16;
 
     private final Seats seats;
@@ -253,9 +248,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                         featureFilter(features, SeatProtos.POWER),
                         featureFilter(features, SeatProtos.MONITOR),
                         request.getAvailableOnly(),
-                        features.stream()
-                                .flatMap(name -> SeatFeature.of(name).stream())
-                                .toList(),
+                        SeatFeature.allOf(features),
                         request.getRetired()));
     }
 
@@ -265,7 +258,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
 
     private static Result<List<String>> validateFeatures(List<String> features) {
         return features.stream()
-                .filter(feature -> !FEATURES.contains(feature))
+                .filter(feature -> !SeatFeature.isWellFormed(feature))
                 .findFirst()
                 .map(SeatApi::unknownFeature)
                 .orElseGet(() -> Result.ok(features));
@@ -275,7 +268,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         return Result.failed(Failure.Invalid.of(
                 Failure.InvalidReason.BAD_VALUE,
                 "features",
-                "no seat has '" + feature + "': features are " + String.join(", ", FEATURES)));
+                "no seat has '" + feature + "': features are " + String.join(", ", SeatFeature.BUILT_IN_IDS)));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dlsms.feature.seats;
 
 import com.google.protobuf.Message;
 import dlsms.core.codec.NamedFieldCodec;
+import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlaceNameField;
 import dlsms.core.model.SeatDetails;
@@ -10,6 +11,7 @@ import dlsms.core.model.SeatText;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.Slot;
 import dlsms.integration.language.LanguageTags;
+import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.CreateSeatRequest;
@@ -18,6 +20,7 @@ import dlsms.wire.v1.SeatPosition;
 import dlsms.wire.v1.UpdateAreaRequest;
 import dlsms.wire.v1.UpdateBranchRequest;
 import dlsms.wire.v1.UpdateSeatRequest;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -58,27 +61,26 @@ final class SeatChangeProtos {
     }
 
     static Result<SeatChange> toChange(UpdateSeatRequest request) {
-        return parseClosure(request)
-                .map(closing -> new SeatChange(
-                        request.hasLabel() ? Optional.of(request.getLabel()) : Optional.empty(),
-                        request.hasPower() ? Optional.of(request.getPower()) : Optional.empty(),
-                        request.hasMonitor() ? Optional.of(request.getMonitor()) : Optional.empty(),
-                        request.hasClosed() ? Optional.of(request.getClosed()) : Optional.empty(),
-                        parseFeatures(request),
-                        NamedFieldCodec.readQuantities(request),
-                        closing,
-                        position(request.hasPosition(), request.getPosition()),
-                        request.hasRetired() ? Optional.of(request.getRetired()) : Optional.empty(),
-                        request.hasArea() ? Optional.of(request.getArea()) : Optional.empty(),
-                        NamedFieldCodec.read(SeatText.values(), request)));
+        return parseFeatures(request)
+                .flatMap(features -> parseClosure(request)
+                        .map(closing -> new SeatChange(
+                                request.hasLabel() ? Optional.of(request.getLabel()) : Optional.empty(),
+                                request.hasPower() ? Optional.of(request.getPower()) : Optional.empty(),
+                                request.hasMonitor() ? Optional.of(request.getMonitor()) : Optional.empty(),
+                                request.hasClosed() ? Optional.of(request.getClosed()) : Optional.empty(),
+                                features,
+                                NamedFieldCodec.readQuantities(request),
+                                closing,
+                                position(request.hasPosition(), request.getPosition()),
+                                request.hasRetired() ? Optional.of(request.getRetired()) : Optional.empty(),
+                                request.hasArea() ? Optional.of(request.getArea()) : Optional.empty(),
+                                NamedFieldCodec.read(SeatText.values(), request))));
     }
 
     /** Returns the attributes of a new seat that the AddSeat command has no fields for. */
     static SeatChange additionalAttributes(CreateSeatRequest request) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
-        request.getFeaturesList().stream()
-                .flatMap(name -> SeatFeature.of(name).stream())
-                .forEach(feature -> features.put(feature, true));
+        SeatFeature.allOf(request.getFeaturesList()).forEach(feature -> features.put(feature, true));
         return new SeatChange(
                 Optional.of(request.getLabel()).filter(label -> !label.isEmpty()),
                 Optional.empty(),
@@ -97,15 +99,23 @@ final class SeatChangeProtos {
         return isGiven ? Optional.of(new SeatDetails.Position(position.getX(), position.getY())) : Optional.empty();
     }
 
-    private static SortedMap<SeatFeature, Boolean> parseFeatures(UpdateSeatRequest request) {
+    private static Result<SortedMap<SeatFeature, Boolean>> parseFeatures(UpdateSeatRequest request) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
-        for (SeatFeature feature : SeatFeature.values()) {
+        for (SeatFeature feature : SeatFeature.BUILT_IN) {
             var field = UpdateSeatRequest.getDescriptor().findFieldByName(feature.fieldName());
             if (request.hasField(field)) {
                 features.put(feature, (Boolean) request.getField(field));
             }
         }
-        return features;
+        Map<String, Boolean> ownFeatures = request.getOwnFeaturesMap();
+        if (ownFeatures.size() > OwnFeatures.FEATURES_MAX) {
+            return Convert.badValue("own_features", "own_features has at most " + OwnFeatures.FEATURES_MAX + " keys");
+        }
+        return Result.mapAll(List.copyOf(ownFeatures.keySet()), id -> Inputs.ownFeature("own_features", id))
+                .map(parsed -> {
+                    parsed.forEach(feature -> features.put(feature, ownFeatures.get(feature.fieldName())));
+                    return features;
+                });
     }
 
     private static Result<Optional<SeatDetails.Closure>> parseClosure(UpdateSeatRequest request) {

@@ -31,6 +31,7 @@ import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,9 +143,24 @@ public final class Seats {
      */
     public CompletableFuture<Result<List<SeatView>>> findWithTimes(Call call, Filter filter, Optional<Slot> window) {
         var found = new SeatQuery.Find(filter, window, true);
-        return window.map(requested -> requireReservable(call, new Scope(filter.branch(), filter.area()), requested)
-                        .thenCompose(valid -> valid.then(reservable -> find(call, found))))
-                .orElseGet(() -> find(call, found));
+        return ifDefined(
+                call,
+                filter.features(),
+                () -> window.map(requested -> requireReservable(
+                                        call, new Scope(filter.branch(), filter.area()), requested)
+                                .thenCompose(valid -> valid.then(reservable -> find(call, found))))
+                        .orElseGet(() -> find(call, found)));
+    }
+
+    /** Runs {@code next}, unless the library lacks one of the features. Built-in features need no read. */
+    private <T> CompletableFuture<Result<T>> ifDefined(
+            Call call, Collection<SeatFeature> features, Supplier<CompletableFuture<Result<T>>> next) {
+        if (features.stream().noneMatch(SeatFeature::isOwn)) {
+            return next.get();
+        }
+        return gateway.read(call, state -> state.ownFeatures().checkDefined(features))
+                .thenCompose(result -> result.flatMap(refused -> unlessRefused(refused, () -> features))
+                        .then(defined -> next.get()));
     }
 
     // Refuses a time window that the user could never reserve. Otherwise the search would show seats as free that the
@@ -313,7 +329,7 @@ public final class Seats {
                 .or(() -> gateway.checkLevel(details.requiredLevel()))
                 .<CompletableFuture<Result<SeatView>>>map(
                         failure -> CompletableFuture.completedFuture(Result.failed(failure)))
-                .orElseGet(() -> add(call, command)
+                .orElseGet(() -> ifDefined(call, details.features().keySet(), () -> add(call, command))
                         .thenCompose(result -> result.then(added -> change(
                                 call.forStep("details"),
                                 new LibraryCommand.ChangeSeat(

@@ -2,12 +2,19 @@ package dlsms.feature.settings;
 
 import dlsms.core.codec.NamedFieldCodec;
 import dlsms.core.model.LibraryDetail;
+import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.PlaceDetails;
+import dlsms.integration.language.LanguageTags;
 import dlsms.service.grpc.Replies;
 import dlsms.service.grpc.UpdateMasks;
+import dlsms.wire.v1.DeleteSeatFeatureRequest;
 import dlsms.wire.v1.GetLibraryRequest;
 import dlsms.wire.v1.Library;
 import dlsms.wire.v1.LibraryServiceGrpc;
+import dlsms.wire.v1.ListSeatFeaturesRequest;
+import dlsms.wire.v1.ListSeatFeaturesResponse;
+import dlsms.wire.v1.SeatFeature;
+import dlsms.wire.v1.SetSeatFeatureRequest;
 import dlsms.wire.v1.UpdateLibraryRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.Collections;
@@ -46,6 +53,53 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
                 Optional.empty(),
                 NamedFieldCodec.read(LibraryDetail.publicValues(), request),
                 Collections.emptySortedMap());
+    }
+
+    @Override
+    public void listSeatFeatures(ListSeatFeaturesRequest request, StreamObserver<ListSeatFeaturesResponse> to) {
+        Replies.send(to, incoming -> places.library(incoming.read()), LibraryApi::toFeatureList);
+    }
+
+    @Override
+    public void setSeatFeature(SetSeatFeatureRequest request, StreamObserver<SeatFeature> to) {
+        var translations = new TreeMap<String, String>();
+        request.getNamesMap()
+                .forEach((tag, name) ->
+                        translations.put(LanguageTags.normalize(tag).orElse(tag), name.strip()));
+        translations.values().removeIf(String::isEmpty);
+        var names = new OwnFeatures.Names(request.getName().strip(), translations);
+        Replies.send(
+                to,
+                incoming -> places.setSeatFeature(incoming.call(""), request.getFeatureId(), names),
+                library -> toProto(request.getFeatureId(), names));
+    }
+
+    @Override
+    public void deleteSeatFeature(DeleteSeatFeatureRequest request, StreamObserver<ListSeatFeaturesResponse> to) {
+        Replies.send(
+                to,
+                incoming -> places.removeSeatFeature(incoming.call(""), request.getFeatureId()),
+                LibraryApi::toFeatureList);
+    }
+
+    private static ListSeatFeaturesResponse toFeatureList(PlaceDetails library) {
+        return ListSeatFeaturesResponse.newBuilder()
+                .addAllSeatFeatures(seatFeatures(library))
+                .build();
+    }
+
+    public static List<SeatFeature> seatFeatures(PlaceDetails library) {
+        return OwnFeatures.of(library).all().entrySet().stream()
+                .map(each -> toProto(each.getKey().fieldName(), each.getValue()))
+                .toList();
+    }
+
+    private static SeatFeature toProto(String id, OwnFeatures.Names names) {
+        return SeatFeature.newBuilder()
+                .setId(id)
+                .setName(names.name())
+                .putAllNames(names.translations())
+                .build();
     }
 
     public static Library library(PlaceDetails details) {

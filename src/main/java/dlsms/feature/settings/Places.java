@@ -1,12 +1,14 @@
 package dlsms.feature.settings;
 
 import dlsms.core.model.LibraryDetail;
+import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlaceNameField;
 import dlsms.core.model.PlanShape;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.value.TextRule;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Reads and changes the details of the library, its branches and its areas. Thread-safe. */
@@ -89,25 +92,27 @@ public final class Places {
                         "default_language must be one of " + String.join(", ", availableLanguages)));
     }
 
-    private static Optional<Failure> validateNames(Map<String, String> names) {
+    /** @param fieldOf returns the request's field for a language tag */
+    private static Optional<Failure> validateNames(
+            Map<String, String> names, TextRule rule, UnaryOperator<String> fieldOf) {
         if (names.size() > PlaceDetails.TRANSLATED_NAMES_MAX) {
             return Optional.of(
                     new Failure.Rejected(Refusal.limitReached("placeNamesMax", PlaceDetails.TRANSLATED_NAMES_MAX)));
         }
         return names.entrySet().stream()
-                .flatMap(each -> validateName(each.getKey(), each.getValue()).stream())
+                .flatMap(each -> validateName(each.getKey(), each.getValue(), rule, fieldOf).stream())
                 .findFirst();
     }
 
-    private static Optional<Failure> validateName(String tag, String name) {
+    private static Optional<Failure> validateName(
+            String tag, String name, TextRule rule, UnaryOperator<String> fieldOf) {
         return Inputs.checkLanguageKey("names", tag)
-                .or(() -> Inputs.text(TextRule.BRANCH, name)
-                        .map(failure -> withField(PlaceNameField.fieldOf(tag), failure)));
+                .or(() -> Inputs.text(rule, name).map(failure -> withField(fieldOf.apply(tag), failure)));
     }
 
     /**
      * Returns the failure with its field name replaced by {@code name}. Needed for translated names, because their
-     * validator always reports the field as {@code branch}.
+     * validator reports the field of the default name.
      */
     private static Failure withField(String name, Failure failure) {
         return failure
@@ -115,6 +120,23 @@ public final class Places {
                         Failure.Invalid(Failure.InvalidReason reason, String field, String text, OptionalLong max)
                 ? new Failure.Invalid(reason, name, text.replace(field, name), max)
                 : failure;
+    }
+
+    /** Adds one of the library's own seat features, or replaces its names. Returns the library's details. */
+    public CompletableFuture<Result<PlaceDetails>> setSeatFeature(Call call, String id, OwnFeatures.Names names) {
+        return Inputs.ownFeature("feature_id", id)
+                .then(feature -> Inputs.check(
+                                Inputs.required(TextRule.FEATURE_NAME, names.name()),
+                                validateNames(names.translations(), TextRule.FEATURE_NAME, tag -> "names." + tag))
+                        .then(valid -> gateway.change(
+                                call, new OwnFeatureCommand.SetSeatFeature(feature, names), PlaceDetails.class)));
+    }
+
+    /** Removes one of the library's own seat features. Returns the library's details. */
+    public CompletableFuture<Result<PlaceDetails>> removeSeatFeature(Call call, String id) {
+        return Inputs.ownFeature("feature_id", id)
+                .then(feature ->
+                        gateway.change(call, new OwnFeatureCommand.RemoveSeatFeature(feature), PlaceDetails.class));
     }
 
     /** Changes the details of a branch or an area. */
@@ -126,7 +148,7 @@ public final class Places {
         return Inputs.check(
                         Inputs.place(scope),
                         change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
-                        validateNames(change.translatedNames()),
+                        validateNames(change.translatedNames(), TextRule.BRANCH, PlaceNameField::fieldOf),
                         change.floor().flatMap(text -> Inputs.text(TextRule.FLOOR, text)),
                         change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
                         change.plan().flatMap(Places::validate))

@@ -17,6 +17,7 @@ import dlsms.core.model.ImportSource;
 import dlsms.core.model.LibraryDetail;
 import dlsms.core.model.Offer;
 import dlsms.core.model.OpeningHours;
+import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.Party;
 import dlsms.core.model.Picture;
 import dlsms.core.model.PlaceDetails;
@@ -243,7 +244,8 @@ final class RecordColumns {
                             place -> place.hasPublicRoomTimes() ? Optional.of(true) : Optional.empty())
                     .auditedOnlyIfSet(),
             pictureColumn(PlaceDetails::picture),
-            descriptionsColumn(PlaceDetails::picture)));
+            descriptionsColumn(PlaceDetails::picture),
+            new RecordColumn<PlaceDetails>("seat_features", RecordColumns::ownFeaturesJson).auditedOnlyIfSet()));
 
     /**
      * The columns of a language's custom texts. Only the number of texts is stored. Otherwise each change would copy
@@ -323,6 +325,19 @@ final class RecordColumns {
                                 .map(each -> each.getKey() + ": " + each.getValue())
                                 .reduce((one, other) -> one + "\n" + other))
                 .auditedOnlyIfSet();
+    }
+
+    private static Optional<String> ownFeaturesJson(PlaceDetails place) {
+        var json = new JsonObject();
+        OwnFeatures.of(place).all().forEach((feature, names) -> {
+            var translations = new JsonObject();
+            names.translations().forEach(translations::addProperty);
+            var entry = new JsonObject();
+            entry.addProperty("name", names.name());
+            entry.add("names", translations);
+            json.add(feature.fieldName(), entry);
+        });
+        return json.isEmpty() ? Optional.empty() : Optional.of(json.toString());
     }
 
     private static String otherNamesJson(PlaceDetails place) {

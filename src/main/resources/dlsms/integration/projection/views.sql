@@ -131,6 +131,11 @@ SELECT id, branch, area, name, floor, contact, plan, name_en, name_de, name_zh,
            'en', nullif(name_en, ''), 'de', nullif(name_de, ''), 'zh', nullif(name_zh, ''))) AS names
 FROM projection.places WHERE epoch = (SELECT epoch FROM projection.position);
 
+CREATE OR REPLACE VIEW public.seat_features AS
+SELECT feature.key AS id, feature.value ->> 'name' AS name, feature.value -> 'names' AS names
+FROM projection.places, jsonb_each(seat_features::jsonb) AS feature
+WHERE epoch = (SELECT epoch FROM projection.position);
+
 CREATE OR REPLACE VIEW public.loan_places AS
 SELECT id, branch, area, label, kind, seat_id, out_of_order
 FROM projection.loan_places WHERE epoch = (SELECT epoch FROM projection.position);

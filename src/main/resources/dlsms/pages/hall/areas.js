@@ -1,5 +1,6 @@
 /** Shows a branch's areas as cards, with free-seat counts large enough to read from a distance. */
 
+import { allFeatures, featureName } from '../features.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { floorName } from '../library.js';
 import { loanPeriodAt } from '../standing.js';
@@ -20,8 +21,6 @@ const cardsMax = 9;
 
 /** How long each group of cards is shown if the areas don't fit on one screen. */
 const rotationMillis = 15_000;
-
-const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', 'accessible', 'standing']);
 
 /**
  * @param {Area[]} areas
@@ -92,7 +91,7 @@ function availabilityText(kind, seats, hours, now, closingTime) {
  * @param {Seat[]} seats
  */
 const commonFeatures = (seats) =>
-  features
-    .filter((feature) => seats.every((seat) => seat.features?.includes(feature)))
+  allFeatures()
+    .filter((feature) => feature !== 'group_room' && seats.every((seat) => seat.features?.includes(feature)))
     .slice(0, 2)
-    .map((feature) => say(`hall-${feature}`, { context: seatsTextContext(seats) }));
+    .map((feature) => featureName(feature, 'hall-', { context: seatsTextContext(seats) }));

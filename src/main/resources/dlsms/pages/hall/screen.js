@@ -2,6 +2,7 @@
 
 import { Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
+import { loadOwnFeatures } from '../features.js';
 import { nameAndLogo, languageButtons, loadLibrary } from '../library.js';
 import { formatClock, isoDate, libraryNow, formatShortDay } from '../times.js';
 import { say } from '../words.js';
@@ -72,13 +73,14 @@ export class Screen {
     this.seats = new ScreenSeats(id, () => this.show());
   }
 
-  /** Reloads the areas and opening hours. */
+  /** Reloads the areas, their opening hours and the names of features. */
   async loadAreas() {
     this.areasLoadedAt = Date.now();
     this.branches = (await askAsScreen('/v1/branches')).branches;
     this.branch = this.branches.find((each) => each.id === this.branch?.id) ?? this.branch;
     this.areas = (await askAsScreen(`/v1/branches/${encodeURIComponent(this.branch?.id ?? '')}/areas`)).areas;
     await this.hours?.refresh(this.areas.map((each) => each.id ?? ''));
+    await loadOwnFeatures(askAsScreen);
   }
 
   tick() {

@@ -1,6 +1,7 @@
 /** The state shared by all staff pages, and the functions that load data and run actions. */
 
 import { ask, Problem } from '../api.js';
+import { loadOwnFeatures } from '../features.js';
 import { rememberLanguage } from '../library.js';
 import { LiveSeats } from '../live.js';
 import { markSignedIn, markSignedOut } from '../session.js';
@@ -307,9 +308,9 @@ export function clearSession() {
   desk.live = undefined;
 }
 
-/** Loads the branches in which the user has rights. */
+/** Loads the branches in which the user has rights, and the features that their seats can have. */
 export async function refreshBranches() {
-  const { branches } = await ask('/v1/branches');
+  const [{ branches }] = await Promise.all([ask('/v1/branches'), loadOwnFeatures(ask)]);
   const ownBranches = worksEverywhere() ? undefined : desk.user?.staff_branches;
   desk.branches = branches.filter(
     (/** @type {Schemas['Branch']} */ each) => !ownBranches || ownBranches.includes(each.id ?? ''),

@@ -1,6 +1,7 @@
 /** Loads data for the student pages. */
 
 import { ask, Problem } from '../api.js';
+import { useOwnFeatures } from '../features.js';
 import { useLibraryExceptLogo } from '../library.js';
 import { LiveSeats } from '../live.js';
 import { noticeText } from '../notices.js';
@@ -88,6 +89,7 @@ export async function loadFirstView() {
     page.refreshes += 1;
     page.branches = place?.branches ?? [];
     useLibraryExceptLogo(place?.library ?? {});
+    useOwnFeatures(place?.seat_features);
     if (place?.branch && !page.desk) {
       if (place.branch !== page.live?.branch) {
         watchBranch(place.branch);

@@ -77,6 +77,8 @@ public final class Refusals {
             case EXTENSION_TOO_LONG -> refusal.rejected(30);
             case TOO_MANY_REPORTS -> refusal.rejected(3).retryableFrom(Instant.EPOCH);
             case NO_OPEN_REPORT, PICTURE_UNKNOWN -> refusal.rejected();
+            case SEAT_FEATURE_UNKNOWN -> refusal.rejected("feature", "own_dock");
+            case SEAT_FEATURE_REQUESTED, SEAT_FEATURE_IN_USE -> refusal.rejected(3);
             case ALLOCATION_FOR_GROUPS -> refusal.rejected("groups", "doctoral");
             case NUMBER_MALFORMED -> refusal.rejected("form", "6 whole numbers");
             // All other refusals take a reservation status or no argument.

@@ -11,15 +11,19 @@ import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.Request;
 import dlsms.core.model.Actor;
 import dlsms.core.model.Cluster;
+import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Picture;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatPreference;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
@@ -70,6 +74,17 @@ class CommandCodecTest {
                             new LibraryCommand.JoinWaitlist(USER, Optional.empty(), "Main", Optional.empty()),
                             new LibraryCommand.Notify(SEAT, "free\nnow"),
                             new LibraryCommand.Operation("x".repeat(65_536), "client-1"),
+                            new OwnFeatureCommand.SetSeatFeature(
+                                    new SeatFeature("own_dock2"),
+                                    new OwnFeatures.Names("Dock", new TreeMap<>(Map.of("zh", "扩展坞")))),
+                            new OwnFeatureCommand.RemoveSeatFeature(new SeatFeature("own_dock2")),
+                            new LibraryCommand.ChangeSeat(
+                                    SEAT,
+                                    SeatChange.builder()
+                                            .feature(new SeatFeature("own_dock2"), true)
+                                            .feature(SeatFeature.QUIET, false)
+                                            .build(),
+                                    LibraryCommand.WhenReserved.REFUSE),
                             new LibraryCommand.EndSeatReport(new SeatId(1), true),
                             new LibraryCommand.SetPicture(
                                     new Scope("Main", "Hall"),

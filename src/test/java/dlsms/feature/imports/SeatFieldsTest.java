@@ -19,7 +19,6 @@ import dlsms.wire.v1.UpdateSeatRequest;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Reports each place that lacks a newly added seat field. The projection tests check the field's SQL column. */
@@ -30,8 +29,12 @@ class SeatFieldsTest {
                 .map(NamedField::fieldName);
     }
 
+    static Stream<SeatFeature> features() {
+        return SeatFeature.BUILT_IN.stream();
+    }
+
     static Stream<String> all() {
-        return Stream.concat(values(), Stream.of(SeatFeature.values()).map(SeatFeature::fieldName));
+        return Stream.concat(values(), features().map(SeatFeature::fieldName));
     }
 
     @ParameterizedTest
@@ -49,14 +52,11 @@ class SeatFieldsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
-    void apiAndCommandLineCanChangeEveryFeature(SeatFeature feature) {
+    @MethodSource("features")
+    void apiCanChangeEveryFeature(SeatFeature feature) {
         assertThat(UpdateSeatRequest.getDescriptor().findFieldByName(feature.fieldName()))
                 .as("UpdateSeatRequest.%s", feature.fieldName())
                 .isNotNull();
-        assertThat(Path.of("src/main/java/dlsms/cli/SeatChanges.java"))
-                .content()
-                .contains('"' + feature.fieldName() + '"');
     }
 
     @ParameterizedTest

@@ -5,15 +5,19 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.MessageDefaults;
+import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlanShape;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.command.AccountCommand;
 import dlsms.core.model.command.ImportReservations;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.OwnFeatureCommand;
+import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
@@ -214,6 +218,28 @@ class ProjectorTest {
         site.caughtUp();
         assertThat(site.rows("SELECT id, user_id, source_id FROM reservations WHERE seat_id = 2"))
                 .containsExactly("4|0|cs_1");
+    }
+
+    @Test
+    void ownSeatFeaturesAreProjectedAsText() {
+        site.library.furnished(2, 2);
+        var dock = new SeatFeature("own_dock");
+        String name = "'); DROP TABLE seats; -- \\ \"";
+        site.library.apply(new OwnFeatureCommand.SetSeatFeature(
+                dock, new OwnFeatures.Names(name, new TreeMap<>(Map.of("zh", "扩展坞")))));
+        site.library.apply(new LibraryCommand.ChangeSeat(
+                new SeatId(2),
+                SeatChange.builder()
+                        .feature(dock, true)
+                        .feature(SeatFeature.QUIET, true)
+                        .build(),
+                LibraryCommand.WhenReserved.REFUSE));
+        site.start("n1");
+        site.caughtUp();
+
+        assertThat(site.rows("SELECT features FROM seats WHERE id = 2")).containsExactly("quiet,own_dock");
+        assertThat(site.rows("SELECT id || name || (names ->> 'zh') FROM seat_features"))
+                .containsExactly("own_dock" + name + "扩展坞");
     }
 
     @Test

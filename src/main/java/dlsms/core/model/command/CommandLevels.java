@@ -6,9 +6,12 @@ import dlsms.core.model.PartyRequest;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.PlaceNameField;
 import dlsms.core.model.RuleTerms;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Level;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -49,6 +52,8 @@ final class CommandLevels {
                 requiredBehaviour(several.party())
                         .orElse(Behaviour.SEVERAL_RESERVATIONS_AT_ONCE)
                         .level();
+            case LibraryCommand.ReserveAny any
+            when hasOwn(any.criteria().features()) -> Behaviour.OWN_SEAT_FEATURES.level();
             case LibraryCommand.ReserveAny _ -> Behaviour.ANY_SEAT_REQUESTS.level();
             case LibraryCommand.SitDown sitDown when sitDown.proof().isPresent() -> Behaviour.PRESENCE_PROOFS.level();
             case LibraryCommand.SitDown _ -> Behaviour.WALK_INS.level();
@@ -63,6 +68,9 @@ final class CommandLevels {
             case LibraryCommand.ChangeSeat change
             when !change.furtherSeats().isEmpty() -> Behaviour.SEVERAL_SEATS_AT_ONCE.level();
             case LibraryCommand.ChangeSeat change -> change.change().requiredLevel();
+            case LibraryCommand.ImportSeats(List<LibraryCommand.SeatRow> rows)
+            when rows.stream().anyMatch(row -> hasOwn(row.change().features().keySet())) ->
+                Behaviour.OWN_SEAT_FEATURES.level();
             case LibraryCommand.ImportSeats _ -> Behaviour.SEAT_DETAILS.level();
             case LibraryCommand.SetBookingRules rules ->
                 requiredBehaviour(rules).level();
@@ -119,8 +127,14 @@ final class CommandLevels {
             case PrivacyCommand.SetTerms _, PrivacyCommand.AcceptTerms _ -> Behaviour.TERMS_OF_USE;
             case ImportLoans _ -> Behaviour.LOAN_IMPORTS;
             case LendingCommand _ -> Behaviour.LOANS;
+            case OwnFeatureCommand _ -> Behaviour.OWN_SEAT_FEATURES;
+            case DrawCommand.EnterDraw enter when hasOwn(enter.criteria().features()) -> Behaviour.OWN_SEAT_FEATURES;
             case DrawCommand _ -> Behaviour.DAILY_DRAWS;
         };
+    }
+
+    private static boolean hasOwn(Collection<SeatFeature> features) {
+        return features.stream().anyMatch(SeatFeature::isOwn);
     }
 
     private static Optional<Behaviour> requiredBehaviour(PartyRequest party) {

@@ -62,6 +62,7 @@ public sealed interface LibraryCommand {
                     PrivacyCommand,
                     CredentialCommand,
                     LendingCommand,
+                    OwnFeatureCommand,
                     DrawCommand {}
 
     /** A command that only staff may issue. */

@@ -11,7 +11,6 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TypedText;
 import dlsms.core.model.value.VersionedField;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -141,10 +140,7 @@ public record SeatChange(
     /** @param staysInArea true if the seat stays in its area, and so keeps its position on the floor plan */
     private SeatDetails applyTo(SeatDetails before, boolean staysInArea) {
         return new SeatDetails(
-                Arrays.stream(SeatFeature.values())
-                        .filter(feature ->
-                                features.getOrDefault(feature, before.features().contains(feature)))
-                        .toList(),
+                mergeFeatures(before),
                 mergeQuantities(before),
                 closing.map(closure -> closure.isRemoval() ? List.<SeatDetails.Closure>of() : List.of(closure))
                         .orElse(before.closings()),
@@ -155,6 +151,14 @@ public record SeatChange(
                 before.lent(),
                 before.report(),
                 before.picture());
+    }
+
+    private List<SeatFeature> mergeFeatures(SeatDetails before) {
+        return Stream.concat(before.features().stream(), features.keySet().stream())
+                .filter(feature -> features.getOrDefault(feature, true))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private SortedMap<SeatQuantity, Integer> mergeQuantities(SeatDetails before) {
@@ -182,6 +186,7 @@ public record SeatChange(
         private Optional<SeatDetails.Position> position = Optional.empty();
         private Optional<Boolean> retired = Optional.empty();
         private Optional<String> area = Optional.empty();
+        private final SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
         private final SortedMap<SeatText, String> texts = new TreeMap<>();
 
         private Builder() {}
@@ -216,6 +221,11 @@ public record SeatChange(
             return this;
         }
 
+        public Builder feature(SeatFeature feature, boolean isPresent) {
+            features.put(feature, isPresent);
+            return this;
+        }
+
         public Builder text(SeatText field, String value) {
             texts.put(field, value);
             return this;
@@ -227,7 +237,7 @@ public record SeatChange(
                     Optional.empty(),
                     Optional.empty(),
                     maintenance,
-                    new TreeMap<>(),
+                    new TreeMap<>(features),
                     new TreeMap<>(),
                     closing,
                     position,

@@ -12,6 +12,7 @@ import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.Offer;
 import dlsms.core.model.OpeningHours;
+import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.Picture;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlaceRecord;
@@ -263,6 +264,10 @@ public final class LibraryState {
 
     public MessageDefaults messageDefaults() {
         return places().details().get(Scope.ALL).map(MessageDefaults::of).orElse(MessageDefaults.BUILT_IN);
+    }
+
+    public OwnFeatures ownFeatures() {
+        return places().details().get(Scope.ALL).map(OwnFeatures::of).orElse(OwnFeatures.NONE);
     }
 
     /** Returns the tag of the library's default language, or an empty string if staff have chosen none. */

@@ -402,6 +402,8 @@ public enum Behaviour {
     SMALLER_DRAW_BATCHES(Level.FIVE),
     /** One command can change several seats, so that no reservation moves to a seat that is closed next. */
     SEVERAL_SEATS_AT_ONCE(Level.FIVE),
+    /** The library can define its own seat features, which seats and requests use like the built-in ones. */
+    OWN_SEAT_FEATURES(Level.FIVE),
     /** The report of a problem with a seat can say what is wrong. */
     REPORT_DESCRIPTIONS(Level.FIVE),
     /** A reported room that is given up and taken back counts towards its guests' quotas again. */

@@ -14,6 +14,7 @@ public enum TextRule {
     BRANCH("branch", 100),
     AREA("area", 100),
     LABEL("label", 80),
+    FEATURE_NAME("name", 50),
     REASON("reason", 200),
     GROUP("group", 50),
     FLOOR("floor", 50),

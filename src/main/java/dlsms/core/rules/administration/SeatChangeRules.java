@@ -56,6 +56,11 @@ public final class SeatChangeRules {
 
     public Decision changeSeat(RuleContext context, LibraryCommand.ChangeSeat command) {
         SeatChange change = command.change().withResolvedArea(context::resolveAreaName);
+        Optional<Outcome.Rejected> unknownFeature =
+                context.state().ownFeatures().checkDefined(change.features().keySet());
+        if (unknownFeature.isPresent()) {
+            return Decision.of(unknownFeature.get());
+        }
         List<ChangedSeat> seats = new ArrayList<>();
         for (SeatId id : command.allSeats()) {
             Optional<Seat> before = context.state().seat(id);

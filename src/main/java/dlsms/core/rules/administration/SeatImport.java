@@ -2,6 +2,7 @@ package dlsms.core.rules.administration;
 
 import dlsms.core.model.Cause;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Seat;
@@ -33,6 +34,7 @@ final class SeatImport {
 
     private final RuleContext context;
     private final Policy policy;
+    private final OwnFeatures ownFeatures;
     private final Map<Integer, Seat> seatsByNumber = new TreeMap<>();
     private final Map<String, SortedMap<Integer, Seat>> seatsByLabel = new TreeMap<>();
     private final Map<String, String> newPlaceNames = new TreeMap<>(); // the names of new places
@@ -43,6 +45,7 @@ final class SeatImport {
     SeatImport(RuleContext context, Policy policy) {
         this.context = context;
         this.policy = policy;
+        this.ownFeatures = context.state().ownFeatures();
         context.state().seats().forEach(this::addToIndexes);
         seatCount = Capacity.countSeats(context.state());
     }
@@ -73,6 +76,10 @@ final class SeatImport {
 
     /** Applies a row. Returns its refusal, or empty if it was accepted. */
     Optional<Outcome.Rejected> applyRow(LibraryCommand.SeatRow row) {
+        return ownFeatures.checkDefined(row.change().features().keySet()).or(() -> addOrUpdateSeat(row));
+    }
+
+    private Optional<Outcome.Rejected> addOrUpdateSeat(LibraryCommand.SeatRow row) {
         LibraryState state = context.state();
         String branch = state.places().resolveBranch(row.branch(), newPlaceNames);
         String area = state.places().resolveArea(row.area(), newPlaceNames);

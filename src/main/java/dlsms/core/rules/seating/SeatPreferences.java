@@ -1,5 +1,6 @@
 package dlsms.core.rules.seating;
 
+import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
@@ -39,6 +40,11 @@ public final class SeatPreferences {
         }
         if (input.preferences().size() > SeatCriteria.PREFERENCES_MAX) {
             return Decision.of(Refusal.limitReached("preferencesMax", SeatCriteria.PREFERENCES_MAX));
+        }
+        Optional<Outcome.Rejected> unknownFeature =
+                context.state().ownFeatures().checkDefined(input.features());
+        if (unknownFeature.isPresent()) {
+            return Decision.of(unknownFeature.get());
         }
         List<SeatPreference> resolvedPreferences = new ArrayList<>();
         for (SeatPreference each : input.preferences()) {

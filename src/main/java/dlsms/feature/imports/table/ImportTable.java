@@ -23,6 +23,11 @@ public interface ImportTable<W, R extends StateRecord> {
 
     TableSource source();
 
+    /** Returns this table with the columns that the library has defined. Must be called on the main loop's thread. */
+    default ImportTable<W, R> forLibrary(LibraryState state) {
+        return this;
+    }
+
     /** Returns an error message if the table as a whole cannot be imported, or empty otherwise. */
     default Optional<String> checkTable(SheetFile.Table table) {
         return Optional.empty();

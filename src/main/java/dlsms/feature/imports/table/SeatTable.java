@@ -1,5 +1,6 @@
 package dlsms.feature.imports.table;
 
+import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
@@ -109,18 +110,16 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     private static final SortedMap<SeatText, Column> TEXT_COLUMNS =
             new TreeMap<>(Map.of(SeatText.NOTE, Column.of("note", "Seat note", "Hinweis", "座位说明")));
 
-    private static final SheetReader READER = new SheetReader(
-            Stream.of(
-                            Stream.of(BRANCH, AREA, LABEL, NUMBER, POWER, MONITOR, CLOSED, RETIRED),
-                            QUANTITY_COLUMNS.values().stream(),
-                            Stream.of(PLAN_X, PLAN_Y, CLOSED_FROM, CLOSED_UNTIL, CLOSED_REASON),
-                            featureColumns(Behaviour.SEAT_DETAILS).values().stream(),
-                            TEXT_COLUMNS.values().stream(),
-                            featureColumns(Behaviour.GROUP_ROOMS).values().stream(),
-                            Stream.of(CAPACITY, ACTIVE, CLOSED_ZONE, LIBCAL_SPACE_TYPE))
-                    .flatMap(columns -> columns)
-                    .toList(),
-            BRANCH);
+    private static final List<Column> BUILT_IN_COLUMNS = Stream.of(
+                    Stream.of(BRANCH, AREA, LABEL, NUMBER, POWER, MONITOR, CLOSED, RETIRED),
+                    QUANTITY_COLUMNS.values().stream(),
+                    Stream.of(PLAN_X, PLAN_Y, CLOSED_FROM, CLOSED_UNTIL, CLOSED_REASON),
+                    featureColumns(Behaviour.SEAT_DETAILS).values().stream(),
+                    TEXT_COLUMNS.values().stream(),
+                    featureColumns(Behaviour.GROUP_ROOMS).values().stream(),
+                    Stream.of(CAPACITY, ACTIVE, CLOSED_ZONE, LIBCAL_SPACE_TYPE))
+            .flatMap(columns -> columns)
+            .toList();
 
     private static final List<Column> NUMERIC_COLUMNS = Stream.concat(
                     Stream.of(NUMBER, PLAN_X, PLAN_Y, CAPACITY), QUANTITY_COLUMNS.values().stream())
@@ -141,9 +140,45 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     private static final Pattern MERGED_TITLE =
             Pattern.compile("Maximum Concurrent Reservations .+", Pattern.CASE_INSENSITIVE);
 
+    private final SortedMap<SeatFeature, Column> ownColumns = new TreeMap<>();
+
+    /** Creates a table with only the built-in columns. */
+    public SeatTable() {}
+
+    /**
+     * Adds a column for each of the library's own features. Its title is the feature's id, or one of its names that no
+     * other column has.
+     */
+    private SeatTable(OwnFeatures features) {
+        var candidates = new TreeMap<SeatFeature, Column>();
+        features.all()
+                .forEach((feature, names) -> candidates.put(
+                        feature,
+                        Column.of(feature.fieldName())
+                                .withFallbackTitles(
+                                        Stream.concat(Stream.of(names.name()), names.translations().values().stream())
+                                                .toArray(String[]::new))));
+        Map<String, Long> usesByTitle = Stream.concat(BUILT_IN_COLUMNS.stream(), candidates.values().stream())
+                .flatMap(column -> Stream.concat(column.titles().stream(), column.fallbackTitles().stream()))
+                .collect(Collectors.groupingBy(title -> title, Collectors.counting()));
+        candidates.forEach((feature, column) -> ownColumns.put(
+                feature,
+                column.withFallbackTitles(column.fallbackTitles().stream()
+                        .filter(title -> !title.isEmpty() && usesByTitle.get(title) == 1)
+                        .toArray(String[]::new))));
+    }
+
+    @Override
+    public SeatTable forLibrary(LibraryState state) {
+        return new SeatTable(state.ownFeatures());
+    }
+
     @Override
     public TableSource source() {
-        return new TableSource("SEATS", READER, this::isRemarkLine, SeatTable::withoutContainers);
+        List<Column> columns = Stream.concat(BUILT_IN_COLUMNS.stream(), ownColumns.values().stream())
+                .toList();
+        return new TableSource(
+                "SEATS", new SheetReader(columns, BRANCH), this::isRemarkLine, SeatTable::withoutContainers);
     }
 
     private static SheetFile.Table withoutContainers(SheetFile.Table table) {
@@ -250,10 +285,12 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
                 isNumber ? Optional.of(new SeatId(Integer.parseInt(number))) : Optional.empty(), branch, area, change);
     }
 
-    private static SortedMap<SeatFeature, Boolean> readFeatures(SheetFile.Line line, CellReader reader) {
+    private SortedMap<SeatFeature, Boolean> readFeatures(SheetFile.Line line, CellReader reader) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
-        FEATURE_COLUMNS.forEach((feature, column) ->
-                reader.parseBoolean(line, column).ifPresent(answer -> features.put(feature, answer)));
+        BiConsumer<SeatFeature, Column> readFeature = (feature, column) ->
+                reader.parseBoolean(line, column).ifPresent(answer -> features.put(feature, answer));
+        FEATURE_COLUMNS.forEach(readFeature);
+        ownColumns.forEach(readFeature);
         return features;
     }
 
@@ -474,6 +511,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
         cells.add(new Cell(
                 CLOSED_ZONE.name(),
                 closure.map(any -> calendars.at(seat).zone().zone()).orElse("")));
+        ownColumns.forEach(addFeature);
         return cells;
     }
 

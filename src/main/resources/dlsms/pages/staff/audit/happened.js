@@ -1,5 +1,6 @@
 /** Turns audit log entries into sentences. */
 
+import { featureName } from '../../features.js';
 import {
   formatDate,
   formatClock,
@@ -167,6 +168,9 @@ function chooseSentence(event, before, after) {
   if (event === 'UserChanged' && hasChanged('blocked')) {
     return [after.blocked ? 'UserBlocked' : 'UserUnblocked', 'blocked'];
   }
+  if (event === 'PlaceChanged' && hasChanged('seat_features')) {
+    return ['OwnFeaturesChanged'];
+  }
   if (event === 'PlaceChanged' && !(after.branch ?? before.branch)) {
     return ['LibraryChanged'];
   }
@@ -253,7 +257,7 @@ function formatValue(name, value, areaName) {
     features: () =>
       value
         .split(',')
-        .map((/** @type {string} */ each) => optionalText(`staff.has-${each}`))
+        .map((/** @type {string} */ each) => featureName(each, 'staff.has-'))
         .join(', '),
     language: () => languageName(value),
     default_language: () => languageName(value),
@@ -295,6 +299,22 @@ function describeChangedDays(before, after) {
     });
 }
 
+/**
+ * Lists the library's own seat features that were added, renamed or removed.
+ * @param {string | null} before
+ * @param {string | null} after
+ */
+function describeChangedFeatures(before, after) {
+  const [oldFeatures, newFeatures] = [before, after].map((json) => JSON.parse(json ?? '{}'));
+  const namesText = (/** @type {Schemas['SeatFeature']} */ { name, names }) =>
+    [name, ...Object.entries(names).map(([tag, text]) => `${text} (${languageName(tag)})`)].join(' / ');
+  return Object.keys({ ...oldFeatures, ...newFeatures }).flatMap((id) => {
+    const [from, to] = [oldFeatures[id], newFeatures[id]].map((each) => each && namesText(each));
+    const value = from ? `${from} → ${to ?? say('did.removed')}` : to;
+    return from === to ? [] : [say('did.value', { name: `${say('field.seat_features')} ${id}`, value })];
+  });
+}
+
 /** @param {Row} before @param {Row} after @param {string[]} coveredFields @param {PlaceName} placeName */
 function describeChangedFields(before, after, coveredFields, placeName) {
   const hasChanged = (/** @type {string} */ name) => (before[name] || '') !== (after[name] || '');
@@ -315,6 +335,9 @@ function describeChangedFields(before, after, coveredFields, placeName) {
       if (name === 'picture') {
         const value = say(!before.picture ? 'did.added' : after.picture ? 'did.replaced' : 'did.removed');
         return [say('did.value', { name: title, value })];
+      }
+      if (name === 'seat_features') {
+        return describeChangedFeatures(before[name], after[name]);
       }
       if (name === 'week' || name === 'special_days') {
         return describeChangedDays(before[name], after[name]);

@@ -3,6 +3,7 @@
  * as statuses mean, and fixed values that apply to every row.
  */
 
+import { featureName, isOwnFeature } from '../../features.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../words.js';
 import { inputValue } from '../parts.js';
@@ -91,7 +92,7 @@ const columnNames = {
   group_room: 'staff.has-group_room',
 };
 
-export const booleanColumns = [
+const booleanColumns = [
   'active',
   'closed',
   'retired',
@@ -107,7 +108,13 @@ export const booleanColumns = [
 ];
 
 /** @param {string} column */
+export const isBooleanColumn = (column) => booleanColumns.includes(column) || isOwnFeature(column);
+
+/** @param {string} column */
 export function columnTitle(column) {
+  if (isOwnFeature(column)) {
+    return featureName(column);
+  }
   const days = column.split('_to_').map((day) => weekdays.findIndex((each) => each === day.toUpperCase()));
   return columnNames[column]
     ? say(columnNames[column])
@@ -148,7 +155,7 @@ export function allowedValues(kind, column) {
       text: say(`mapping.status-${id}`),
     }));
   }
-  return booleanColumns.includes(column)
+  return isBooleanColumn(column)
     ? [
         { id: 'yes', text: say('rules.choice-true') },
         { id: 'no', text: say('rules.choice-false') },

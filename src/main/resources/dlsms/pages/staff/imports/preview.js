@@ -5,7 +5,7 @@ import { sayCount, say } from '../../words.js';
 import { effectsText, effectsView } from '../change-preview.js';
 import { saveTable } from '../parts.js';
 import { ruleLabel } from '../settings/rule-catalogue.js';
-import { allowedValues, columnTitle, booleanColumns } from './mapping.js';
+import { allowedValues, columnTitle, isBooleanColumn } from './mapping.js';
 import { importSummary } from './recent.js';
 
 /** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
@@ -51,10 +51,7 @@ export const changeList = (kind, { rows = [] }) =>
  */
 function describeRow(kind, { change, fields = [], remark = '', details: text = '' }) {
   const descriptions = fields
-    .filter(
-      ({ name = '', new_value: newValue }) =>
-        change === 'CHANGED' || newValue !== 'no' || !booleanColumns.includes(name),
-    )
+    .filter(({ name = '', new_value: newValue }) => change === 'CHANGED' || newValue !== 'no' || !isBooleanColumn(name))
     .map(({ name = '', old_value: oldValue = '', new_value: newValue = '' }) => {
       const isRule = kind === 'bookingRules' && name !== 'explanation';
       const choices = allowedValues(kind, isRule ? 'active' : name); // a rule may be yes or no

@@ -1,16 +1,20 @@
 /** Describes an area in the list of areas: a thumbnail of its plan, its seats' features, and what needs attention. */
 
+import { allFeatures, featureName, isOwnFeature } from '../../features.js';
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { planBackground, planExtent, rescaled } from '../../plan-picture.js';
 import { cellMax, seatPosition, shapesOf, typicalDistance } from '../../room.js';
 import { isClosed } from '../../standing.js';
 import { say, sayCount } from '../../words.js';
-import { features, seatNamesText } from './seat-forms.js';
+import { seatNamesText } from './seat-forms.js';
 
 /** @typedef {import('../desk.js').Seat} Seat */
 /** @typedef {import('../desk.js').Schemas['Area']} Area */
 
-/** SVG paths on a grid of 16 units. Fonts have no reliable symbols for these features. */
+/**
+ * SVG paths on a grid of 16 units. Fonts have no reliable symbols for these features.
+ * @type {Record<string, string>}
+ */
 const iconPaths = {
   power: 'M9 1 3 9h5l-1 6 6-8H8z',
   monitor: 'M2 3h12v8H2zM8 11v3M5 14h6',
@@ -19,14 +23,18 @@ const iconPaths = {
   accessible: 'M7 1v1M7 4v5h5l2 5M4.5 7a4 4 0 1 0 5.5 5',
   standing: 'M2 3h12M8 14V6M5 9l3-3 3 3',
   group_room: 'M2 14V7l6-5 6 5v7z',
+  own: 'M2 2h6l6 6-6 6-6-6zM5 5h1',
 };
 
-/** @param {typeof features[number]} feature */
-const icon = (feature) => html`
-  <svg class="feature" viewBox="0 0 16 16" aria-hidden="true"><path d=${iconPaths[feature]}></path></svg>`;
+/** The library's own features share one icon. @param {string} feature */
+const iconName = (feature) => (isOwnFeature(feature) ? 'own' : feature);
+
+/** @param {string} name */
+const icon = (name) => html`
+  <svg class="feature" viewBox="0 0 16 16" aria-hidden="true"><path d=${iconPaths[name]}></path></svg>`;
 
 /** @param {Seat} seat */
-export const featureIcons = (seat) => features.filter((each) => seat.features.includes(each)).map(icon);
+export const featureIcons = (seat) => [...new Set(seat.features.map(iconName))].map(icon);
 
 /** Lists the features with their icons, which makes the list a legend too. @param {Area} area @param {Seat[]} seats */
 export function areaSummary(area, seats) {
@@ -37,10 +45,10 @@ export function areaSummary(area, seats) {
     unplacedCount && sayCount('plan.unplaced', unplacedCount),
   ];
   return html`
-    <p class="small feature-counts">${features.map((feature) => {
+    <p class="small feature-counts">${allFeatures().map((feature) => {
       const count = seats.filter((seat) => seat.features.includes(feature)).length;
-      const text = sayCount('plan.feature-count', count, { feature: say(`staff.has-${feature}`) });
-      return count ? html`<span>${icon(feature)} ${text}</span>` : nothing;
+      const text = sayCount('plan.feature-count', count, { feature: featureName(feature, 'staff.has-') });
+      return count ? html`<span>${icon(iconName(feature))} ${text}</span>` : nothing;
     })}</p>
     ${notes.filter(Boolean).map((note) => html`<p class="small area-note">${note}</p>`)}`;
 }

@@ -42,13 +42,13 @@ export const addBranch = () =>
   });
 
 /** @param {{names?: Record<string, string>}} [place] */
-const localNames = (place) => html`
+export const localNames = (place, charsMax = 100) => html`
   <fieldset class="local-names"><legend>${say('local-names.title')}</legend>
     <p class="small">${say('local-names.how')}</p>
     ${Object.entries(languages).map(
       ([code, title]) => html`
       <label class="field" lang=${code}>${title}
-        <input name="name_${code}" dir="auto" maxlength="100" autocomplete="off"
+        <input name="name_${code}" dir="auto" maxlength=${charsMax} autocomplete="off"
           .value=${place?.names?.[code] ?? ''}></label>`,
     )}</fieldset>`;
 

@@ -5,7 +5,7 @@ import { apiPlanSize, planExtent, rescaled } from '../../plan-picture.js';
 import { say } from '../../words.js';
 import { branchPath } from '../desk.js';
 import { createSeats } from './new-seats.js';
-import { updateSeat } from './seat-forms.js';
+import { featureChange, updateSeat } from './seat-forms.js';
 
 /** @typedef {import('./draft.js').Item} Item */
 /** @typedef {import('./draft.js').PlanDraft} PlanDraft */
@@ -53,7 +53,7 @@ export async function savePlan(plan, place) {
   const labels = newSeats.map((each) => each.text);
   const createdSeats = newSeats.length
     ? await createSeats(place, labels, (at) => ({
-        ...Object.fromEntries((newSeats[at].features ?? []).map((each) => [each, true])),
+        ...featureChange(newSeats[at].features ?? []),
         people: newSeats[at].people,
         position: positionOf(newSeats[at], plan),
       }))

@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
+import { allFeatures, featureName, isOwnFeature } from '../../features.js';
 import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, parseTime, isoTime } from '../../times.js';
 import { sayCount, say } from '../../words.js';
 import { showChangeDialog } from '../change-dialog.js';
@@ -27,32 +28,37 @@ import { isClosed, isRoom, labelCharsMax } from '../../standing.js';
 /** @typedef {import('../desk.js').Seat} Seat */
 /** @typedef {import('../desk.js').Schemas['SeatClosing']} Closure */
 
-export const features = /** @type {const} */ ([
-  'power',
-  'monitor',
-  'window',
-  'quiet',
-  'accessible',
-  'standing',
-  'group_room',
-]);
 const seatsAtOnceMax = 500;
 const listedSeatNamesMax = 5;
 const hour = 3_600_000;
 
 /**
  * @param {string[]} [checkedFeatures]
- * @param {readonly typeof features[number][]} [offeredFeatures]
+ * @param {string[]} [offeredFeatures]
  * @param {Set<string>} [mixedFeatures] shown as indeterminate. Clicking a feature's box removes it from this set.
  */
-export const featureBoxes = (checkedFeatures = [], offeredFeatures = features, mixedFeatures = new Set()) => html`
+export const featureBoxes = (checkedFeatures = [], offeredFeatures = allFeatures(), mixedFeatures = new Set()) => html`
   <fieldset class="features"><legend>${say('staff.features')}</legend>
     ${offeredFeatures.map(
       (each) => html`
       <label class="box"><input type="checkbox" name=${each} .checked=${checkedFeatures.includes(each)}
         .indeterminate=${mixedFeatures.has(each)} @change=${() => mixedFeatures.delete(each)}>
-        ${say(`staff.has-${each}`)}</label>`,
+        ${featureName(each, 'staff.has-')}</label>`,
     )}</fieldset>`;
+
+/**
+ * Returns the fields of UpdateSeat that add and remove features.
+ * @param {string[]} ids
+ * @param {(id: string) => boolean} [isPresent]
+ */
+export function featureChange(ids, isPresent = () => true) {
+  const valuesOf = (/** @type {string[]} */ some) => Object.fromEntries(some.map((id) => [id, isPresent(id)]));
+  const ownIds = ids.filter(isOwnFeature);
+  return {
+    ...valuesOf(ids.filter((id) => !isOwnFeature(id))),
+    ...(ownIds.length ? { own_features: valuesOf(ownIds) } : {}),
+  };
+}
 
 /** @param {{id?: number}} seat @param {object} body */
 export const updateSeat = (seat, body) => ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body });
@@ -94,14 +100,14 @@ export const newSeatFields = (area, label, areRooms = false) => html`
   <p class="small">${say('staff.labels-how')}</p>
   ${featureBoxes(
     [],
-    features.filter((each) => each !== 'group_room'),
+    allFeatures().filter((each) => each !== 'group_room'),
   )}`;
 
 /** @param {{branch: string, area: string}} place @param {Record<string, string>} values */
 export async function createSeatsFromForm(place, values) {
   const labels = Array.from({ length: Number(values.count) }, (_, at) => labelAfter(values.label, at));
   await createSeats(place, labels, () => ({
-    ...Object.fromEntries(features.filter((each) => values[each]).map((each) => [each, true])),
+    ...featureChange(allFeatures().filter((each) => values[each])),
     ...(values.people ? { people: Number(values.people), group_room: true } : {}),
   }));
   desk.statusMessage = sayCount(values.people ? 'staff.said-rooms-added' : 'staff.said-added', labels.length);
@@ -164,6 +170,7 @@ const commonValue = (values) => (new Set(values).size === 1 ? (values[0] ?? '') 
  */
 export function editSeats(seatList, onDone) {
   const singleSeat = seatList.length === 1 ? seatList[0] : undefined;
+  const features = allFeatures();
   const commonFeatures = features.filter((each) => seatList.every((seat) => seat.features?.includes(each)));
   const presentFeatures = features.filter((each) => seatList.some((seat) => seat.features?.includes(each)));
   const mixedFeatures = new Set(presentFeatures.filter((each) => !commonFeatures.includes(each)));
@@ -190,11 +197,11 @@ export function editSeats(seatList, onDone) {
        * Holds only the changed fields, because the other fields may differ between the selected seats.
        * @type {Record<string, unknown>}
        */
-      const body = Object.fromEntries(
+      const body = featureChange(
         features
           .filter((each) => !mixedFeatures.has(each))
-          .filter((each) => (values[each] ? !commonFeatures.includes(each) : presentFeatures.includes(each)))
-          .map((each) => [each, Boolean(values[each])]),
+          .filter((each) => (values[each] ? !commonFeatures.includes(each) : presentFeatures.includes(each))),
+        (each) => Boolean(values[each]),
       );
       Object.assign(
         body,

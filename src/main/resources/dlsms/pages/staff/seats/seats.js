@@ -1,5 +1,6 @@
 /** Shows the seats by area, and lets staff select seats to edit, close or retire. The plan editor is in plan.js. */
 
+import { featureName } from '../../features.js';
 import { floorName } from '../../library.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { isClosed, isRoom, loanPeriodAt } from '../../standing.js';
@@ -17,7 +18,18 @@ import {
   reopenSeats,
   retireSeats,
 } from './seat-forms.js';
-import { areaName, desk, sayOfSeat, seatCountText, seatName, branchSeats, show, worksEverywhere } from '../desk.js';
+import {
+  areaName,
+  desk,
+  may,
+  sayOfSeat,
+  seatCountText,
+  seatName,
+  branchSeats,
+  show,
+  worksEverywhere,
+} from '../desk.js';
+import { openOwnFeatures } from './own-features.js';
 import { editRoomPhoto } from './picture-form.js';
 import { addBranch, editArea, editBranch } from './place-forms.js';
 import { openPlan, planEditor } from './plan.js';
@@ -80,6 +92,7 @@ export const seatsPage = {
             : nothing
         }
         ${desk.branch ? html`<button @click=${editBranch}>${say('staff.edit-branch')}</button>` : nothing}
+        ${may('administer') ? html`<button @click=${openOwnFeatures}>${say('own-features.title')}</button>` : nothing}
         <button @click=${() => importTable('seats', show)}>${say('staff.import')}</button>
         ${
           desk.branch
@@ -152,7 +165,7 @@ function seatList(area, areaSeats) {
 const seatDescription = (seat) =>
   [
     sayOfSeat('staff.seat-named', seat.id),
-    ...(seat.features ?? []).map((each) => say(/** @type {import('../../words.js').Text} */ (`staff.has-${each}`))),
+    ...(seat.features ?? []).map((each) => featureName(each, 'staff.has-')),
     ...(seat.people && seat.people > 1 ? [say('staff.people-at', { count: seat.people })] : []),
     ...(isClosed(seat) ? [say('staff.closed')] : []),
     ...(seat.closing?.reason ? [seat.closing.reason] : []),

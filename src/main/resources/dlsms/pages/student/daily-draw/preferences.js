@@ -5,7 +5,8 @@ import { isRoom } from '../../standing.js';
 import { say } from '../../words.js';
 import { areaName, seatTextValues, lastSeat, page, show, selectValue, locationText } from '../page.js';
 import { isFavourite } from '../seats/choice.js';
-import { areasWithSeats, featureName, featuresIn } from '../seats/header.js';
+import { featureName } from '../../features.js';
+import { areasWithSeats, featuresIn } from '../seats/header.js';
 import { seatTitle } from '../seats/rooms.js';
 
 /** @typedef {{branch: string, area: string, features: string[], seat_id?: number}} Preference */

@@ -7,7 +7,8 @@ import { formatClock, shownDeadline, formatEnd, formatPeriod, parseTime } from '
 import { say } from '../../words.js';
 import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../act.js';
 import { isFavourite, anySeatPreferences, toggleFavourite } from '../seats/choice.js';
-import { featureName, toggleTimePicker } from '../seats/header.js';
+import { featureName } from '../../features.js';
+import { toggleTimePicker } from '../seats/header.js';
 import { seatTextValues, page, show } from '../page.js';
 import { dayAxis, dayBar } from './day.js';
 import { hasSpace, moveOffer, resolveOverlap, tooSmallNote } from './own-seat.js';

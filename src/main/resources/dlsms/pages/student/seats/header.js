@@ -1,5 +1,6 @@
 /** The header in which users choose the branch, area, time and seat features. */
 
+import { allFeatures, featureName } from '../../features.js';
 import { html } from '../../lib/lit-html.js';
 import { isRoom } from '../../standing.js';
 import { formatEnd, formatTimeOrDate } from '../../times.js';
@@ -11,19 +12,14 @@ import { areaDescription } from './pictures.js';
 import { sizeFilter } from './rooms.js';
 import { seatCountFilter } from '../reservations/several.js';
 
-const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', 'accessible', 'standing', 'group_room']);
-
 export function toggleTimePicker() {
   page.isPickingTime = !page.isPickingTime;
   show();
 }
 
-/** @param {string} feature */
-export const featureName = (feature) =>
-  features.includes(/** @type {any} */ (feature)) ? say(`feature.${/** @type {'power'} */ (feature)}`) : feature;
-
 /** @param {import('../page.js').Seat[]} seats */
-export const featuresIn = (seats) => features.filter((each) => seats.some((seat) => seat.features?.includes(each)));
+export const featuresIn = (seats) =>
+  allFeatures().filter((each) => seats.some((seat) => seat.features?.includes(each)));
 
 /** @param {string} feature */
 function toggle(feature) {
@@ -48,7 +44,9 @@ export function seatsHeader(wish, kind, showsSeats = true) {
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
   // A selected filter stays visible in an area without that feature, so that it can be turned off.
   const usefulFeatures = featuresIn(seats).filter((each) => each !== 'group_room' || !seats.every(isRoom));
-  const shownFeatures = features.filter((each) => usefulFeatures.includes(each) || page.features.has(each));
+  const shownFeatures = [...new Set([...allFeatures(), ...page.features])].filter(
+    (each) => each !== 'favourite' && (usefulFeatures.includes(each) || page.features.has(each)),
+  );
   const favouriteIds = favourites();
   const hasFavourites = page.features.has('favourite') || seats.some((seat) => favouriteIds.includes(seat.id ?? 0));
   return html`

@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { seatStateText } from '../../room.js';
 import { isRoom, seatLabel } from '../../standing.js';
 import { byName, sayCount, say } from '../../words.js';
-import { featureName } from './header.js';
+import { featureName } from '../../features.js';
 import { seatTextValues, show } from '../page.js';
 import { dayAxis, dayBar } from '../reservations/day.js';
 import { openSheet } from '../reservations/sheet.js';

@@ -1,5 +1,6 @@
 /** Group room titles and the room size filter. */
 
+import { allFeatures } from '../../features.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom, seatLabel } from '../../standing.js';
 import { say } from '../../words.js';
@@ -18,10 +19,11 @@ export const seatTitle = (seat) =>
     : say('seats.seat', { seat: seatLabel(seat) });
 
 /**
- * Returns a seat's features other than `group_room`.
+ * Returns a seat's features other than `group_room`, as far as this page knows their names.
  * @param {Seat} seat
  */
-export const featuresOf = (seat) => (seat.features ?? []).filter((each) => each !== 'group_room');
+export const featuresOf = (seat) =>
+  allFeatures().filter((each) => each !== 'group_room' && seat.features?.includes(each));
 
 /**
  * Returns the distinct room sizes in ascending order.

@@ -1,0 +1,89 @@
+/** The dialogs that list, add, rename and remove the library's own seat features. */
+
+import { ask } from '../../api.js';
+import { featureName, loadOwnFeatures, ownFeatures, ownPrefix } from '../../features.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { languages, say } from '../../words.js';
+import { attempt, showDialog } from '../desk.js';
+import { field, form } from '../parts.js';
+import { localNames } from './place-forms.js';
+
+/** @typedef {import('../../features.js').OwnFeature} OwnFeature */
+
+const featuresMax = 30;
+const nameCharsMax = 50;
+
+/** Leaves room in an id for the number that makes it unique. */
+const idStemCharsMax = 30;
+
+export const openOwnFeatures = () => attempt(showList);
+
+async function showList() {
+  await loadOwnFeatures(ask);
+  showDialog(() =>
+    form(
+      say('own-features.title'),
+      html`
+    <p class="small">${say('own-features.how', { max: featuresMax })}</p>
+    ${ownFeatures.map(
+      (each) => html`
+      <div class="row own-feature"><span class="grow"><bdi>${featureName(each.id)}</bdi> <small>${each.id}</small></span>
+        <button type="button" aria-label="${say('staff.edit')}: ${featureName(each.id)}"
+          @click=${() => showForm(each)}>${say('staff.edit')}</button></div>`,
+    )}`,
+      undefined,
+      html`<button type="button" class="main" ?disabled=${ownFeatures.length >= featuresMax}
+        @click=${() => showForm()}>${say('own-features.add')}</button>`,
+    ),
+  );
+}
+
+/** @param {OwnFeature} [feature] absent for a new one */
+function showForm(feature) {
+  const remove = () =>
+    attempt(async () => {
+      await ask(`/v1/seatFeatures/${feature?.id}`, { verb: 'DELETE' });
+      await showList();
+    });
+  showDialog(() =>
+    form(
+      say(feature ? 'own-features.edit' : 'own-features.add'),
+      html`
+    ${field(say('field.name'), 'name', feature?.name, { isNeeded: true, max: nameCharsMax, focus: true })}
+    ${localNames(feature, nameCharsMax)}`,
+      { text: say('staff.save'), send: (values) => save(values, feature) },
+      feature ? html`<button type="button" class="danger" @click=${remove}>${say('staff.remove')}</button>` : nothing,
+    ),
+  );
+}
+
+/** @param {Record<string, string>} values @param {OwnFeature} [feature] */
+async function save(values, feature) {
+  await loadOwnFeatures(ask); // a new feature must not take an id that a colleague has just used
+  const typedNames = Object.fromEntries(Object.keys(languages).map((tag) => [tag, values[`name_${tag}`]]));
+  const body = { name: values.name, names: { ...feature?.names, ...typedNames } };
+  await ask(`/v1/seatFeatures/${feature?.id ?? unusedId([values.name, typedNames.en])}`, { verb: 'POST', body });
+  await showList();
+}
+
+/**
+ * Derives an id from the first name with Latin letters or digits, so that people recognize it in files.
+ * @param {string[]} names
+ */
+export function unusedId(names) {
+  const letters = names
+    .map((name) =>
+      name
+        .normalize('NFKD')
+        .toLowerCase()
+        .replace(/[^a-z0-9]/g, ''),
+    )
+    .find(Boolean);
+  const stem = ownPrefix + (letters ?? 'feature').slice(0, idStemCharsMax);
+  const takenIds = new Set(ownFeatures.map((each) => each.id));
+  let id = stem;
+  for (let number = 2; takenIds.has(id); number += 1) {
+    id = `${stem}${number}`;
+  }
+  return id;
+}
