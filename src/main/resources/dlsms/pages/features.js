@@ -45,13 +45,16 @@ export const allFeatures = () => [...builtInFeatures, ...ownFeatures.map((each) 
 /**
  * Returns a feature's name in the reader's language, or its id if this page doesn't know it.
  * @param {string} id
- * @param {'feature.' | 'staff.has-' | 'hall-'} [textPrefix] selects the wording of the built-in features
+ * @param {'feature.' | 'staff.has-' | 'hall-'} textPrefix selects the wording of the built-in features
  * @param {import('./words.js').Values} [values]
  */
-export function featureName(id, textPrefix = 'feature.', values = {}) {
+export function featureText(id, textPrefix, values = {}) {
   if (builtInFeatures.includes(id)) {
     return say(/** @type {import('./words.js').Text} */ (textPrefix + id), values);
   }
   const feature = ownFeatures.find((each) => each.id === id);
   return feature ? nameOf(feature) : id;
 }
+
+/** Returns a feature's name as students see it. @param {string} id */
+export const featureName = (id) => featureText(id, 'feature.');

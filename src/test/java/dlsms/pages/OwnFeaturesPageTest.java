@@ -99,6 +99,10 @@ class OwnFeaturesPageTest {
         phone.await(".filters [aria-pressed=true]", "Docking station");
         phone.awaitNo("img[src=x]");
         check(phone, "phone-filter");
+        phone.press("header .view");
+        phone.await("body", "Power · " + MARKUP + " · Docking station");
+        check(phone, "phone-list");
+        phone.press("header .view");
         phone.press(".any .main");
         phone.await("body", "Check in");
         check(phone, "phone-reserved");

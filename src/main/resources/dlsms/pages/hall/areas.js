@@ -1,6 +1,6 @@
 /** Shows a branch's areas as cards, with free-seat counts large enough to read from a distance. */
 
-import { allFeatures, featureName } from '../features.js';
+import { allFeatures, featureText } from '../features.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { floorName } from '../library.js';
 import { loanPeriodAt } from '../standing.js';
@@ -94,4 +94,4 @@ const commonFeatures = (seats) =>
   allFeatures()
     .filter((feature) => feature !== 'group_room' && seats.every((seat) => seat.features?.includes(feature)))
     .slice(0, 2)
-    .map((feature) => featureName(feature, 'hall-', { context: seatsTextContext(seats) }));
+    .map((feature) => featureText(feature, 'hall-', { context: seatsTextContext(seats) }));

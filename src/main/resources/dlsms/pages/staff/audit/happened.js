@@ -1,6 +1,6 @@
 /** Turns audit log entries into sentences. */
 
-import { featureName } from '../../features.js';
+import { featureText } from '../../features.js';
 import {
   formatDate,
   formatClock,
@@ -257,7 +257,7 @@ function formatValue(name, value, areaName) {
     features: () =>
       value
         .split(',')
-        .map((/** @type {string} */ each) => featureName(each, 'staff.has-'))
+        .map((/** @type {string} */ each) => featureText(each, 'staff.has-'))
         .join(', '),
     language: () => languageName(value),
     default_language: () => languageName(value),

@@ -1,6 +1,6 @@
 /** Describes an area in the list of areas: a thumbnail of its plan, its seats' features, and what needs attention. */
 
-import { allFeatures, featureName, isOwnFeature } from '../../features.js';
+import { allFeatures, featureText, isOwnFeature } from '../../features.js';
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { planBackground, planExtent, rescaled } from '../../plan-picture.js';
 import { cellMax, seatPosition, shapesOf, typicalDistance } from '../../room.js';
@@ -47,7 +47,7 @@ export function areaSummary(area, seats) {
   return html`
     <p class="small feature-counts">${allFeatures().map((feature) => {
       const count = seats.filter((seat) => seat.features.includes(feature)).length;
-      const text = sayCount('plan.feature-count', count, { feature: featureName(feature, 'staff.has-') });
+      const text = sayCount('plan.feature-count', count, { feature: featureText(feature, 'staff.has-') });
       return count ? html`<span>${icon(iconName(feature))} ${text}</span>` : nothing;
     })}</p>
     ${notes.filter(Boolean).map((note) => html`<p class="small area-note">${note}</p>`)}`;

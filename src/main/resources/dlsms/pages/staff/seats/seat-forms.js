@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { allFeatures, featureName, isOwnFeature } from '../../features.js';
+import { allFeatures, featureText, isOwnFeature } from '../../features.js';
 import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, parseTime, isoTime } from '../../times.js';
 import { sayCount, say } from '../../words.js';
 import { showChangeDialog } from '../change-dialog.js';
@@ -43,7 +43,7 @@ export const featureBoxes = (checkedFeatures = [], offeredFeatures = allFeatures
       (each) => html`
       <label class="box"><input type="checkbox" name=${each} .checked=${checkedFeatures.includes(each)}
         .indeterminate=${mixedFeatures.has(each)} @change=${() => mixedFeatures.delete(each)}>
-        ${featureName(each, 'staff.has-')}</label>`,
+        ${featureText(each, 'staff.has-')}</label>`,
     )}</fieldset>`;
 
 /**

@@ -1,6 +1,6 @@
 /** Shows the seats by area, and lets staff select seats to edit, close or retire. The plan editor is in plan.js. */
 
-import { featureName } from '../../features.js';
+import { featureText } from '../../features.js';
 import { floorName } from '../../library.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { isClosed, isRoom, loanPeriodAt } from '../../standing.js';
@@ -165,7 +165,7 @@ function seatList(area, areaSeats) {
 const seatDescription = (seat) =>
   [
     sayOfSeat('staff.seat-named', seat.id),
-    ...(seat.features ?? []).map((each) => featureName(each, 'staff.has-')),
+    ...(seat.features ?? []).map((each) => featureText(each, 'staff.has-')),
     ...(seat.people && seat.people > 1 ? [say('staff.people-at', { count: seat.people })] : []),
     ...(isClosed(seat) ? [say('staff.closed')] : []),
     ...(seat.closing?.reason ? [seat.closing.reason] : []),
