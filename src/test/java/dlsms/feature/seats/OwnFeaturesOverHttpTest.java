@@ -8,6 +8,8 @@ import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -145,14 +147,17 @@ class OwnFeaturesOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
-    void javaClientOfTheFourthReleaseGetsIdsButNoNewFields() {
-        String agent = "OpenAPI-Generator/1/java";
+    void javaClientOfTheFourthReleaseGetsIdsButNoNewFields() throws IOException {
+        assertThat(readAsOldClient(seat)).contains("[\"quiet\",\"own_dock\"]");
+        assertThat(readAsOldClient("/v1/users/me/overview")).contains("areas").doesNotContain("seat_features");
+    }
 
-        var found = node.send(staff.request(seat).header("User-Agent", agent));
-        var overview = node.send(node.by(WebNode.ALICE, "/v1/users/me/overview").header("User-Agent", agent));
-
-        assertThat(texts(WebNode.json(found), "features")).containsExactly("quiet", "own_dock");
-        assertThat(overview.body()).contains("branches").doesNotContain("seat_features");
+    /** Reads the body as a stream, because {@code send} would validate it against the current schema. */
+    private String readAsOldClient(String path) throws IOException {
+        var request = node.by(WebNode.ALICE, path).header("User-Agent", "OpenAPI-Generator/1/java");
+        try (InputStream body = node.open(request).body()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     @Test

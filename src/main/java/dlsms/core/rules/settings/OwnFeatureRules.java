@@ -39,12 +39,7 @@ public final class OwnFeatureRules {
         var details = new TreeMap<LibraryDetail, String>();
         details.put(LibraryDetail.SEAT_FEATURES, features.storedText());
         var change = new PlaceDetails.Change(
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                details,
-                new TreeMap<>());
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), details, new TreeMap<>());
         return PlaceRules.updateDetails(context, Cause.PLACE_CHANGED, change::applyTo, Scope.ALL);
     }
 
