@@ -27,7 +27,8 @@ async function showList() {
     <p class="small">${say('own-features.how', { max: featuresMax })}</p>
     ${ownFeatures.map(
       (each) => html`
-      <div class="row own-feature"><span class="grow"><bdi>${featureName(each.id)}</bdi> <small>${each.id}</small></span>
+      <div class="row own-feature">
+        <span class="grow"><bdi>${featureName(each.id)}</bdi> <small>${each.id}</small></span>
         <button type="button" aria-label="${say('staff.edit')}: ${featureName(each.id)}"
           @click=${() => showForm(each)}>${say('staff.edit')}</button></div>`,
     )}`,
