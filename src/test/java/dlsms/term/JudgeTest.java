@@ -41,6 +41,7 @@ class JudgeTest {
         List<String> summaries = List.of(
                 "too many open reservations",
                 "too many seats at a time",
+                "more than open_minutes_max allows",
                 "two stays without the gap between them",
                 "a seat during a suspension or a block",
                 "more than day_minutes_max allows",

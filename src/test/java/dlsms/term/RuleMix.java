@@ -100,6 +100,7 @@ final class RuleMix {
         mix.addAnnexRestrictions();
         mix.addSpecialDays(today);
         mix.addWeekdayQuota();
+        mix.addOpenTimeLimit(level);
         mix.values.values().forEach(rules -> rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF));
         if (bindsDeskStaff && level.has(Behaviour.DESK_STAFF_LIMITS)) {
             mix.set(Scope.ALL, 100, BookingRule.LIMITS_FOR_DESK_STAFF, 1);
@@ -266,6 +267,13 @@ final class RuleMix {
                             : EnumSet.range(DayOfWeek.FRIDAY, DayOfWeek.SUNDAY));
             dateSpecificRules.add(new LibraryCommand.SetBookingRules(
                     new Scope(Layout.MAIN, ""), rules, new RuleTerms(Map.of(), Optional.empty(), weekdays, "")));
+        }
+    }
+
+    private void addOpenTimeLimit(Level level) {
+        if (level.has(Behaviour.OPEN_TIME_LIMIT)) {
+            set(Scope.ALL, 30, BookingRule.OPEN_MINUTES_MAX, 240, 480, 1_200);
+            set(new Scope(Layout.MAIN, Layout.ROOMS), 15, BookingRule.OPEN_MINUTES_MAX, 180, 360);
         }
     }
 

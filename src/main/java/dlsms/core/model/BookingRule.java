@@ -154,7 +154,12 @@ public enum BookingRule {
     /**
      * Desk staff are treated like students when they reserve seats for themselves, unless they also manage the branch.
      */
-    LIMITS_FOR_DESK_STAFF(Kind.FLAG);
+    LIMITS_FOR_DESK_STAFF(Kind.FLAG),
+
+    // The following rules exist from level 5 on.
+
+    /** The maximum time that remains in a user's current and future reservations. */
+    OPEN_MINUTES_MAX(1, 527_040);
 
     private static final int MINUTES_PER_DAY = 1_440;
     private static final int BASIC_STEP_MINUTES_MAX = 60;

@@ -323,7 +323,9 @@ public enum Refusal {
     PASSWORD_TOO_WEAK(
             Kind.INVALID,
             "The password must have %s characters or more, and must not be easy to guess",
-            "passwordCharsMin");
+            "passwordCharsMin"),
+    /** The user would hold too much time. Reports when enough of it has passed, if that is early enough. */
+    OPEN_TOO_LONG(Kind.PRECONDITION, "Nobody may hold more than %s minutes at once", "open_minutes_max");
 
     private final Kind kind;
     private final String text;

@@ -33,6 +33,7 @@ public final class Refusals {
                 refusal.rejected(15).retryableFrom(Instant.EPOCH);
             case LONGER_THAN_ALLOWED -> refusal.rejected(240);
             case NOT_OPEN_YET -> refusal.rejected(72).retryableFrom(Instant.EPOCH);
+            case OPEN_TOO_LONG -> refusal.rejected(1_200).retryableFrom(Instant.EPOCH);
             case TOO_MANY_OPEN -> refusal.rejected(5).retryableFrom(Instant.EPOCH);
             case SEAT_HAS_RESERVATIONS, CLOSING_HITS_RESERVATIONS -> refusal.rejected(3);
             case HAS_SEAT_THEN -> refusal.rejected(SLOT, 1);

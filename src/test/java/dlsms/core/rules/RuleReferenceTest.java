@@ -187,6 +187,7 @@ class RuleReferenceTest {
                     case AHEAD_HOURS_MAX, ONLY_FOR_NOW -> Requirement.HOURS_AHEAD;
                     case SEATS_AT_A_TIME_MAX -> Requirement.SEATS_AT_A_TIME;
                     case OPEN_RESERVATIONS_MAX -> Requirement.OPEN_RESERVATIONS;
+                    case OPEN_MINUTES_MAX -> Requirement.OPEN_TIME;
                     case AHEAD_DAYS_MAX, AHEAD_FROM -> Requirement.DAYS_AHEAD;
                     case DAY_MINUTES_MAX, DAY_RESERVATIONS_MAX, SITTING_DOWN_IS_FREE -> Requirement.DAILY_QUOTA;
                     case WEEK_MINUTES_MAX, WEEK_RESERVATIONS_MAX, MONTH_MINUTES_MAX, MONTH_RESERVATIONS_MAX ->

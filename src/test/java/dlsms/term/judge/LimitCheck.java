@@ -92,6 +92,7 @@ final class LimitCheck {
             checkDays(step, got, added);
             checkLength(step, got);
             checkSeatsAtATime(got, added, settings);
+            checkHeldTime(step, got, settings);
             if (observations.isSuspended(got.user(), got.seat())
                     || observations.accountDetails(got.user()).isBlocked()) {
                 report("a seat during a suspension or a block", got);
@@ -204,6 +205,29 @@ final class LimitCheck {
                 .count();
         if (others >= settings.upperLimit(BookingRule.OPEN_RESERVATIONS_MAX)) {
             report("too many open reservations", got);
+        }
+    }
+
+    /** Leaves out the step's later reservations, which are judged by themselves. */
+    private void checkHeldTime(Step step, Reservation got, BookingRules settings) {
+        BookingRule limit = BookingRule.OPEN_MINUTES_MAX;
+        if (!settings.has(limit)) {
+            return;
+        }
+        List<Reservation> added = step.added(Reservation.class);
+        Duration held = observations.heldTime(
+                got.user(),
+                got.seat(),
+                got.slot().start(),
+                each -> each.number() <= got.number() || !added.contains(each));
+        boolean gainsNoTime = step.changes(Reservation.class).stream()
+                .flatMap(change -> change.before().stream())
+                .anyMatch(old -> old.stayId().equals(got.stayId())
+                        && step.remainder(old.slot()).lengthMicros() >= step.remainder(got.slot()).lengthMicros()
+                        && observations.source(limit, old).equals(observations.source(limit, got)));
+        if (held.compareTo(Duration.ofMinutes(settings.get(limit))) > 0
+                && !observations.excuses(Exemption.NO_TIME_GAINED, gainsNoTime)) {
+            report("more than open_minutes_max allows", got);
         }
     }
 

@@ -1,5 +1,6 @@
 package dlsms.term.judge;
 
+import java.util.function.Predicate;
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.BookingRule;
@@ -48,6 +49,7 @@ final class Observations {
                     Stream.of(
                             BookingRule.SEATS_AT_A_TIME_MAX,
                             BookingRule.OPEN_RESERVATIONS_MAX,
+                            BookingRule.OPEN_MINUTES_MAX,
                             BookingRule.GAP_MINUTES))
             .toList();
 
@@ -153,6 +155,16 @@ final class Observations {
         var area = new SeatPreference(Optional.empty(), Scope.of(seat(seat)), List.of(), Optional.empty());
         var criteria = new SeatCriteria(user, slot, List.of(area), party);
         return !(dryRun(user, new LibraryCommand.ReserveAny(criteria, 1, true)) instanceof Outcome.Rejected);
+    }
+
+    /** Returns what remains of the user's open reservations that share the seat's limit on the hours held at once. */
+    Duration heldTime(UserId user, SeatId seat, Instant start, Predicate<Reservation> filter) {
+        Optional<BookingRules> limit = source(BookingRule.OPEN_MINUTES_MAX, user, seat, start);
+        return state.reservationsOf(user).stream()
+                .filter(each -> each.status().isOpen() && filter.test(each))
+                .filter(each -> source(BookingRule.OPEN_MINUTES_MAX, each).equals(limit))
+                .map(each -> each.slot().from(now).length())
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
     boolean hasSeatDuring(UserId user, Slot slot) {

@@ -1,5 +1,9 @@
 package dlsms.term.judge;
 
+import dlsms.core.model.Refusal;
+import dlsms.core.model.BookingRule;
+import java.time.Duration;
+import java.util.function.Predicate;
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Reservation;
@@ -43,6 +47,9 @@ final class RefusalCheck {
 
     void check(LibraryCommand command, Outcome outcome) {
         if (outcome instanceof Outcome.Rejected why) {
+            if (why.refusal() == Refusal.OPEN_TOO_LONG) {
+                requestOf(command).ifPresent(request -> checkHeldTime(command, request));
+            }
             for (Quota quota : Quota.ALL) {
                 if (quota.refusal == why.refusal()
                         && !observations.excuses(Exemption.MOVE_EXCEEDS_QUOTA, isMoveBeyond(quota, command))) {
@@ -50,6 +57,22 @@ final class RefusalCheck {
                 }
             }
         }
+    }
+
+    private void checkHeldTime(LibraryCommand command, Request request) {
+        Duration requested = request.slots().stream()
+                .map(slot -> slot.from(observations.now()).length())
+                .reduce(Duration.ZERO, Duration::plus);
+        Instant start = request.slots().getFirst().start();
+        Predicate<Reservation> isKept = each -> !request.replaced().equals(Optional.of(each));
+        for (SeatId seat : request.seats()) {
+            Duration held = observations.heldTime(request.user(), seat, start, isKept);
+            int max = observations.settings(request.user(), seat, start).upperLimit(BookingRule.OPEN_MINUTES_MAX);
+            if (held.plus(requested).compareTo(Duration.ofMinutes(max)) > 0) {
+                return;
+            }
+        }
+        observations.report(Promise.LIMITS_HOLD, "open_minutes_max refuses what it allows", request.user(), command);
     }
 
     /** Accepting an offer may move the rest of a longer reservation to that seat, and under its quota. */

@@ -148,6 +148,9 @@ final class CommandLevels {
         if (rules.values().getOrDefault(BookingRule.OFFER_MINUTES, 1) == 0) {
             return Behaviour.STANDING_OFFERS;
         }
+        if (rules.values().containsKey(BookingRule.OPEN_MINUTES_MAX)) {
+            return Behaviour.OPEN_TIME_LIMIT;
+        }
         if (!rules.terms().weekdays().isEmpty()) {
             return Behaviour.WEEKDAY_RULES;
         }

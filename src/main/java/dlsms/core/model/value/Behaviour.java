@@ -404,6 +404,8 @@ public enum Behaviour {
     SEVERAL_SEATS_AT_ONCE(Level.FIVE),
     /** The library can define its own seat features, which seats and requests use like the built-in ones. */
     OWN_SEAT_FEATURES(Level.FIVE),
+    /** Adds the booking rule {@code open_minutes_max}. */
+    OPEN_TIME_LIMIT(Level.FIVE),
     /** The report of a problem with a seat can say what is wrong. */
     REPORT_DESCRIPTIONS(Level.FIVE),
     /** A reported room that is given up and taken back counts towards its guests' quotas again. */

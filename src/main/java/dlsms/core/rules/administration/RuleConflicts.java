@@ -35,6 +35,7 @@ public final class RuleConflicts {
             BookingRule.MONTH_MINUTES_MAX,
             BookingRule.WEEK_MINUTES_MAX,
             BookingRule.DAY_MINUTES_MAX,
+            BookingRule.OPEN_MINUTES_MAX,
             BookingRule.MINUTES_MAX);
 
     /**
@@ -142,7 +143,7 @@ public final class RuleConflicts {
             involved.addAll(0, List.of(BookingRule.START_STEP_MINUTES, BookingRule.LENGTH_STEP_MINUTES));
         }
         boolean hasNoQuota = rules.allowsOnlyWalkIns() && rules.isEnabled(BookingRule.SITTING_DOWN_IS_FREE);
-        involved.addAll(hasNoQuota ? List.of(BookingRule.MINUTES_MAX) : LENGTH_LIMITS);
+        involved.addAll(hasNoQuota ? List.of(BookingRule.OPEN_MINUTES_MAX, BookingRule.MINUTES_MAX) : LENGTH_LIMITS);
         if (allowsSomeLength(rules, involved)) {
             return List.of();
         }

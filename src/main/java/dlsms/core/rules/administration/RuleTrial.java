@@ -46,6 +46,10 @@ public final class RuleTrial {
     /** The longest time for which a daily or weekly quota counts a reservation after its end. */
     private static final Duration QUOTA_RETENTION = Duration.ofDays(8);
 
+    /** The refusals of the limits that don't apply to guests. */
+    private static final List<Refusal> HOST_ONLY_REFUSALS =
+            List.of(Refusal.TOO_MANY_OPEN, Refusal.OPEN_TOO_LONG, Refusal.GAP_TOO_SHORT);
+
     private final LibraryState state;
     private final boolean hasMonthOrTermQuota;
     private final SortedMap<UserId, List<Reservation>> acceptedByUser = new TreeMap<>();
@@ -82,6 +86,7 @@ public final class RuleTrial {
             case CHECK_IN_LATE_MINUTES, NO_CHECK_IN, NO_SHOWS_MAX, NO_SHOW_DAYS, NO_SHOWS_USE_QUOTA -> true;
             case PAUSE_DAYS, FURTHER_PAUSE_DAYS, PAUSE_ONLY_HERE, PEOPLE_MIN, CONFIRMATIONS_MIN -> true;
             case CANCEL_BEFORE_MINUTES, LATE_CANCEL_COUNTS, LIMITS_FOR_GUESTS -> true;
+            case OPEN_MINUTES_MAX -> true;
             case EXTEND_WITHIN_MINUTES, CHECK_IN_EARLY_MINUTES -> false;
             case AWAY_MINUTES, MEAL_AWAY_MINUTES, MEAL_FROM, MEAL_UNTIL, MEALTIMES -> false;
             case LATE_RETURN_COUNTS, LEAVING_COUNTS, PRESENCE, NETWORKS, PRESENCE_ON_RETURN -> false;
@@ -233,7 +238,7 @@ public final class RuleTrial {
                                 .withUncommitted(acceptedByUser.getOrDefault(guest, List.of())))
                         .stream())
                 .filter(rejected ->
-                        rejected.refusal() != Refusal.TOO_MANY_OPEN && rejected.refusal() != Refusal.GAP_TOO_SHORT)
+                        !HOST_ONLY_REFUSALS.contains(rejected.refusal()))
                 .findFirst()
                 .map(any -> Refusal.GUEST_OVER_LIMIT.rejected());
     }

@@ -97,6 +97,7 @@ public record SeatRequest(
             return List.of();
         }
         boolean needsReservations = rules.has(BookingRule.OPEN_RESERVATIONS_MAX)
+                || rules.has(BookingRule.OPEN_MINUTES_MAX)
                 || rules.has(BookingRule.SEATS_AT_A_TIME_MAX)
                 || UsageLimits.hasUsageLimit(rules)
                 || mayHoldLimitedSeat(context);

@@ -115,6 +115,7 @@ public final class Eligibility {
             case ONE_ROOM -> GuestChecks.checkNoOtherMeeting(attempt);
             case SEATS_AT_A_TIME -> BookingRuleChecks.checkSimultaneousSeats(attempt, attempt.addedSlot());
             case OPEN_RESERVATIONS -> BookingRuleChecks.checkOpenReservations(attempt);
+            case OPEN_TIME -> QuotaExemptions.checkQuota(attempt, OpenTimeLimit::check);
             case MINIMUM_GAP -> BookingRuleChecks.checkGap(attempt);
             case OPENING_HOURS -> LocalDayRules.checkOpeningHours(attempt);
             case DAYS_AHEAD -> attempt.checkEachDay(LocalDayRules::checkDaysAhead);

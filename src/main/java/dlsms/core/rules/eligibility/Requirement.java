@@ -32,6 +32,7 @@ public enum Requirement {
     ONE_ROOM(N, N, N, N, N, N, N, N, N, Y, N, N, N),
     SEATS_AT_A_TIME(Y, Y, Y, Y, Y, Y, Y, N, Y, Y, N, N, Y),
     OPEN_RESERVATIONS(Y, Y, N, Y, Y, Y, Y, N, Y, N, N, N, Y),
+    OPEN_TIME(Y, Y, Y, Y, Y, Y, Y, Y, Y, N, N, Y, Y),
     MINIMUM_GAP(Y, Y, Y, Y, Y, Y, Y, N, Y, N, N, N, Y),
     OPENING_HOURS(Y, Y, Y, Y, Y, Y, Y, Y, N, N, N, Y, Y),
     DAYS_AHEAD(Y, Y, Y, Y, Y, Y, Y, Y, N, N, N, Y, Y),
@@ -97,7 +98,8 @@ public enum Requirement {
         return switch (this) {
             case GROUP, NOTICE, SLOTS, LENGTH, HOURS_AHEAD, DAYS_AHEAD, PEOPLE -> true;
             case VALID_TIME, APPROVAL, DRAW_OVER, FREE_SEAT, STANDING, FREE_GUESTS, ONE_ROOM, SEATS_AT_A_TIME -> false;
-            case OPEN_RESERVATIONS, MINIMUM_GAP, OPENING_HOURS, DAILY_QUOTA, PERIOD_QUOTA, DATA_LIMITS -> false;
+            case OPEN_RESERVATIONS, OPEN_TIME, MINIMUM_GAP, OPENING_HOURS, DAILY_QUOTA, PERIOD_QUOTA -> false;
+            case DATA_LIMITS -> false;
         };
     }
 
@@ -108,7 +110,7 @@ public enum Requirement {
     public boolean exemptsStaff() {
         return switch (this) {
             case VALID_TIME, FREE_SEAT, FREE_GUESTS, ONE_ROOM, PEOPLE, DATA_LIMITS -> false;
-            case APPROVAL, STANDING, GROUP, NOTICE, SLOTS, LENGTH, HOURS_AHEAD, SEATS_AT_A_TIME -> true;
+            case APPROVAL, STANDING, GROUP, NOTICE, SLOTS, LENGTH, HOURS_AHEAD, SEATS_AT_A_TIME, OPEN_TIME -> true;
             case DRAW_OVER, OPEN_RESERVATIONS, MINIMUM_GAP, OPENING_HOURS, DAYS_AHEAD, DAILY_QUOTA, PERIOD_QUOTA ->
                 true;
         };

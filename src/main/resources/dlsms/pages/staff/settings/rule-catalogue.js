@@ -64,6 +64,7 @@ export const topics = {
     term_reservations_max: number(1, 10_000),
     term_starts: list('04-01, 10-01'),
     open_reservations_max: number(1, 1_000),
+    open_minutes_max: seatTime(1, 527_040),
     seats_at_a_time_max: number(1, 1_000),
     gap_minutes: shortDuration(0, 1_440),
     sitting_down_is_free: flag,

@@ -36,6 +36,7 @@ const refusalTextKeys = /** @type {Record<string, Text>} */ ({
   WEEK_TOO_LONG: 'staff.because-week',
   WEEK_HAS_ENOUGH: 'staff.because-week',
   TOO_MANY_OPEN: 'staff.because-many',
+  OPEN_TOO_LONG: 'staff.because-held',
   HAS_SEAT_THEN: 'staff.because-two',
   PAUSED: 'staff.because-paused',
   NOT_A_SLOT: 'staff.because-slot',

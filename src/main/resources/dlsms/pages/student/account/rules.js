@@ -20,6 +20,7 @@ const unrestrictedValues = {
   ahead_hours_max: 8_784,
   seats_at_a_time_max: 1_000,
   open_reservations_max: 1_000,
+  open_minutes_max: 527_040,
   day_minutes_max: 1_500,
   day_reservations_max: 1_000,
   week_minutes_max: 10_080,
@@ -126,6 +127,7 @@ function limitSentences(rules) {
   return {
     seats_at_a_time_max: countSentence('rule.at-a-time', rules.seats_at_a_time_max),
     open_reservations_max: countSentence('rule.open', rules.open_reservations_max),
+    open_minutes_max: durationSentence('rule.open-minutes', rules.open_minutes_max),
     gap_minutes: durationSentence('rule.gap', rules.gap_minutes),
     ...quotaSentences,
     week_start:

@@ -41,7 +41,10 @@ export function reachedLimit(proposal, wish) {
     const button = action.end_time ? earlierEndButton(wish.from, parseTime(action.end_time)) : nothing;
     return { warning: html`<p class="offline limit" role="status">${say('limit.too-long')} ${button}</p>` };
   }
-  const later = action.reason !== 'TOO_MANY_OPEN' && laterStartAction(parseTime(action.details.possible_from_time));
+  if (action.reason.includes('OPEN')) {
+    return { refusal: html`${refusalMessage(action)}` }; // a later start doesn't help
+  }
+  const later = laterStartAction(parseTime(action.details.possible_from_time));
   return {
     refusal: html`${isTooLong ? say('limit.no-time-left') : refusalMessage(action)}
       ${later ? html`<button class="wide" @click=${later.act}>${later.text}</button>` : nothing}`,

@@ -1,0 +1,78 @@
+package dlsms.core.rules.eligibility;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.context.BookingAttempt;
+import dlsms.core.rules.context.BookingPath;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks {@link BookingRule#OPEN_MINUTES_MAX}, which counts what remains of a user's open reservations. */
+final class OpenTimeLimit {
+
+    private static final BookingRule LIMIT = BookingRule.OPEN_MINUTES_MAX;
+
+    private OpenTimeLimit() {}
+
+    static Optional<Outcome.Rejected> check(BookingAttempt attempt) {
+        if (!attempt.rules().has(LIMIT) || addsNoTime(attempt)) {
+            return Optional.empty();
+        }
+        Instant now = attempt.now();
+        List<Slot> held = new ArrayList<>();
+        BookingRuleChecks.openReservationSlots(now, LimitCoverage.reservations(attempt, LIMIT))
+                .forEach(held::add);
+        if (attempt.path() == BookingPath.EXTEND) {
+            held.add(attempt.replacedReservation().slot());
+        }
+        int max = attempt.rules().get(LIMIT);
+        Slot added = attempt.addedSlot().from(now);
+        long allowedMicros = Micros.ofMinutes(max) - added.lengthMicros();
+        return remainingMicros(held, now) <= allowedMicros
+                ? Optional.empty()
+                : Optional.of(Refusal.OPEN_TOO_LONG
+                        .rejected(max)
+                        .retryableFrom(firstMinuteWithin(held, allowedMicros, new Slot(now, added.start()))));
+    }
+
+    /** A user who is over the limit, because staff have lowered or overridden it, can still change seats and times. */
+    private static boolean addsNoTime(BookingAttempt attempt) {
+        Optional<Reservation> replaced = attempt.request().replaced();
+        if (replaced.isEmpty() || !replaced.get().status().isOpen()) {
+            return false;
+        }
+        Slot before = replaced.get().slot();
+        return LimitCoverage.of(attempt, LIMIT).includes(replaced.get().seat(), before.start())
+                && attempt.slot().from(attempt.now()).lengthMicros()
+                        <= before.from(attempt.now()).lengthMicros();
+    }
+
+    private static long remainingMicros(List<Slot> slots, Instant moment) {
+        return slots.stream().mapToLong(slot -> slot.from(moment).lengthMicros()).sum();
+    }
+
+    /** Returns the first full minute of the period at which no more than the allowed time remains of the slots. */
+    private static Optional<Instant> firstMinuteWithin(List<Slot> slots, long allowedMicros, Slot period) {
+        Instant tooEarly = period.start().truncatedTo(ChronoUnit.MINUTES);
+        Instant lateEnough = period.end().truncatedTo(ChronoUnit.MINUTES);
+        if (remainingMicros(slots, lateEnough) > allowedMicros) {
+            return Optional.empty();
+        }
+        while (ChronoUnit.MINUTES.between(tooEarly, lateEnough) > 1) {
+            Instant middle = tooEarly.plus(ChronoUnit.MINUTES.between(tooEarly, lateEnough) / 2, ChronoUnit.MINUTES);
+            if (remainingMicros(slots, middle) > allowedMicros) {
+                tooEarly = middle;
+            } else {
+                lateEnough = middle;
+            }
+        }
+        return Optional.of(lateEnough);
+    }
+}

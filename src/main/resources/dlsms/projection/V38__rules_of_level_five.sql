@@ -1,0 +1,4 @@
+-- The booking rules of level 5.
+
+ALTER TABLE booking_rules
+    ADD COLUMN open_minutes_max integer;
