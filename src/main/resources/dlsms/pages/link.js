@@ -29,7 +29,7 @@ const texts = /** @type {const} */ ({
 });
 
 /** The refusal reasons for an offer that ended before its link was opened. */
-const expiredOfferReasons = ['SEAT_TAKEN', 'OFFERED', 'WAITLIST_ENTRY_UNKNOWN'];
+const expiredOfferReasons = ['SEAT_TAKEN', 'SEAT_TURNOVER', 'OFFERED', 'WAITLIST_ENTRY_UNKNOWN'];
 
 /** @type {ActionLink | undefined} */
 let link;

@@ -20,7 +20,15 @@ import { libraryNow, parseTime } from './times.js';
  * @property {Date} closing when the area closes next; equal to `from` if it is closed then
  */
 
-/** @typedef {{start: number, end: number, offered?: boolean, closed?: boolean, lent?: boolean}} Span */
+/**
+ * @typedef {object} Span
+ * @property {number} start
+ * @property {number} end
+ * @property {boolean} [offered]
+ * @property {boolean} [closed]
+ * @property {boolean} [lent]
+ * @property {'before' | 'after'} [turnover] set if the time is kept free before or after a reservation
+ */
 
 /**
  * Caches each seat's parsed times, because parsing is the slowest step.
@@ -29,20 +37,37 @@ import { libraryNow, parseTime } from './times.js';
 const periodCache = new WeakMap();
 
 /**
- * Returns the periods in which the seat is taken, in order.
+ * Returns the periods in which the seat is taken, in order. They include the turnovers of other users' reservations.
  * @param {Seat} seat
+ * @param {{seat_id?: number, start_time?: string, end_time?: string}[]} [ownReservations]
  * @returns {Span[]}
  */
-export function takenPeriods(seat) {
+export function takenPeriods(seat, ownReservations = []) {
+  const isOwnTurnover = (/** @type {Span} */ span) =>
+    span.turnover
+    && ownReservations.some(
+      (own) =>
+        own.seat_id === seat.id
+        && (span.turnover === 'after'
+          ? +parseTime(own.end_time) === span.start
+          : +parseTime(own.start_time) === span.end),
+    );
+  return seat.turnovers?.length ? allPeriods(seat).filter((each) => !isOwnTurnover(each)) : allPeriods(seat);
+}
+
+/** @param {Seat} seat @returns {Span[]} */
+function allPeriods(seat) {
   let periods = periodCache.get(seat);
   if (!periods) {
-    periods = (seat.taken ?? []).map((each) => ({
+    periods = [...(seat.taken ?? []), ...(seat.turnovers ?? [])].map((each) => ({
       start: Date.parse(each.start_time ?? ''),
       end: Date.parse(each.end_time ?? ''),
       offered: each.offered,
       closed: each.closed,
       lent: each.lent,
+      turnover: each.turnover_after ? 'after' : each.turnover_before ? 'before' : undefined,
     }));
+    periods.sort((one, other) => one.start - other.start);
     if (seat.more_taken_from) {
       periods.push({ start: Date.parse(seat.more_taken_from), end: Infinity });
     }
@@ -61,7 +86,7 @@ export function availability(seat, { from, until, closing }, ownReservations) {
   if (ownReservations.some((each) => each.seat_id === seat.id && overlaps(each, from, until))) {
     return { kind: 'yours', until: undefined };
   }
-  const takenSpans = takenPeriods(seat);
+  const takenSpans = takenPeriods(seat, ownReservations);
   const isClosedIndefinitely =
     isClosed(seat) && !takenSpans.some((each) => each.closed && each.start < libraryNow().getTime() + minute);
   if (isClosedIndefinitely || closing < until) {

@@ -64,6 +64,7 @@ class RefusalTextsTest {
             Map.entry("check_in_late_minutes", "15"),
             Map.entry("minutes_min", "15"),
             Map.entry("gap_minutes", "60"),
+            Map.entry("turnover_minutes", "15"),
             Map.entry("open_minutes_max", "1200"),
             Map.entry("reserve_before_days", "1"),
             Map.entry("extensions_max", "2"),

@@ -4,6 +4,7 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.DrawPriority;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatPreference;
@@ -36,6 +37,8 @@ public enum Defect {
     UNCHECKED_EXTENSIONS,
     /** Requests for any seat are decided as if staff had asked. */
     UNCHECKED_REQUESTS,
+    /** Requests for a named seat ignore turnovers. */
+    IGNORED_TURNOVERS,
     /** A request for any seat ignores the required features. */
     IGNORED_NEEDS,
     /** A request for any seat joins the waitlist although a seat is free. */
@@ -72,6 +75,10 @@ public enum Defect {
                             : right;
                 case UNCHECKED_REQUESTS ->
                     command instanceof LibraryCommand.ReserveAny
+                            ? rules.decide(state, Library.STAFF, now, command)
+                            : right;
+                case IGNORED_TURNOVERS ->
+                    right.outcome() instanceof Outcome.Rejected why && why.refusal() == Refusal.SEAT_TURNOVER
                             ? rules.decide(state, Library.STAFF, now, command)
                             : right;
                 case IGNORED_NEEDS ->

@@ -54,6 +54,11 @@ class JudgeTest {
         assertFinds(Level.NEWEST, Defect.UNCHECKED_REQUESTS, summaries);
     }
 
+    @Test
+    void findsTurnoversThatAreNotKept() {
+        assertFinds(Level.NEWEST, Defect.IGNORED_TURNOVERS, List.of("two users without the turnover between them"));
+    }
+
     private static void assertFinds(Level level, Defect defect, List<String> summaries) {
         var missing = new ArrayList<>(summaries);
         for (long seed = 1; seed <= SEEDS_MAX && !missing.isEmpty(); seed++) {

@@ -101,6 +101,7 @@ final class RuleMix {
         mix.addSpecialDays(today);
         mix.addWeekdayQuota();
         mix.addOpenTimeLimit(level);
+        mix.addTurnovers(level);
         mix.values.values().forEach(rules -> rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF));
         if (bindsDeskStaff && level.has(Behaviour.DESK_STAFF_LIMITS)) {
             mix.set(Scope.ALL, 100, BookingRule.LIMITS_FOR_DESK_STAFF, 1);
@@ -274,6 +275,19 @@ final class RuleMix {
         if (level.has(Behaviour.OPEN_TIME_LIMIT)) {
             set(Scope.ALL, 30, BookingRule.OPEN_MINUTES_MAX, 240, 480, 1_200);
             set(new Scope(Layout.MAIN, Layout.ROOMS), 15, BookingRule.OPEN_MINUTES_MAX, 180, 360);
+        }
+    }
+
+    /** Rooms are seldom reserved back to back, so some libraries have turnovers at their desks too. */
+    private void addTurnovers(Level level) {
+        if (level.has(Behaviour.TURNOVERS)) {
+            set(Scope.ALL, 25, BookingRule.TURNOVER_MINUTES, 10, 30);
+            set(new Scope(Layout.MAIN, Layout.ROOMS), 35, BookingRule.TURNOVER_MINUTES, 0, 15, 60);
+            if (random.chance(15)) {
+                var rules = new TreeMap<>(Map.of(BookingRule.TURNOVER_MINUTES, random.oneOf(0, 20)));
+                var terms = new RuleTerms(Map.of(), Optional.empty(), List.of(DayOfWeek.WEDNESDAY), "");
+                dateSpecificRules.add(new LibraryCommand.SetBookingRules(Scope.ALL, rules, terms));
+            }
         }
     }
 

@@ -93,7 +93,8 @@ final class WaitlistUse {
     private void take(WaitlistEntry entry, SeatId seat) {
         Slot slot = entry.requestedPeriod()
                 .orElseGet(() -> periodToAskFor(entry))
-                .from(service.now().plusSeconds(1));
+                .from(service.now().plusSeconds(1))
+                .from(entry.offer().map(offer -> offer.slot().start()).orElse(Instant.EPOCH));
         List<Reservation> replaced = pages.agenda().stream()
                 .filter(each -> each.slot().overlaps(slot))
                 .toList();

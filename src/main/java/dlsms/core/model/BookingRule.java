@@ -159,7 +159,9 @@ public enum BookingRule {
     // The following rules exist from level 5 on.
 
     /** The maximum time that remains in a user's current and future reservations. */
-    OPEN_MINUTES_MAX(1, 527_040);
+    OPEN_MINUTES_MAX(1, 527_040),
+    /** How long a seat stays free between the reservations of different users. Values for a group are ignored. */
+    TURNOVER_MINUTES(0, 240);
 
     private static final int MINUTES_PER_DAY = 1_440;
     private static final int BASIC_STEP_MINUTES_MAX = 60;

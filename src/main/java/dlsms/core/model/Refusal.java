@@ -325,7 +325,12 @@ public enum Refusal {
             "The password must have %s characters or more, and must not be easy to guess",
             "passwordCharsMin"),
     /** The user would hold too much time. Reports when enough of it has passed, if that is early enough. */
-    OPEN_TOO_LONG(Kind.PRECONDITION, "Nobody may hold more than %s minutes at once", "open_minutes_max");
+    OPEN_TOO_LONG(Kind.PRECONDITION, "Nobody may hold more than %s minutes at once", "open_minutes_max"),
+    /**
+     * The time is too close to another user's. Reports that user's period including its turnovers, and the next start
+     * at which the seat is free for the same length.
+     */
+    SEAT_TURNOVER(Kind.EXISTS, "The seat stays free for %3$s minutes between two users", "turnover_minutes");
 
     private final Kind kind;
     private final String text;

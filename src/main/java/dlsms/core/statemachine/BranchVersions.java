@@ -1,5 +1,6 @@
 package dlsms.core.statemachine;
 
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.CustomTexts;
 import dlsms.core.model.DailyDrawRecord;
@@ -89,6 +90,7 @@ final class BranchVersions {
             case Reservation reservation -> bumpVersion(reservation.seat(), logIndex, state);
             case User user -> {}
             case WaitlistEntry entry -> entry.offer().ifPresent(offer -> bumpVersion(offer.seat(), logIndex, state));
+            case BookingRules rules when rules.has(BookingRule.TURNOVER_MINUTES) -> bumpAllVersions(logIndex);
             case BookingRules rules -> {}
             case PlaceDetails details -> {}
             case LoanRecord _, DailyDrawRecord _, CustomTexts _ -> {}
@@ -107,7 +109,7 @@ final class BranchVersions {
         state.seat(seat).ifPresent(known -> bumpVersion(known.branch(), logIndex));
     }
 
-    // Raises all versions. Used for changes of opening hours, which are rare and may affect every branch.
+    // Raises all versions. Used for changes of opening hours and turnovers, which are rare and may affect every branch.
     private void bumpAllVersions(long logIndex) {
         versions.clear();
         defaultVersion = logIndex;

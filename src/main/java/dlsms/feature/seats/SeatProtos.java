@@ -58,7 +58,13 @@ public final class SeatProtos {
         if (view.available()) {
             times.freeUntil().map(Convert::timestamp).ifPresent(message::setAvailableUntil);
         }
-        times.taken().forEach(taken -> message.addTaken(toTakenProto(taken)));
+        for (SeatTimes.TakenPeriod taken : times.taken()) {
+            if (taken.reason().isTurnover()) {
+                message.addTurnovers(toTakenProto(taken));
+            } else {
+                message.addTaken(toTakenProto(taken));
+            }
+        }
         seat.details()
                 .lent()
                 .forEach(slot ->
@@ -91,6 +97,8 @@ public final class SeatProtos {
                 .setOffered(taken.reason() == SeatTimes.Reason.OFFERED)
                 .setClosed(taken.reason() == SeatTimes.Reason.CLOSED || taken.reason() == SeatTimes.Reason.LENT)
                 .setLent(taken.reason() == SeatTimes.Reason.LENT)
+                .setTurnoverBefore(taken.reason() == SeatTimes.Reason.TURNOVER_BEFORE)
+                .setTurnoverAfter(taken.reason() == SeatTimes.Reason.TURNOVER_AFTER)
                 .build();
     }
 

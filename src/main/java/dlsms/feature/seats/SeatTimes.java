@@ -3,6 +3,7 @@ package dlsms.feature.seats;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.state.Turnover;
 import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.util.Comparator;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param isHeld whether a reservation holds the seat now
  * @param freeUntil if the seat is available, when it is next taken; empty if never
- * @param taken the current and next periods in which it is taken, ordered by start
+ * @param taken the current and next periods in which it is taken, including their turnovers, ordered by start
  * @param moreTakenFrom the start of the first period omitted from {@code taken}; empty if none is omitted
  */
 public record SeatTimes(
@@ -24,11 +25,19 @@ public record SeatTimes(
     /** The maximum number of taken periods that are shown for a seat. */
     public static final int TAKEN_PERIODS_MAX = 8;
 
+    /** The maximum number of turnovers that are shown in addition. Only many very short stays in a row reach it. */
+    private static final int TURNOVERS_MAX = 32;
+
     /** The times of a seat that has no reservations. */
     static final SeatTimes NONE = new SeatTimes(false, Optional.empty(), List.of(), Optional.empty());
 
     /** A period in which the seat is not available to others. */
     public record TakenPeriod(Slot slot, Reason reason) {
+
+        public static TakenPeriod of(Turnover turnover) {
+            return new TakenPeriod(
+                    turnover.slot(), turnover.isAfter() ? Reason.TURNOVER_AFTER : Reason.TURNOVER_BEFORE);
+        }
 
         public static TakenPeriod of(Reservation reservation) {
             return new TakenPeriod(
@@ -47,7 +56,15 @@ public record SeatTimes(
         /** Staff have closed the seat. */
         CLOSED,
         /** The seat is on loan, or set aside for an allocation. */
-        LENT;
+        LENT,
+        /** The seat is kept free before a reservation or hold. */
+        TURNOVER_BEFORE,
+        /** The seat is kept free after a reservation or hold. */
+        TURNOVER_AFTER;
+
+        public boolean isTurnover() {
+            return this == TURNOVER_BEFORE || this == TURNOVER_AFTER;
+        }
 
         public boolean isReservation() {
             return this == RESERVED || this == PRESENT;
@@ -58,6 +75,9 @@ public record SeatTimes(
     static SeatTimes of(SeatSchedule seat, Instant now, Optional<Slot> window) {
         List<TakenPeriod> next = takenPeriodsAfter(seat, now, TAKEN_PERIODS_MAX + 1);
         Instant freeFrom = window.map(Slot::end).orElse(now);
+        Optional<Instant> moreTakenFrom = next.size() > TAKEN_PERIODS_MAX
+                ? Optional.of(next.getLast().slot().start())
+                : Optional.empty();
         return new SeatTimes(
                 next.stream()
                         .filter(each -> each.reason().isReservation())
@@ -68,11 +88,30 @@ public record SeatTimes(
                         .map(each -> each.slot().start())
                         .filter(start -> !start.isBefore(freeFrom))
                         .findFirst()
-                        .or(() -> nextTakenBeyondList(seat, freeFrom, next)),
-                next.stream().limit(TAKEN_PERIODS_MAX).toList(),
-                next.size() > TAKEN_PERIODS_MAX
-                        ? Optional.of(next.getLast().slot().start())
-                        : Optional.empty());
+                        .or(() -> nextTakenBeyondList(seat, freeFrom, next))
+                        .map(start -> firstTurnoverStart(seat, new Slot(freeFrom, start))
+                                .orElse(start)),
+                withTurnovers(
+                        next.stream().limit(TAKEN_PERIODS_MAX).toList(),
+                        seat.turnoversDuring(new Slot(now, moreTakenFrom.orElse(Instant.MAX)))),
+                moreTakenFrom);
+    }
+
+    private static Optional<Instant> firstTurnoverStart(SeatSchedule seat, Slot period) {
+        return seat.turnoversDuring(period).stream()
+                .map(each -> each.slot().start())
+                .filter(period::contains)
+                .findFirst();
+    }
+
+    private static List<TakenPeriod> withTurnovers(List<TakenPeriod> periods, List<Turnover> turnovers) {
+        return turnovers.isEmpty()
+                ? periods
+                : Stream.concat(
+                                periods.stream(),
+                                turnovers.stream().limit(TURNOVERS_MAX).map(TakenPeriod::of))
+                        .sorted(Comparator.comparing(each -> each.slot().start()))
+                        .toList();
     }
 
     // Returns when the seat is next taken after freeFrom. Used when `next`, the list of upcoming taken periods, has no
@@ -88,10 +127,13 @@ public record SeatTimes(
 
     /** Returns the parts of a period in which the seat is not taken, in order. */
     static List<Slot> freeParts(SeatSchedule seat, Slot period) {
-        return period.withoutAll(
-                Stream.concat(seat.reservationsDuring(period).stream().map(TakenPeriod::of), blockedPeriods(seat))
-                        .map(TakenPeriod::slot)
-                        .toList());
+        return period.withoutAll(Stream.of(
+                        seat.reservationsDuring(period).stream().map(TakenPeriod::of),
+                        seat.turnoversDuring(period).stream().map(TakenPeriod::of),
+                        blockedPeriods(seat))
+                .flatMap(periods -> periods)
+                .map(TakenPeriod::slot)
+                .toList());
     }
 
     private static List<TakenPeriod> takenPeriodsAfter(SeatSchedule seat, Instant moment, int max) {

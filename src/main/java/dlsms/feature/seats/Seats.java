@@ -20,6 +20,7 @@ import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TextRule;
+import dlsms.core.model.value.UserId;
 import dlsms.core.rules.eligibility.BookingRuleChecks;
 import dlsms.feature.settings.ChangePreview;
 import dlsms.integration.cache.AnswerCache;
@@ -217,7 +218,9 @@ public final class Seats {
                                         checkWindow(state, call.actor(), Scope.of(seat.seat()), window))))
                 .thenApply(result -> result.flatMap(Seats::requireSeat)
                         .flatMap(requested -> unlessRefused(
-                                requested.refusal(), () -> WindowAvailability.of(requested.seatWithHours(), window))));
+                                requested.refusal(),
+                                () -> WindowAvailability.of(
+                                        requested.seatWithHours(), call.actor().user(), window))));
     }
 
     /** A seat's schedule and the opening hours, as read from the state. */
@@ -240,14 +243,15 @@ public final class Seats {
      * The availability of a seat in a window.
      *
      * @param conflicts the overlapping reservations, ordered by start
-     * @param blocked the periods in which the seat is offered, closed, lent, or used after an early check-in
+     * @param blocked the periods in which the seat is offered, closed, lent, used after an early check-in, or in
+     *     a turnover that excludes the caller
      * @param nextFree the earliest start at which the seat is free for the window's length; empty if there is none in
      *     the next months
      */
     public record WindowAvailability(
             Seat seat, List<Reservation> conflicts, List<SeatTimes.TakenPeriod> blocked, Optional<Instant> nextFree) {
 
-        private static WindowAvailability of(SeatWithHours seatWithHours, Slot window) {
+        private static WindowAvailability of(SeatWithHours seatWithHours, UserId user, Slot window) {
             SeatSchedule schedule = seatWithHours.seat();
             List<Reservation> conflicts =
                     schedule.reservationsEndingAfter(window.start(), SeatTimes.TAKEN_PERIODS_MAX).stream()
@@ -257,12 +261,16 @@ public final class Seats {
             return new WindowAvailability(
                     seat,
                     conflicts,
-                    Stream.concat(
+                    Stream.of(
                                     SeatTimes.blockedPeriods(schedule)
                                             .filter(each -> each.slot().overlaps(window)),
+                                    schedule.turnoversExcluding(user, window).stream()
+                                            .limit(SeatTimes.TAKEN_PERIODS_MAX)
+                                            .map(SeatTimes.TakenPeriod::of),
                                     firstClosedPeriod(seatWithHours.calendar(), window).stream())
+                            .flatMap(periods -> periods)
                             .toList(),
-                    seat.maintenance() ? Optional.empty() : findNextFreeStart(seatWithHours, window, window));
+                    seat.maintenance() ? Optional.empty() : findNextFreeStart(seatWithHours, user, window, window));
         }
 
         /** Returns the first period within the window in which the place is closed. */
@@ -281,15 +289,17 @@ public final class Seats {
          *
          * @param from the first slot to try; it has the length of {@code wanted} and starts no earlier
          */
-        private static Optional<Instant> findNextFreeStart(SeatWithHours seatWithHours, Slot wanted, Slot from) {
-            Instant free = seatWithHours.seat().nextFree(from);
+        private static Optional<Instant> findNextFreeStart(
+                SeatWithHours seatWithHours, UserId user, Slot wanted, Slot from) {
+            Instant free = seatWithHours.seat().nextFreeFor(user, from);
             return seatWithHours
                     .calendar()
                     .findOpenPeriodStart(wanted.length(), free)
                     .filter(open -> open.isBefore(wanted.start().plus(NEXT_FREE_SEARCH_MAX)))
                     .flatMap(open -> open.equals(free)
                             ? Optional.of(free)
-                            : findNextFreeStart(seatWithHours, wanted, new Slot(open, open.plus(wanted.length()))));
+                            : findNextFreeStart(
+                                    seatWithHours, user, wanted, new Slot(open, open.plus(wanted.length()))));
         }
 
         public boolean available() {
@@ -300,13 +310,15 @@ public final class Seats {
     /** @param start the start of the window; if it and {@code end} are empty, availability refers to now */
     public CompletableFuture<Result<Availability>> availability(Call call, SeatId id, String start, String end) {
         return Inputs.window(start, end)
-                .then(window -> readSeat(call, id).thenApply(result -> result.map(seat -> availability(seat, window))));
+                .then(window -> readSeat(call, id)
+                        .thenApply(result -> result.map(
+                                seat -> availability(seat, call.actor().user(), window))));
     }
 
-    private Availability availability(SeatWithHours schedule, Optional<Slot> window) {
+    private Availability availability(SeatWithHours schedule, UserId user, Optional<Slot> window) {
         Instant now = gateway.now();
-        WindowAvailability availability =
-                WindowAvailability.of(schedule, window.orElseGet(() -> new Slot(now, now.plus(1, ChronoUnit.MICROS))));
+        WindowAvailability availability = WindowAvailability.of(
+                schedule, user, window.orElseGet(() -> new Slot(now, now.plus(1, ChronoUnit.MICROS))));
         return new Availability(availability.seat().id(), availability.available(), window, availability.conflicts());
     }
 

@@ -118,7 +118,7 @@ SELECT id, branch, area, minutes_min, minutes_max, start_step_minutes, ahead_hou
        late_return_counts, further_pause_days, groups_only, groups_excluded, people_min, confirmations_min,
        confirm_minutes, approval_hours, presence, networks, presence_on_return, gap_minutes, reserve_before_days,
        week_start, late_cancel_counts, leaving_counts, no_check_in, extensions_max, pause_only_here, no_shows_use_quota,
-       limits_for_guests, daily_draw, room_question, weekdays, limits_for_desk_staff, open_minutes_max
+       limits_for_guests, daily_draw, room_question, weekdays, limits_for_desk_staff, open_minutes_max, turnover_minutes
 FROM projection.booking_rules WHERE epoch = (SELECT epoch FROM projection.position);
 
 CREATE OR REPLACE VIEW public.opening_hours AS

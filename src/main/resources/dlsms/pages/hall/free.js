@@ -23,7 +23,7 @@ export const isFree = (seat, now) => !isClosed(seat) && !blockingPeriod(seat, no
 
 /** @param {Seat} seat @param {number} from */
 const blockingPeriod = (seat, from) =>
-  (seat.taken ?? []).find(
+  [...(seat.taken ?? []), ...(seat.turnovers ?? [])].find(
     (each) => parseTime(each.start_time).getTime() < from + freeMillisMin && parseTime(each.end_time).getTime() > from,
   );
 

@@ -141,6 +141,13 @@ export function unavailableReason(seat, from, until) {
 }
 
 /**
+ * Returns a note if the period lies in a turnover, which staff may override.
+ * @param {import('./desk.js').Seat} seat @param {Date} from @param {Date} until
+ */
+export const turnoverWarning = (seat, from, until) =>
+  seat.turnovers?.some((each) => overlaps(each, from, until)) ? say('staff.in-turnover') : '';
+
+/**
  * Returns a warning that the seat may be taken if its availability is not known up to `until`. The API lists a seat's
  * reservations only up to `more_taken_from`.
  * @param {import('./desk.js').Seat} seat @param {Date} until

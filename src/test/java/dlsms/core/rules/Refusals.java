@@ -23,6 +23,7 @@ public final class Refusals {
     private static Outcome.Rejected example(Refusal refusal) {
         return switch (refusal) {
             case SEAT_CLOSED_THEN -> refusal.rejected(SLOT).retryableFrom(SLOT.end());
+            case SEAT_TURNOVER -> refusal.rejected(SLOT, 15).retryableFrom(SLOT.end());
             case SEAT_TAKEN -> refusal.rejected(SLOT);
             case TOO_LONG -> refusal.rejected(Policy.DEFAULT.reservationMax().toHours());
             case TOO_FAR_AHEAD ->

@@ -170,7 +170,7 @@ class RuleReferenceTest {
         return Optional.ofNullable(
                 switch (rule) {
                     case APPROVAL_HOURS -> Requirement.APPROVAL;
-                    case HOLD_MINUTES -> Requirement.FREE_SEAT;
+                    case HOLD_MINUTES, TURNOVER_MINUTES -> Requirement.FREE_SEAT;
                     case NO_SHOWS_MAX, NO_SHOW_DAYS, PAUSE_DAYS, FURTHER_PAUSE_DAYS, LATE_RETURN_COUNTS ->
                         Requirement.STANDING;
                     case LATE_CANCEL_COUNTS, LEAVING_COUNTS -> Requirement.STANDING;

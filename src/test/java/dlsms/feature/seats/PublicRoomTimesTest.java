@@ -110,6 +110,16 @@ class PublicRoomTimesTest extends SingleNodeTestBase {
     }
 
     @Test
+    void turnoversAreNotFree() {
+        publish(true);
+        reserve(WebNode.ALICE, at(1, "10:00"), at(1, "14:00"));
+
+        staff.ok("POST /v1/bookingRules:set", "{'turnover_minutes':15}");
+
+        assertThat(freePeriods()).contains(period(1, "08:00", "09:45"), period(1, "14:15", "20:00"));
+    }
+
+    @Test
     void responseIsTheSameWhoeverHasTheRoomAndWhy() {
         publish(true);
         int whole = reserve(WebNode.ALICE, at(1, "10:00"), at(1, "14:00"));

@@ -159,7 +159,7 @@ final class ChoiceCheck {
                         .anyMatch(other -> Scope.of(other).equals(Scope.of(seat))
                                 && !other.isAccessible()
                                 && needs.areMetBy(other)
-                                && observations.isFree(other, slot));
+                                && observations.isFree(user, other, slot));
         if (isNeedless && !observations.excuses(Exemption.OTHER_DESK_UNSUITABLE, !couldSpare)) {
             observations.report(
                     Promise.EQUAL_CHANCES,

@@ -95,7 +95,9 @@ public final class FairnessCheck {
     private boolean isLimited(SeatCriteria wish, SeatRequirements needs) {
         Scope place = wish.preferences().getFirst().place();
         return observations.state.seats().stream()
-                .filter(seat -> place.contains(seat) && needs.areMetBy(seat) && observations.isFree(seat, wish.slot()))
+                .filter(seat -> place.contains(seat)
+                        && needs.areMetBy(seat)
+                        && observations.isFree(wish.user(), seat, wish.slot()))
                 .map(seat -> new LibraryCommand.Reserve(wish.user(), seat.id(), wish.slot(), false, wish.party()))
                 .anyMatch(reserve -> observations.dryRun(wish.user(), reserve) instanceof Outcome.Rejected why
                         && why.limit().isPresent());

@@ -74,6 +74,7 @@ final class LimitCheck {
         Instant exempt = exemption(step, change, isChosen, isGivenBack || isReplacement);
         observations.usage.allowExemption(got, exempt);
         exemptionOfStay.put(got.stayId(), exempt);
+        checkTurnovers(step, change);
         if (observations.excuses(Exemption.RESTORED, isGivenBack)
                 || observations.excuses(Exemption.GIVEN_BY_STAFF, !isChosen)) {
             return;
@@ -105,6 +106,31 @@ final class LimitCheck {
                 checkQuotas(step, got, added);
                 checkGap(got, settings);
             }
+        }
+    }
+
+    /** Only staff who name the seat may override a turnover. A user keeps the time that they had at the seat. */
+    private void checkTurnovers(Step step, Step.Change<Reservation> change) {
+        Reservation got = change.record();
+        List<Slot> kept = step.changes(Reservation.class).stream()
+                .flatMap(each -> each.before().stream())
+                .filter(old -> old.status().isOpen()
+                        && old.stayId().equals(got.stayId())
+                        && old.seat().equals(got.seat()))
+                .map(Reservation::slot)
+                .toList();
+        boolean isChosenBySystem = step.command() instanceof LibraryCommand.ReserveAny
+                || step.command() instanceof DrawCommand.ServeDraw
+                || step.command() instanceof LibraryCommand.ReportProblem
+                || change.cause() == Cause.MOVED
+                        && !(step.command() instanceof LibraryCommand.Move
+                                || step.command() instanceof LibraryCommand.Reserve);
+        boolean isByUser = step.isBy(got.user()) && !observations.groundTruth.isExempt(got.user())
+                || change.cause() == Cause.GIVEN_AGAIN;
+        if (got.slot().withoutAll(kept).stream()
+                        .anyMatch(part -> observations.turnovers.isNearReservation(got.user(), got.seat(), part))
+                && !observations.excuses(Exemption.GIVEN_BY_STAFF, !isChosenBySystem && !isByUser)) {
+            report("two users without the turnover between them", got);
         }
     }
 
@@ -223,7 +249,8 @@ final class LimitCheck {
         boolean gainsNoTime = step.changes(Reservation.class).stream()
                 .flatMap(change -> change.before().stream())
                 .anyMatch(old -> old.stayId().equals(got.stayId())
-                        && step.remainder(old.slot()).lengthMicros() >= step.remainder(got.slot()).lengthMicros()
+                        && step.remainder(old.slot()).lengthMicros()
+                                >= step.remainder(got.slot()).lengthMicros()
                         && observations.source(limit, old).equals(observations.source(limit, got)));
         if (held.compareTo(Duration.ofMinutes(settings.get(limit))) > 0
                 && !observations.excuses(Exemption.NO_TIME_GAINED, gainsNoTime)) {

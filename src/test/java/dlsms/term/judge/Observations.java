@@ -1,6 +1,5 @@
 package dlsms.term.judge;
 
-import java.util.function.Predicate;
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.BookingRule;
@@ -39,6 +38,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What the checks share: the library's settings and pages, the reservations so far, and the findings. */
@@ -59,6 +59,7 @@ final class Observations {
     final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class);
     final Losses losses = new Losses(this);
     final Usage usage = new Usage(this);
+    final Turnovers turnovers = new Turnovers(this);
     final Notifications notifications = new Notifications(this);
     final RefusalCheck refusals = new RefusalCheck(this);
 
@@ -232,16 +233,17 @@ final class Observations {
                         && reportedSeats.get(seat.id()).overlaps(slot);
     }
 
-    /** Returns whether the seat is open, and neither reserved nor held. */
-    boolean isVacant(Seat seat, Slot slot) {
+    /** Returns whether the seat is open, and neither reserved, held nor in a turnover that excludes the user. */
+    boolean isVacant(UserId user, Seat seat, Slot slot) {
         return !seat.maintenance()
-                && !state.schedule(seat.id()).orElseThrow().isTaken(slot)
+                && !state.schedule(seat.id()).orElseThrow().isInUse(slot)
+                && !turnovers.excludes(user, seat.id(), slot)
                 && calendar(seat.id()).isOpen(slot.start(), slot.end());
     }
 
     /** Returns whether the page shows the seat as free, and nobody has a report or an offer for it. */
-    boolean isFree(Seat seat, Slot slot) {
-        return isVacant(seat, slot)
+    boolean isFree(UserId user, Seat seat, Slot slot) {
+        return isVacant(user, seat, slot)
                 && !isReported(seat, slot)
                 && state.offersOf(seat.id()).stream()
                         .noneMatch(entry -> entry.offer().orElseThrow().slot().overlaps(slot));

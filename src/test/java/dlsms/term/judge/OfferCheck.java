@@ -21,6 +21,7 @@ final class OfferCheck {
     /** The refusals that make an offer worthless, whenever they begin to apply. */
     private static final Set<Refusal> UNAVAILABLE_REFUSALS = EnumSet.of(
             Refusal.SEAT_TAKEN,
+            Refusal.SEAT_TURNOVER,
             Refusal.OFFERED,
             Refusal.SEAT_IN_MAINTENANCE,
             Refusal.SEAT_CLOSED_THEN,
@@ -39,6 +40,7 @@ final class OfferCheck {
 
     /** The refusals that somebody who waits without a period can't avoid by choosing other times. */
     private static final Set<Refusal> PERSONAL_REFUSALS = EnumSet.of(
+            Refusal.SEAT_TURNOVER,
             Refusal.BLOCKED,
             Refusal.PAUSED,
             Refusal.PAUSED_HERE,

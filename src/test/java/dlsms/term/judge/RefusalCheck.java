@@ -1,11 +1,9 @@
 package dlsms.term.judge;
 
-import dlsms.core.model.Refusal;
-import dlsms.core.model.BookingRule;
-import java.time.Duration;
-import java.util.function.Predicate;
 import dlsms.core.hours.Calendar;
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatCriteria;
@@ -15,10 +13,12 @@ import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +47,9 @@ final class RefusalCheck {
 
     void check(LibraryCommand command, Outcome outcome) {
         if (outcome instanceof Outcome.Rejected why) {
+            if (why.refusal() == Refusal.SEAT_TURNOVER) {
+                requestOf(command).ifPresent(request -> checkTurnover(command, request));
+            }
             if (why.refusal() == Refusal.OPEN_TOO_LONG) {
                 requestOf(command).ifPresent(request -> checkHeldTime(command, request));
             }
@@ -56,6 +59,15 @@ final class RefusalCheck {
                     requestOf(command).ifPresent(request -> check(quota, request));
                 }
             }
+        }
+    }
+
+    private void checkTurnover(LibraryCommand command, Request request) {
+        if (request.seats().stream()
+                .noneMatch(seat -> request.slots().stream()
+                        .anyMatch(slot -> observations.turnovers.excludes(request.user(), seat, slot)))) {
+            observations.report(
+                    Promise.LIMITS_HOLD, "turnover_minutes refuses what it allows", request.user(), command);
         }
     }
 

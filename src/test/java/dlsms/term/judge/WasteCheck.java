@@ -184,8 +184,14 @@ final class WasteCheck {
             return;
         }
         Slot wanted = Waiting.wantedTime(observations, entry, seat.id(), freed);
-        boolean isFreed = entry.end().isPresent() ? freed.overlaps(wanted) : freed.contains(wanted.start());
-        if (isFreed && observations.isVacant(seat, wanted) && !isExcused(entry, vacancy, wanted)) {
+        boolean isFreed = entry.end().isPresent()
+                ? withTurnovers(vacancy, freed).overlaps(wanted)
+                : freed.contains(wanted.start());
+        wanted = afterTurnover(entry, seat.id(), wanted, freed);
+        if (isFreed
+                && wanted.length().isPositive()
+                && observations.isVacant(entry.user(), seat, wanted)
+                && !isExcused(entry, vacancy, wanted)) {
             observations.report(
                     Promise.NO_SEAT_IS_WASTED,
                     vacancy.occasion().subject + " is not offered"
@@ -193,6 +199,22 @@ final class WasteCheck {
                     entry.user(),
                     "seat " + seat.id() + ", entry " + entry.id() + ", " + wanted);
         }
+    }
+
+    private Slot withTurnovers(Vacancy vacancy, Slot freed) {
+        boolean wasReserved =
+                vacancy.occasion() == Occasion.RELEASE || vacancy.occasion() == Occasion.END_OF_RESERVATION;
+        return wasReserved ? observations.turnovers.around(vacancy.seat(), freed) : freed;
+    }
+
+    /** Returns what the user can have once the seat's last user has left and the turnover has passed. */
+    private Slot afterTurnover(WaitlistEntry entry, SeatId seat, Slot wanted, Slot freed) {
+        Slot rest = observations.turnovers.afterFinished(entry.user(), seat, wanted);
+        return entry.end().isEmpty()
+                        && freed.contains(rest.start())
+                        && rest.length().isPositive()
+                ? new Slot(rest.start(), rest.start().plus(wanted.length()))
+                : entry.end().isEmpty() ? wanted : rest;
     }
 
     private boolean isExcused(WaitlistEntry entry, Vacancy vacancy, Slot wanted) {

@@ -151,6 +151,9 @@ final class CommandLevels {
         if (rules.values().containsKey(BookingRule.OPEN_MINUTES_MAX)) {
             return Behaviour.OPEN_TIME_LIMIT;
         }
+        if (rules.values().containsKey(BookingRule.TURNOVER_MINUTES)) {
+            return Behaviour.TURNOVERS;
+        }
         if (!rules.terms().weekdays().isEmpty()) {
             return Behaviour.WEEKDAY_RULES;
         }

@@ -1,5 +1,6 @@
 package dlsms.core.model.state;
 
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cluster;
 import dlsms.core.model.CustomTexts;
@@ -118,6 +119,7 @@ public final class LibraryState {
 
     private void apply(LibraryEvent.Changed changed) {
         boolean isNew = changed.before().isEmpty();
+        boolean hadTurnovers = rules.isSet(BookingRule.TURNOVER_MINUTES);
         if (changed.record() instanceof Seat || changed.record() instanceof PlaceRecord) {
             catalogueVersion += 1;
         }
@@ -154,6 +156,12 @@ public final class LibraryState {
         if (changed.record() instanceof PlaceRecord settings) {
             draws.invalidateDrawTimes();
             seatIndex.invalidateNeighbours(settings.scope());
+            if (hadTurnovers || rules.isSet(BookingRule.TURNOVER_MINUTES)) {
+                // The schedules contain the rule and the opening days.
+                seats().stream()
+                        .filter(settings.scope()::contains)
+                        .forEach(seat -> reservations.bySeat().markChanged(seat.id()));
+            }
         }
     }
 
@@ -366,7 +374,17 @@ public final class LibraryState {
 
     /** Returns an immutable snapshot of a seat and its live reservations, or empty if the seat doesn't exist. */
     public Optional<SeatSchedule> schedule(SeatId id) {
-        return seat(id).map(seat -> new SeatSchedule(seat, reservations.bySeat().of(id), heldPeriods(id)));
+        return seat(id).map(seat -> new SeatSchedule(
+                seat, reservations.bySeat().of(id), heldPeriods(id), holds(id), rules.turnoverAt(seat)));
+    }
+
+    private List<Turnover.Use> holds(SeatId seat) {
+        return offersOf(seat).isEmpty()
+                ? List.of()
+                : heldOffers(seat, new Slot(Instant.MIN, Instant.MAX))
+                        .map(entry -> new Turnover.Use(
+                                entry.user(), entry.offer().orElseThrow().slot(), Optional.empty()))
+                        .toList();
     }
 
     private List<Slot> heldPeriods(SeatId seat) {

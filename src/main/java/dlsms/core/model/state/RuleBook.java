@@ -208,6 +208,18 @@ public final class RuleBook {
         return hasWeekdayRules ? first.with(TemporalAdjusters.nextOrSame(day.getDayOfWeek())) : first;
     }
 
+    /** Returns the turnovers of the seat's area. They belong to the seat, so rules for a group don't change them. */
+    public TurnoverRule turnoverAt(Seat seat) {
+        if (!isSet(BookingRule.TURNOVER_MINUTES)) {
+            return TurnoverRule.NONE;
+        }
+        List<BookingRules> sources = Scope.of(seat).selfAndEnclosingScopes().stream()
+                .flatMap(place -> byScope.getOrDefault(place, List.of()).stream())
+                .filter(each -> each.has(BookingRule.TURNOVER_MINUTES))
+                .toList();
+        return new TurnoverRule(sources, state.calendars().at(seat));
+    }
+
     /** Returns whether any rules apply only on certain days. */
     public boolean dependsOnDay() {
         return hasWeekdayRules || !dateRangeBoundaries.isEmpty();

@@ -1,11 +1,16 @@
 package dlsms.core.model.state;
 
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatOccupancy;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -13,15 +18,27 @@ import java.util.stream.Stream;
 /** A snapshot of one seat with its live reservations and waitlist holds. Immutable and thread-safe. */
 public final class SeatSchedule {
 
+    /** No turnover reaches further than this from its reservation. */
+    private static final Duration TURNOVER_REACH = Duration.ofMinutes(BookingRule.TURNOVER_MINUTES.max() + 1);
+
     private final Seat seat;
     private final SeatReservations reservations;
     private final List<Slot> heldPeriods;
+    private final List<Turnover.Use> holds; // for users on the waitlist
+    private final TurnoverRule turnoverRule;
     private final List<Slot> unavailablePeriods; // times in which the seat is held, closed or lent
 
-    SeatSchedule(Seat seat, SeatReservations reservations, List<Slot> heldPeriods) {
+    SeatSchedule(
+            Seat seat,
+            SeatReservations reservations,
+            List<Slot> heldPeriods,
+            List<Turnover.Use> holds,
+            TurnoverRule turnoverRule) {
         this.seat = seat;
         this.reservations = reservations;
         this.heldPeriods = heldPeriods;
+        this.holds = holds;
+        this.turnoverRule = turnoverRule;
         this.unavailablePeriods =
                 seat.details().closings().isEmpty() && seat.details().lent().isEmpty()
                         ? heldPeriods
@@ -33,12 +50,43 @@ public final class SeatSchedule {
         return seat;
     }
 
-    /** Returns whether the seat is reserved, closed, lent or held during any part of the slot. */
+    /** Returns whether the seat is reserved, closed, lent, held or in a turnover during any part of the slot. */
     public boolean isTaken(Slot slot) {
+        return isInUse(slot) || !turnoversDuring(slot).isEmpty();
+    }
+
+    /** Like {@link #isTaken}, but ignores turnovers. */
+    public boolean isInUse(Slot slot) {
         return unavailablePeriods.stream().anyMatch(slot::overlaps)
                 || reservations
                         .findOverlapping(Micros.of(slot.start()), Micros.of(slot.end()))
                         .isPresent();
+    }
+
+    /** Returns the turnovers that overlap the period, ordered by start. */
+    public List<Turnover> turnoversDuring(Slot period) {
+        if (!turnoverRule.isSet()) {
+            return List.of();
+        }
+        long reach = TURNOVER_REACH.dividedBy(ChronoUnit.MICROS.getDuration());
+        // Micros.of clamps a period without a start or an end to the range of a long.
+        long from = Math.max(Micros.of(period.start()), Long.MIN_VALUE + reach) - reach;
+        long until = Math.min(Micros.of(period.end()), Long.MAX_VALUE - reach) + reach;
+        return Stream.concat(
+                        reservations.overlapping(from, until, Integer.MAX_VALUE, _ -> true).stream()
+                                .map(Turnover.Use::of),
+                        holds.stream())
+                .flatMap(turnoverRule::around)
+                .filter(each -> each.slot().overlaps(period))
+                .sorted(Comparator.comparing(Turnover::slot, Slot.ORDER))
+                .toList();
+    }
+
+    /** Returns the turnovers that keep the user out of a part of the period, ordered by start. */
+    public List<Turnover> turnoversExcluding(UserId user, Slot period) {
+        return turnoversDuring(period).stream()
+                .filter(each -> each.excludes(user))
+                .toList();
     }
 
     /** Returns the times for which the seat is held: for users on the waitlist, or after an early check-in. */
@@ -46,9 +94,10 @@ public final class SeatSchedule {
         return heldPeriods;
     }
 
-    /** Returns whether the seat is closed, lent or held for the waitlist at that moment. */
+    /** Returns whether the seat is closed, lent, held for the waitlist or in a turnover at that moment. */
     public boolean isUnavailable(Instant moment) {
-        return unavailablePeriods.stream().anyMatch(slot -> slot.contains(moment));
+        return unavailablePeriods.stream().anyMatch(slot -> slot.contains(moment))
+                || !turnoversDuring(new Slot(moment, moment.plusNanos(1))).isEmpty();
     }
 
     /** Returns at most {@code max} reservations that end after {@code moment}, ordered by start. */
@@ -71,7 +120,20 @@ public final class SeatSchedule {
                 live -> filter.test(live.slot()));
     }
 
-    /** Returns the earliest time, from the slot's start on, at which the seat is free for the slot's length. */
+    /** Returns the earliest time, from the slot's start on, at which the user could have the seat for its length. */
+    public Instant nextFreeFor(UserId user, Slot requestedSlot) {
+        Instant start = nextFree(requestedSlot);
+        while (true) {
+            List<Turnover> turnovers = turnoversExcluding(user, new Slot(start, start.plus(requestedSlot.length())));
+            if (turnovers.isEmpty()) {
+                return start;
+            }
+            Instant end = turnovers.getLast().slot().end();
+            start = nextFree(new Slot(end, end.plus(requestedSlot.length())));
+        }
+    }
+
+    /** Like {@link #nextFreeFor}, but ignores turnovers. */
     public Instant nextFree(Slot requestedSlot) {
         long length = Micros.of(requestedSlot.end()) - Micros.of(requestedSlot.start());
         Instant free = Micros.toInstant(reservations.nextFreeTime(Micros.of(requestedSlot.start()), length));
@@ -89,7 +151,16 @@ public final class SeatSchedule {
     public SeatOccupancy occupancyAt(Instant moment) {
         SeatOccupancy occupancy = reservations.occupancyAt(Micros.of(moment));
         Slot stablePeriod = occupancy.period();
-        for (Slot slot : unavailablePeriods) {
+        List<Slot> periods = unavailablePeriods;
+        if (turnoverRule.isSet()) {
+            stablePeriod =
+                    stablePeriod.intersection(new Slot(moment.minus(TURNOVER_REACH), moment.plus(TURNOVER_REACH)));
+            periods = Stream.concat(
+                            periods.stream(),
+                            turnoversDuring(stablePeriod).stream().map(Turnover::slot))
+                    .toList();
+        }
+        for (Slot slot : periods) {
             stablePeriod = slot.contains(moment)
                     ? slot.intersection(stablePeriod)
                     : slot.start().isAfter(moment)

@@ -406,6 +406,8 @@ public enum Behaviour {
     OWN_SEAT_FEATURES(Level.FIVE),
     /** Adds the booking rule {@code open_minutes_max}. */
     OPEN_TIME_LIMIT(Level.FIVE),
+    /** Adds the booking rule {@code turnover_minutes}. */
+    TURNOVERS(Level.FIVE),
     /** The report of a problem with a seat can say what is wrong. */
     REPORT_DESCRIPTIONS(Level.FIVE),
     /** A reported room that is given up and taken back counts towards its guests' quotas again. */

@@ -1,11 +1,13 @@
 package dlsms.core.rules.administration;
 
 import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Seat;
 import dlsms.core.model.command.ImportReservations.Row;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.ReservationId;
@@ -15,6 +17,7 @@ import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.eligibility.AvailabilityChecks;
 import dlsms.core.rules.eligibility.Eligibility;
+import dlsms.core.rules.eligibility.TurnoverChecks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -68,5 +71,34 @@ public final class ImportConflicts {
         return Eligibility.checkRules(
                 BookingAttempt.of(context, state.seat(row.seat()).orElseThrow(), request)
                         .without(withdrawnIds));
+    }
+
+    /**
+     * Refuses a row that is too close to another user's reservation.
+     *
+     * @param withdrawnIds all reservations that the file replaces or deletes
+     * @param earlierRows the seat's earlier rows in the same file
+     */
+    public static Optional<Outcome.Rejected> checkTurnovers(
+            LibraryState state, Instant now, Row row, Set<ReservationId> withdrawnIds, List<Row> earlierRows) {
+        if (!state.rules().isSet(BookingRule.TURNOVER_MINUTES)) {
+            return Optional.empty();
+        }
+        var context = new RuleContext(state, Actor.SYSTEM, now);
+        Seat seat = state.seat(row.seat()).orElseThrow();
+        return context.turnoversExcluding(row.user(), seat, row.slot()).stream()
+                .filter(each -> each.use()
+                        .reservation()
+                        .map(Reservation::id)
+                        .filter(withdrawnIds::contains)
+                        .isEmpty())
+                .findFirst()
+                .map(TurnoverChecks::refusalFor)
+                .or(() -> TurnoverChecks.checkAgainst(
+                        context,
+                        row.user(),
+                        seat,
+                        row.slot(),
+                        earlierRows.stream().map(each -> each.toReservation(0)).toList()));
     }
 }

@@ -13,6 +13,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.BookingPath;
@@ -26,6 +27,7 @@ import dlsms.core.rules.eligibility.DeadlineRules;
 import dlsms.core.rules.eligibility.Eligibility;
 import dlsms.core.rules.eligibility.QuotaChargeRules;
 import dlsms.core.rules.eligibility.SlotRules;
+import dlsms.core.rules.eligibility.TurnoverChecks;
 import dlsms.core.rules.penalties.NoShowRules;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,6 +56,7 @@ public final class RuleTrial {
     private final boolean hasMonthOrTermQuota;
     private final SortedMap<UserId, List<Reservation>> acceptedByUser = new TreeMap<>();
 
+    private final SortedMap<SeatId, List<Reservation>> acceptedBySeat = new TreeMap<>(); // only if turnovers are set
     private final PriorityQueue<Release> pendingReleases = new PriorityQueue<>(Comparator.comparing(Release::time));
 
     /** The scheduled release of an accepted reservation that is cancelled or missed. */
@@ -86,7 +89,7 @@ public final class RuleTrial {
             case CHECK_IN_LATE_MINUTES, NO_CHECK_IN, NO_SHOWS_MAX, NO_SHOW_DAYS, NO_SHOWS_USE_QUOTA -> true;
             case PAUSE_DAYS, FURTHER_PAUSE_DAYS, PAUSE_ONLY_HERE, PEOPLE_MIN, CONFIRMATIONS_MIN -> true;
             case CANCEL_BEFORE_MINUTES, LATE_CANCEL_COUNTS, LIMITS_FOR_GUESTS -> true;
-            case OPEN_MINUTES_MAX -> true;
+            case OPEN_MINUTES_MAX, TURNOVER_MINUTES -> true;
             case EXTEND_WITHIN_MINUTES, CHECK_IN_EARLY_MINUTES -> false;
             case AWAY_MINUTES, MEAL_AWAY_MINUTES, MEAL_FROM, MEAL_UNTIL, MEALTIMES -> false;
             case LATE_RETURN_COUNTS, LEAVING_COUNTS, PRESENCE, NETWORKS, PRESENCE_ON_RETURN -> false;
@@ -138,6 +141,8 @@ public final class RuleTrial {
             earlierReservations.removeIf(
                     each -> each.slot().end().plus(QUOTA_RETENTION).isBefore(reservation.created()));
         }
+        List<Reservation> neighbours = acceptedBySeat.computeIfAbsent(reservation.seat(), seat -> new ArrayList<>());
+        neighbours.removeIf(each -> each.slot().end().plus(Duration.ofDays(1)).isBefore(reservation.created()));
         RuleContext context =
                 contextFor(reservation.user(), reservation.created()).forSlot(reservation.slot());
         BookingRules rules = context.rules(reservation);
@@ -150,6 +155,8 @@ public final class RuleTrial {
                 .withUncommitted(earlierReservations);
         Optional<Outcome.Rejected> refusal = state.seat(reservation.seat())
                 .flatMap(seat -> Eligibility.checkRules(context, seat, request)
+                        .or(() -> TurnoverChecks.checkAgainst(
+                                context, reservation.user(), seat, reservation.slot(), neighbours))
                         .or(() -> checkPartySize(reservation.party(), rules))
                         .or(() -> checkGuestLimits(reservation, rules)))
                 .or(() -> rules.value(BookingRule.EXTENSIONS_MAX)
@@ -166,6 +173,9 @@ public final class RuleTrial {
                         .flatMap(seat -> BookingRuleChecks.checkInDeadline(
                                 context, seat, reservation.user(), reservation.slot())));
         earlierReservations.add(open);
+        if (state.rules().isSet(BookingRule.TURNOVER_MINUTES)) {
+            neighbours.add(open);
+        }
         if (reservation.status() == Reservation.Status.CANCELLED) {
             scheduleCancellation(
                     open, reservation.details().stay().relinquishedAt().orElseThrow());
@@ -237,8 +247,7 @@ public final class RuleTrial {
                         new SeatRequest(BookingPath.OFFER, guest, room.slot())
                                 .withUncommitted(acceptedByUser.getOrDefault(guest, List.of())))
                         .stream())
-                .filter(rejected ->
-                        !HOST_ONLY_REFUSALS.contains(rejected.refusal()))
+                .filter(rejected -> !HOST_ONLY_REFUSALS.contains(rejected.refusal()))
                 .findFirst()
                 .map(any -> Refusal.GUEST_OVER_LIMIT.rejected());
     }
@@ -260,6 +269,7 @@ public final class RuleTrial {
             Reservation open = release.open();
             RuleContext context = contextFor(open.user(), release.time());
             acceptedByUser.get(open.user()).remove(open);
+            acceptedBySeat.get(open.seat()).remove(open);
             if (context.rules(open).isEnabled(BookingRule.NO_CHECK_IN)) {
                 continue;
             }

@@ -22,6 +22,7 @@ import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.eligibility.NewReservations;
+import dlsms.core.rules.eligibility.TurnoverChecks;
 import dlsms.core.rules.reservations.ReservationChangeRules;
 import dlsms.core.rules.seating.Displacement;
 import dlsms.core.rules.seating.LegacyReplacements;
@@ -218,7 +219,11 @@ public final class SeatChangeRules {
         return findReplacement(
                         context,
                         from,
-                        seat -> !changedSeats.contains(seat.id()) && isFree(context.state(), seat, request))
+                        seat -> !changedSeats.contains(seat.id())
+                                && isFree(context.state(), seat, request)
+                                && TurnoverChecks.checkAgainst(
+                                                context, from.user(), seat, request.slot(), newReservations)
+                                        .isEmpty())
                 .map(seat -> changeRules.continueAtNewSeat(
                         context, from, NewReservations.build(context, seat.id(), request)))
                 // A user who is on a break returns to the new seat, with the same deadline.

@@ -107,8 +107,7 @@ public record BookingAttempt(
     /** Returns an attempt for the whole period of each waitlist entry whose remainder is being requested. */
     private Stream<BookingAttempt> asAwaited() {
         if (!context.has(Behaviour.REMAINDER_OF_AWAITED_PERIOD)
-                || request.replaced().isPresent()
-                || slot().start().isAfter(now())) {
+                || request.replaced().isPresent()) {
             return Stream.empty();
         }
         return context.state().waitlistOf(user()).stream()
@@ -116,6 +115,8 @@ public record BookingAttempt(
                 .flatMap(entry -> entry.requestedPeriod().stream())
                 .filter(period ->
                         period.contains(slot().start()) && period.end().equals(slot().end()))
+                .filter(period ->
+                        !slot().start().isAfter(now()) || slot().equals(context.awaitedRemainder(user(), seat, period)))
                 .map(period -> new BookingAttempt(
                         context, seat, request.withSlot(period), rules, calendar, otherReservations));
     }

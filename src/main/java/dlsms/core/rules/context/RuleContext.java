@@ -14,6 +14,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.LiveReservation;
+import dlsms.core.model.state.Turnover;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
@@ -196,6 +197,27 @@ public record RuleContext(LibraryState state, Actor actor, Instant now, Instant 
      */
     public Slot truncatedIfStarted(Slot slot) {
         return !has(Behaviour.STARTED_SLOTS_ADJUSTED) || slot.start().isAfter(now) ? slot : slot.truncatedToMinutes();
+    }
+
+    /** Returns the turnovers that keep the user out of the rest of the slot. The past needs no protection. */
+    public List<Turnover> turnoversExcluding(UserId user, Seat seat, Slot slot) {
+        return state.rules().isSet(BookingRule.TURNOVER_MINUTES) && slot.end().isAfter(now)
+                ? state.schedule(seat.id()).orElseThrow().turnoversExcluding(user, slot.from(now))
+                : List.of();
+    }
+
+    /**
+     * Returns the rest of a period that a user waits for. It starts after the turnovers of reservations that are over,
+     * because no later event frees that time. It is empty if they cover all of it.
+     */
+    public Slot awaitedRemainder(UserId user, Seat seat, Slot period) {
+        Slot remainder = remainingSlot(period);
+        for (Turnover each : turnoversExcluding(user, seat, period)) {
+            if (each.isAfter() && !each.slot().start().isAfter(now)) {
+                remainder = remainder.from(each.slot().end());
+            }
+        }
+        return remainder;
     }
 
     /** Returns the part of a slot that is not in the past. */

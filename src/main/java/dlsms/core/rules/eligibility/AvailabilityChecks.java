@@ -26,17 +26,20 @@ public final class AvailabilityChecks {
                 : attempt.context().checkSlot(policy, attempt.seat(), attempt.slot());
     }
 
-    /** Refuses a seat that is closed, lent, reserved, or held for another user. */
+    /** Refuses a seat that is closed, lent, reserved, held for another user, or in a turnover. */
     static Optional<Outcome.Rejected> checkSeat(BookingAttempt attempt) {
         RuleContext context = attempt.context();
         Seat seat = attempt.seat();
         SeatRequest request = attempt.request();
         Slot slot = attempt.addedSlot();
         return checkSeatOpen(seat, slot)
+                // An extension meets the next user's turnover before their reservation.
+                .or(() -> attempt.path() == BookingPath.EXTEND ? TurnoverChecks.check(attempt) : Optional.empty())
                 .or(() -> findFirstConflict(context, seat, request, slot).map(Refusal.SEAT_TAKEN::rejected))
                 .or(() -> findEarlyOccupancy(context.state(), seat, slot, request.user())
                         .map(Refusal.SEAT_TAKEN::rejected))
-                .or(() -> checkNotHeld(context, request.user(), seat, slot));
+                .or(() -> checkNotHeld(context, request.user(), seat, slot))
+                .or(() -> TurnoverChecks.check(attempt));
     }
 
     /** Returns the period in which another user's early check-in occupies the seat, if it overlaps the slot. */

@@ -55,7 +55,9 @@ final class OpenTimeLimit {
     }
 
     private static long remainingMicros(List<Slot> slots, Instant moment) {
-        return slots.stream().mapToLong(slot -> slot.from(moment).lengthMicros()).sum();
+        return slots.stream()
+                .mapToLong(slot -> slot.from(moment).lengthMicros())
+                .sum();
     }
 
     /** Returns the first full minute of the period at which no more than the allowed time remains of the slots. */

@@ -92,9 +92,12 @@ public record DoorAccess(Reason reason, Optional<ReservationId> toCheckIn) {
 
     private static boolean isTakenByOthers(RuleContext context, SeatSchedule room, Reservation reservation) {
         var untilStart = new Slot(context.now(), reservation.slot().start());
+        if (!room.turnoversExcluding(reservation.user(), untilStart).isEmpty()) {
+            return true;
+        }
         return context.state().earlyCheckInsOf(reservation.seat()).contains(reservation)
                 ? room.seat().isClosed(untilStart)
-                : room.isTaken(untilStart);
+                : room.isInUse(untilStart);
     }
 
     private static Optional<DoorAccess> accessByLoan(LibraryState state, Seat room, User user, Instant now) {

@@ -16,6 +16,7 @@ import dlsms.core.rules.eligibility.BookingRuleChecks;
 import dlsms.core.rules.eligibility.Eligibility;
 import dlsms.core.rules.eligibility.LocalDayRules;
 import dlsms.core.rules.eligibility.NewReservations;
+import dlsms.core.rules.eligibility.TurnoverChecks;
 import dlsms.core.rules.seating.SeatChooser;
 import dlsms.core.rules.seating.SeatFilter;
 import dlsms.core.rules.seating.SeatPreferences;
@@ -68,8 +69,10 @@ public final class AnySeatRules {
         RuleContext context = baseContext.forSlot(criteria.slot());
         SeatRequest request = baseRequest.with(criteria.party());
         List<Decision> partialRefusals = new ArrayList<>();
-        Optional<Choice> choice = SeatChooser.tryCandidates(
-                context, criteria, command.together(), SeatFilter.of(_ -> true), candidate -> {
+        SeatFilter keepsTurnovers =
+                SeatFilter.of(seat -> TurnoverChecks.allows(context, criteria.user(), seat, criteria.slot()));
+        Optional<Choice> choice =
+                SeatChooser.tryCandidates(context, criteria, command.together(), keepsTurnovers, candidate -> {
                     Decision decision = reserve(context, request, candidate.seats());
                     if (decision.outcome() instanceof Outcome.Rejected rejected) {
                         if (rejected.item().orElse(1) > 1) {

@@ -19,6 +19,7 @@ import dlsms.core.rules.context.BookingPath;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.eligibility.PartyChecks;
+import dlsms.core.rules.eligibility.TurnoverChecks;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -99,8 +100,9 @@ public final class SeatChooser {
         // If no party size was given, assume that the party needs the room's full capacity.
         int capacity = currentSeat.details().people();
         int partySize = from.party().people() > 1 ? Math.min(from.party().people(), capacity) : capacity;
-        Predicate<Seat> isOtherSeatInArea = isUsable.and(
-                seat -> seat.area().equals(currentSeat.area()) && !seat.id().equals(currentSeat.id()));
+        Predicate<Seat> isOtherSeatInArea = isUsable.and(seat -> seat.area().equals(currentSeat.area())
+                && !seat.id().equals(currentSeat.id())
+                && TurnoverChecks.allows(context, from.user(), seat, from.slot()));
         Slot remainder = context.remainingSlot(from.slot());
         // Better-equipped seats come last, because other users may need their features.
         return findBest(

@@ -2,6 +2,7 @@ package dlsms.core.rules.seating;
 
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatCriteria;
@@ -148,13 +149,20 @@ public final class SeatPreferences {
             excludedSeats.andNot(acceptedSeats);
             if (excludedSeats.isEmpty()
                     && seatsOfKind.stream()
-                            .anyMatch(seat -> state.findOverlapping(new SeatId(seat), criteria.slot())
-                                    .filter(reservation ->
-                                            !reservation.created().isBefore(drawTime))
-                                    .isPresent())) {
+                            .mapToObj(SeatId::new)
+                            .flatMap(seat -> reservationsInTheWay(state, seat, criteria))
+                            .anyMatch(reservation -> !reservation.created().isBefore(drawTime))) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static Stream<Reservation> reservationsInTheWay(LibraryState state, SeatId seat, SeatCriteria criteria) {
+        Optional<Reservation> overlapping = state.findOverlapping(seat, criteria.slot());
+        return overlapping.isPresent()
+                ? overlapping.stream()
+                : state.schedule(seat).orElseThrow().turnoversExcluding(criteria.user(), criteria.slot()).stream()
+                        .flatMap(turnover -> turnover.use().reservation().stream());
     }
 }

@@ -102,8 +102,12 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
         return switch (changed.record()) {
             case Reservation after ->
                 Stream.concat(ofReservation(context, changed).stream(), ofLaterStart(context, changed, after).stream())
+                        .map(freed -> freed.withTurnovers(context))
                         .toList();
-            case WaitlistEntry _ -> ofOffer(context, changed);
+            case WaitlistEntry _ ->
+                ofOffer(context, changed).stream()
+                        .map(freed -> freed.withTurnovers(context))
+                        .toList();
             case Seat seat -> ofSeat(context, changed, seat);
             case OpeningHours hours ->
                 ofPlace(context, Source.HOURS_CHANGED, hours, periodOfChangedHours(context, changed));
@@ -122,6 +126,14 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
     /** Returns whether the entries without a period are offered this time at the given point. */
     boolean isOffered(RuleContext context, Timing timing) {
         return source.timingWithoutPeriod.contains(context, timing);
+    }
+
+    /** Adds the turnovers that are freed with a use. An entry without a period isn't offered an earlier start. */
+    private FreedTime withTurnovers(RuleContext context) {
+        Slot padded = context.state().rules().turnoverAt(seat).pad(searchedSlot);
+        return padded.equals(searchedSlot)
+                ? this
+                : new FreedTime(source, seat, new Slot(slot.start(), padded.end()), padded, previousHolder);
     }
 
     private static List<FreedTime> ofReservation(RuleContext context, LibraryEvent.Changed changed) {

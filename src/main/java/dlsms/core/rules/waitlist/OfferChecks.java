@@ -22,6 +22,7 @@ import dlsms.core.rules.eligibility.Eligibility;
 import dlsms.core.rules.eligibility.NewReservations;
 import dlsms.core.rules.eligibility.Parties;
 import dlsms.core.rules.eligibility.PartyChecks;
+import dlsms.core.rules.eligibility.TurnoverChecks;
 import dlsms.core.rules.seating.SeatChooser;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,6 +73,7 @@ public final class OfferChecks {
         Slot requiredSlot = requiredSlot(context, seat, entry, freeSlot);
         if (!SeatChooser.mayOffer(context, seat, entry, requiredSlot)
                 || isTooShort(context, seat, entry, requiredSlot)
+                || !TurnoverChecks.allows(context, entry.user(), seat, requiredSlot)
                 || AvailabilityChecks.findEarlyOccupancy(context.state(), seat, requiredSlot, entry.user())
                         .isPresent()) {
             return new OfferResult.Unusable();
@@ -87,6 +89,7 @@ public final class OfferChecks {
         var request = SeatRequest.replacing(BookingPath.OFFER, move.reservation(), move.period());
         boolean isPossible = otherOffers.stream().noneMatch(each -> each.slot().overlaps(requiredSlot))
                 && timeBeyondOffer(context, move, freeSlot).allMatch(part -> isFree(context, seat, part))
+                && TurnoverChecks.allows(context, entry.user(), seat, move.period())
                 && isWithinLimits(context, seat, request.withUncommitted(otherOffers))
                 && wouldBeAccepted(context, seat, entry, freeSlot, move);
         return isPossible ? move : new OfferResult.Unusable();
@@ -132,9 +135,9 @@ public final class OfferChecks {
                 context, seat, entry, context.remainingSlot(offer.get().slot()));
         var party = new PartyRequest(entry.people(), List.of());
         return switch (accept.apply(new LibraryCommand.Reserve(entry.user(), seat.id(), slot, false, party))) {
-            case OfferResult.NewReservation _ -> entry.requestedPeriod();
+            case OfferResult.NewReservation _ -> requestedPart(entry);
             case OfferResult.Move move
-            when move.isUpcoming() -> entry.requestedPeriod().map(move.period()::union);
+            when move.isUpcoming() -> requestedPart(entry).map(move.period()::union);
             // Starts with the offer instead of now, so that the result doesn't change with each read.
             case OfferResult.Move move ->
                 Optional.of(move.reservation()
@@ -143,6 +146,14 @@ public final class OfferChecks {
                         .from(entry.notified().orElseThrow()));
             case OfferResult.Unusable _ -> Optional.empty();
         };
+    }
+
+    /** Returns the entry's period, without a turnover that delays the start of its offer. */
+    static Optional<Slot> requestedPart(WaitlistEntry entry) {
+        Optional<Instant> start = entry.offer()
+                .map(offer -> offer.slot().start())
+                .filter(time -> time.isAfter(entry.notified().orElseThrow()));
+        return entry.requestedPeriod().map(period -> start.map(period::from).orElse(period));
     }
 
     /**

@@ -9,6 +9,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.Turnover;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -196,7 +197,9 @@ public final class OfferRules {
                         .isPresent())
                 .and(entry -> passesGroupAndAdvanceRules(
                         context.asUser(entry.user()), seat, entry.desired().orElse(slot.start())))
-                .and(entry -> OfferChecks.canAcceptOffer(context, seat, entry, slot, partial));
+                .and(entry -> usablePart(context, seat, slot, entry)
+                        .filter(part -> OfferChecks.canAcceptOffer(context, seat, entry, part, partial))
+                        .isPresent());
         Optional<WaitlistEntry> priorityEntry = findPriorityEntry(context, seat, slot, next);
         if (priorityEntry.isPresent()) {
             partial.markHandled(priorityEntry.get());
@@ -205,10 +208,25 @@ public final class OfferRules {
         Optional<LibraryEvent.WaiterNotified> notified = context.state()
                 .waitlist()
                 .oldestMatching(seat, slot, next)
-                .map(waiter -> offerOrdinaryDesk(context, seat, slot, waiter, partial)
-                        .orElseGet(() -> notifyWaiter(context, seat, slot, waiter)));
+                .map(waiter -> {
+                    Slot part = usablePart(context, seat, slot, waiter).orElseThrow();
+                    return offerOrdinaryDesk(context, seat, part, waiter, partial)
+                            .orElseGet(() -> notifyWaiter(context, seat, part, waiter));
+                });
         notified.ifPresent(event -> partial.markNotified(event.entry()));
         return notified;
+    }
+
+    /** Returns the first part of the free time that no turnover keeps the waiting user out of. */
+    private static Optional<Slot> usablePart(RuleContext context, Seat seat, Slot freeSlot, WaitlistEntry entry) {
+        List<Slot> turnovers = context.turnoversExcluding(entry.user(), seat, freeSlot).stream()
+                .map(Turnover::slot)
+                .toList();
+        return turnovers.isEmpty()
+                ? Optional.of(freeSlot)
+                : freeSlot.withoutAll(turnovers).stream()
+                        .filter(part -> part.end().isAfter(entry.startIn(part)))
+                        .findFirst();
     }
 
     /** If {@code freed} is an accessible desk that the user didn't ask for, offers a free desk of its area instead. */

@@ -1,5 +1,6 @@
 package dlsms.core.rules.waitlist;
 
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Scope;
@@ -87,7 +88,8 @@ public final class SpanOffers {
         boolean hasJustSearched = changed.before().isEmpty()
                 && entry.requirements().isPresent()
                 && !entry.isDisplaced()
-                && !hasBegun(entry);
+                && !hasBegun(entry)
+                && !context.state().rules().isSet(BookingRule.TURNOVER_MINUTES); // a seat may be free after one
         return changed.after().isPresent() && entry.notified().isEmpty() && !hasJustSearched;
     }
 
@@ -252,13 +254,23 @@ public final class SpanOffers {
                 .findOldestForPeriod(seat, period, span -> isFree(seat, span), ranks)
                 .map(entry -> {
                     Slot span = entry.requestedPeriod().orElseThrow();
-                    Seat offeredSeat = SeatChooser.isOfferedLast(context, seat)
-                            ? findFreeSeat(entry, span)
-                                    .filter(other -> !other.isAccessible())
-                                    .orElse(seat)
-                            : seat;
-                    return OfferRules.notifyWaiter(context, offeredSeat, context.remainingSlot(span), entry);
+                    Slot part = context.awaitedRemainder(entry.user(), seat, span);
+                    Optional<LibraryEvent.WaiterNotified> ordinary = SeatChooser.isOfferedLast(context, seat)
+                            ? offerOrdinaryDesk(entry, span)
+                                    .or(() -> part.equals(context.remainingSlot(span))
+                                            ? Optional.empty()
+                                            : offerOrdinaryDesk(entry, part))
+                            : Optional.empty();
+                    return ordinary.orElseGet(() -> OfferRules.notifyWaiter(context, seat, part, entry));
                 });
+    }
+
+    /** @param period the entry's period, or the part of it that a turnover leaves at the accessible desk */
+    private Optional<LibraryEvent.WaiterNotified> offerOrdinaryDesk(WaitlistEntry entry, Slot period) {
+        return findFreeSeat(entry, period)
+                .filter(seat -> !seat.isAccessible())
+                .map(seat -> OfferRules.notifyWaiter(
+                        context, seat, context.awaitedRemainder(entry.user(), seat, period), entry));
     }
 
     /**
@@ -289,7 +301,7 @@ public final class SpanOffers {
         Predicate<Seat> isUsable = seat -> {
             boolean isFree = isFree(seat, span);
             takenSeats.set(seat.number(), !isFree);
-            return isFree && isEligible(context, seat, entry);
+            return isFree && isEligible(context, seat, entry, span);
         };
         if (!context.has(Behaviour.UNIFIED_SEAT_RANKING)) {
             SeatIndex index = context.state().seatIndex();
@@ -320,15 +332,27 @@ public final class SpanOffers {
 
     /** Returns whether the rules and the user's limits allow the seat for the rest of the entry's period. */
     static boolean isEligible(RuleContext context, Seat seat, WaitlistEntry entry) {
-        Slot remainder = context.remainingSlot(entry.requestedPeriod().orElseThrow());
+        return isEligible(context, seat, entry, OfferChecks.requestedPart(entry).orElseThrow());
+    }
+
+    private static boolean isEligible(RuleContext context, Seat seat, WaitlistEntry entry, Slot period) {
+        Slot remainder = context.awaitedRemainder(entry.user(), seat, period);
         return entry.accepts(seat)
-                && mayWait(context, seat, entry)
+                && (remainder.length().isPositive() || remainder.equals(context.remainingSlot(period)))
+                && mayWait(context, seat, entry, remainder)
                 && OfferChecks.canAcceptOffer(context, seat, entry, remainder, new PartialDecision());
     }
 
     /** Returns whether the seat's rules allow the rest of the entry's period, ignoring the user's reservations. */
     static boolean mayWait(RuleContext context, Seat seat, WaitlistEntry entry) {
-        Slot remainder = context.remainingSlot(entry.requestedPeriod().orElseThrow());
+        return mayWait(
+                context,
+                seat,
+                entry,
+                context.remainingSlot(entry.requestedPeriod().orElseThrow()));
+    }
+
+    private static boolean mayWait(RuleContext context, Seat seat, WaitlistEntry entry, Slot remainder) {
         var request = new SeatRequest(BookingPath.WAIT, entry.user(), remainder);
         return Eligibility.checkRules(context.asUser(entry.user()), seat, request)
                 .isEmpty();

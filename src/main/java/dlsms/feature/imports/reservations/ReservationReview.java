@@ -3,6 +3,7 @@ package dlsms.feature.imports.reservations;
 import dlsms.core.model.command.ImportReservations.Row;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.administration.ImportConflicts;
 import dlsms.feature.imports.table.CellReader;
@@ -26,7 +27,7 @@ final class ReservationReview {
 
     /**
      * The maximum number of rows checked in one read of the state. Also, each row is checked against at most this many
-     * earlier rows of the same user. Both limits avoid blocking the main loop.
+     * earlier rows of the same user or seat. Both limits avoid blocking the main loop.
      */
     private static final int CHECKED_ROWS_MAX = 100;
 
@@ -35,6 +36,7 @@ final class ReservationReview {
     private final Instant now;
     private final boolean skipsConflicts;
     private final Map<UserId, List<Row>> acceptedRowsByUser = new HashMap<>();
+    private final Map<SeatId, List<Row>> acceptedRowsBySeat = new HashMap<>();
     private final List<ImportReport.Conflict> conflicts = new ArrayList<>();
     private int conflictCount;
     private int leftOutCount;
@@ -91,20 +93,26 @@ final class ReservationReview {
     private Optional<Finding> check(LibraryState state, ReservationRow entry) {
         Row row = entry.toCommandRow();
         List<Row> acceptedRows = acceptedRowsByUser.computeIfAbsent(row.user(), user -> new ArrayList<>());
+        List<Row> seatRows = acceptedRowsBySeat.computeIfAbsent(row.seat(), seat -> new ArrayList<>());
         Optional<ReservationId> replacedId =
                 matcher.previousVersion(entry).map(each -> new ReservationId(each.number()));
         Optional<Finding> finding = matcher.describeCollision(entry)
                 .or(() -> ImportConflicts.checkImportable(state, now, row).map(why -> why.text()))
                 .map(text -> new Finding(entry, text, true))
                 .or(() -> ImportConflicts.checkRules(state, now, row, replacedId, idsToDelete, acceptedRows)
+                        .or(() -> ImportConflicts.checkTurnovers(state, now, row, idsToDelete, seatRows))
                         .map(why -> new Finding(entry, why.text(), skipsConflicts && replacedId.isEmpty())));
         if (finding.filter(Finding::isLeftOut).isEmpty()) {
             acceptedRows.add(row);
+            seatRows.add(row);
         } else {
             matcher.leaveOut(entry); // at once, so that the next row can have its seat
         }
         if (acceptedRows.size() > CHECKED_ROWS_MAX) {
             acceptedRows.removeFirst();
+        }
+        if (seatRows.size() > CHECKED_ROWS_MAX) {
+            seatRows.removeFirst();
         }
         return finding;
     }

@@ -20,6 +20,7 @@ import {
   checkbox,
   field,
   form,
+  turnoverWarning,
   unavailableReason,
   reasonField,
   select,
@@ -143,7 +144,7 @@ function view() {
   const isTaken = chosenSeat && !choices.includes(chosenSeat);
   const [from, until] = [start(), end()];
   const mayBeUnavailable = (/** @type {Seat} */ seat) =>
-    isReported(seat, from) || Boolean(unknownPeriodWarning(seat, until));
+    isReported(seat, from) || Boolean(turnoverWarning(seat, from, until) || unknownPeriodWarning(seat, until));
   const sortedSeats = [...choices].sort((one, other) => +mayBeUnavailable(one) - +mayBeUnavailable(other));
   const listedSeats = isTaken ? [chosenSeat, ...sortedSeats] : sortedSeats;
   return form(
@@ -158,7 +159,9 @@ function view() {
         text: [
           seatName(seat),
           areaName(seat.area),
-          unavailableReason(seat, from, until) || unknownPeriodWarning(seat, until),
+          unavailableReason(seat, from, until)
+            || turnoverWarning(seat, from, until)
+            || unknownPeriodWarning(seat, until),
           isReported(seat, from) && say(`staff.problem-${/** @type {'BROKEN'} */ (seat.report?.kind)}`),
         ]
           .filter(Boolean)

@@ -120,6 +120,7 @@ export const topics = {
     confirmations_min: number(0, 20),
     confirm_minutes: { ...leadTime(1, 10_080), needs: 'confirmations_min' },
     approval_hours: hours(0, 720),
+    turnover_minutes: shortDuration(0, 240),
     limits_for_guests: flag,
     room_question: { kind: 'text', max: 100 },
   },

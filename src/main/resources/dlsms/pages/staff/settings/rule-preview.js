@@ -53,6 +53,7 @@ const refusalTextKeys = /** @type {Record<string, Text>} */ ({
   PAUSED_HERE: 'staff.because-paused',
   TOO_LATE_FOR_DAY: 'staff.because-late',
   GAP_TOO_SHORT: 'staff.because-gap',
+  SEAT_TURNOVER: 'staff.because-turnover',
   EXTENDED_ENOUGH: 'staff.because-extended',
   TOO_FEW_PEOPLE: 'staff.because-few',
   TOO_FEW_GUESTS: 'staff.because-few',

@@ -85,6 +85,7 @@ const lengthSentences = (rules) => ({
   extensions_max:
     rules.extensions_max === 0 ? say('rule.no-extension') : countSentence('rule.extensions', rules.extensions_max),
   reservation_needed: rules.reservation_needed && say('rule.reservation-needed'),
+  turnover_minutes: durationSentence('rule.turnover', rules.turnover_minutes),
 });
 
 /** @param {BookingRules} rules @returns {Sentences} */

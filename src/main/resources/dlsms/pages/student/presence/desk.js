@@ -109,7 +109,7 @@ function seatOptions(seat, wish, actions) {
     actions.find(
       (each) =>
         each.kind === 'SIT_DOWN'
-        && !each.reason?.endsWith('TAKEN')
+        && !/TAKEN$|TURNOVER$/.test(each.reason ?? '')
         && !(each.reason === 'CODE_NEEDED' && validScanProof()),
     ),
   );

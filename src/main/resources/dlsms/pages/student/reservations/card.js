@@ -185,9 +185,11 @@ function availableActions(group) {
   }
   const shouldOfferExtension =
     end.getTime() - libraryNow().getTime() < endsSoonMillis
-    && !group.some((each) =>
-      page.live?.seats.get(each.seat_id)?.taken?.some((slot) => overlaps(slot, end, extendedEnd)),
-    );
+    && !group.some((each) => {
+      const seat = page.live?.seats.get(each.seat_id);
+      const turnovers = seat?.turnovers?.filter((slot) => slot.turnover_before) ?? [];
+      return [...(seat?.taken ?? []), ...turnovers].some((slot) => overlaps(slot, end, extendedEnd));
+    });
   return [
     ...(shouldOfferExtension ? [extend] : []),
     ...(breakMinutes ? [takeBreak] : []),

@@ -70,8 +70,9 @@ export function dayBar(seat, from, until) {
   const x = (/** @type {number} */ at) => positionOf(day, at);
   const segment = (/** @type {string} */ kind, /** @type {number} */ first, /** @type {number} */ last) =>
     svg`<rect class=${kind} height="100%" x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
-  const takenSpans = takenPeriods(seat).filter((each) => each.start < end && each.end > start);
+  const takenSpans = takenPeriods(seat, page.mine).filter((each) => each.start < end && each.end > start);
   const times = takenSpans
+    .filter((each) => !each.turnover)
     .map(
       (each) =>
         `${formatClock(new Date(Math.max(each.start, start)))} – ` + formatClock(new Date(Math.min(each.end, end))),
@@ -79,9 +80,9 @@ export function dayBar(seat, from, until) {
     .join(', ');
   return html`
     <svg class="day" role="img"
-        aria-label=${takenSpans.length ? say('seats.day-taken', { times }) : say('seats.day-free')}>
+        aria-label=${times ? say('seats.day-taken', { times }) : say('seats.day-free')}>
       ${libraryNow().getTime() > start ? segment('over', start, libraryNow().getTime()) : nothing}
-      ${takenSpans.map((each) => segment('taken', each.start, each.end))}
+      ${takenSpans.map((each) => segment(each.turnover ? 'turnover' : 'taken', each.start, each.end))}
       ${segment('chosen', from.getTime(), until.getTime())}
     </svg>`;
 }

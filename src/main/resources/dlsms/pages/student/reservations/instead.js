@@ -29,7 +29,7 @@ const endDependentRefusals = /TOO_LONG$|^(GAP_TOO_SHORT|HAS_SEAT_THEN|CLOSED|SEA
 const quotaRefusals = /^(DAY|WEEK|MONTH|TERM)_(TOO_LONG|HAS_ENOUGH)$/;
 
 /** @param {Problem} refusal */
-export const isTaken = ({ reason }) => ['SEAT_TAKEN', 'OFFERED'].includes(reason);
+export const isTaken = ({ reason }) => ['SEAT_TAKEN', 'SEAT_TURNOVER', 'OFFERED'].includes(reason);
 
 /**
  * Returns a handler that rethrows a refusal, and looks for an alternative once the action has finished.

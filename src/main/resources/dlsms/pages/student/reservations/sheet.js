@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { seatStateText } from '../../room.js';
 import { isReported, isRoom, seatLabel, overlaps } from '../../standing.js';
-import { formatClock, shownDeadline, formatEnd, formatPeriod, parseTime } from '../../times.js';
+import { formatClock, shownDeadline, formatEnd, formatMinutes, formatPeriod, parseTime } from '../../times.js';
 import { say } from '../../words.js';
 import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../act.js';
 import { isFavourite, anySeatPreferences, toggleFavourite } from '../seats/choice.js';
@@ -78,6 +78,7 @@ export function seatSheet(group, wish, area, restriction) {
         <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>`
           : nothing
       }
+      ${isOpen ? turnoverNote(seat) : nothing}
       ${needsAlternative && !isBarred ? nearestSeatSuggestion(shown, wish, area) : nothing}
       ${isFree ? seats.map((each) => reportNote(each, wish.from)) : nothing}
       ${
@@ -268,4 +269,10 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
       ...seatTextValues(seat.id),
       time: formatClock(shownDeadline(checkInBy)),
     })}</p>`;
+}
+
+/** Explains the time that the bar keeps free around reservations. @param {import('../page.js').Seat} seat */
+function turnoverNote(seat) {
+  const minutes = seat.turnovers?.length && rulesAtRequestedStart().turnover_minutes;
+  return minutes ? html`<p class="small">${say('rule.turnover', { span: formatMinutes(minutes) })}</p>` : nothing;
 }

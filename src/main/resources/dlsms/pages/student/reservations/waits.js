@@ -138,7 +138,9 @@ function locationLine(entry) {
  * @param {WaitlistEntry} entry
  */
 function requestedTime(entry) {
-  const start = entry.desired_time ?? entry.offered_start_time;
+  // A turnover can delay the offered start.
+  const isDelayed = entry.offered_start_time && parseTime(entry.offered_start_time) > parseTime(entry.desired_time);
+  const start = isDelayed ? entry.offered_start_time : (entry.desired_time ?? entry.offered_start_time);
   const from = notBeforeNow(start ? parseTime(start) : undefined);
   if (entry.desired_end_time) {
     return { from, until: parseTime(entry.desired_end_time) };
@@ -149,7 +151,8 @@ function requestedTime(entry) {
   const wish = requestedPeriod();
   const until = new Date(from.getTime() + wish.until.getTime() - wish.from.getTime());
   // The offered time ends with the period that is held for the user, or else where somebody else's begins.
-  const limits = (page.live?.seats.get(offeredSeatId(entry))?.taken ?? [])
+  const seat = page.live?.seats.get(offeredSeatId(entry));
+  const limits = [...(seat?.taken ?? []), ...(seat?.turnovers?.filter((each) => each.turnover_before) ?? [])]
     .map((each) => +parseTime(entry.held && each.offered ? each.end_time : each.start_time))
     .filter((limit) => limit > +from);
   return { from, until: new Date(Math.min(+until, ...limits)) };

@@ -42,6 +42,15 @@ import { requestedDayDrawTime, adjustStart, rulesAtRequestedStart, requestedPeri
 const otherReservations = () => page.mine.filter((each) => each !== page.changing);
 
 /**
+ * @param {import('dlsms/api').components['schemas']['Taken']} turnover
+ * @param {import('../page.js').Reservation} [reservation]
+ */
+const isTurnoverOf = (turnover, reservation) =>
+  turnover.turnover_after
+    ? turnover.start_time === reservation?.end_time
+    : turnover.end_time === reservation?.start_time;
+
+/**
  * Returns the seat without the reservation that is being changed, so that the reservation can't conflict with itself.
  * Also clears `more_taken_from`, the time from which the seat's list of taken periods is incomplete, because the
  * reservation may be in the unlisted part.
@@ -53,6 +62,7 @@ const withoutChangedReservation = (seat) =>
     : {
         ...seat,
         taken: seat.taken.filter((each) => each.start_time !== page.changing?.start_time),
+        turnovers: seat.turnovers?.filter((each) => !isTurnoverOf(each, page.changing)),
         more_taken_from: undefined,
       };
 

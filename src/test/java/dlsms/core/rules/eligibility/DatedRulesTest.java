@@ -204,7 +204,9 @@ class DatedRulesTest {
         };
         Level newer = rule.compareTo(BookingRule.GAP_MINUTES) < 0
                 ? Level.TWO
-                : rule.compareTo(BookingRule.LIMITS_FOR_DESK_STAFF) < 0 ? Level.THREE : rule == BookingRule.LIMITS_FOR_DESK_STAFF ? Level.FOUR : Level.FIVE;
+                : rule.compareTo(BookingRule.LIMITS_FOR_DESK_STAFF) < 0
+                        ? Level.THREE
+                        : rule == BookingRule.LIMITS_FOR_DESK_STAFF ? Level.FOUR : Level.FIVE;
         assertThat(levelOf("{" + rule.field() + ": " + value + "}"))
                 .isEqualTo(rule.compareTo(BookingRule.HOLD_MINUTES) > 0 ? newer : Level.ONE);
     }

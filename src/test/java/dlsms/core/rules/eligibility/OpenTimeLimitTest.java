@@ -1,12 +1,12 @@
 package dlsms.core.rules.eligibility;
 
+import static dlsms.core.model.Refusal.OPEN_TOO_LONG;
 import static dlsms.core.rules.Campus.DESK;
 import static dlsms.core.rules.Campus.OTHER_DESK;
 import static dlsms.core.rules.Campus.ROOM;
 import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.anyIn;
 import static dlsms.core.rules.Campus.refused;
-import static dlsms.core.model.Refusal.OPEN_TOO_LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Outcome;
@@ -65,15 +65,16 @@ class OpenTimeLimitTest {
         refused(OPEN_TOO_LONG, ann.reservesAny(campus.from("09:00", "11:00"), anyIn("")));
         refused(OPEN_TOO_LONG, ann.reservesSeveral(DESK, campus.from("09:00", "10:00"), campus.from("16:00", "17:00")));
         refused(OPEN_TOO_LONG, ann.waitsFor(ROOM, campus.from("16:00", "21:00")));
-        assertThat(refused(OPEN_TOO_LONG, ann.changesEnd(held, campus.at("17:00"))).possibleFrom())
+        assertThat(refused(OPEN_TOO_LONG, ann.changesEnd(held, campus.at("17:00")))
+                        .possibleFrom())
                 .contains(campus.at("13:00"));
         accepted(ann.changesEnd(held, campus.at("16:00")));
     }
 
     @Test
     void staffCanExceedTheLimitAndTheUserCanStillMove() {
-        Reservation granted =
-                accepted(campus.library.does(new LibraryCommand.Reserve(ann.id(), DESK, campus.from("09:00", "15:00"))));
+        Reservation granted = accepted(
+                campus.library.does(new LibraryCommand.Reserve(ann.id(), DESK, campus.from("09:00", "15:00"))));
 
         Reservation moved = accepted(ann.moves(granted, OTHER_DESK));
 

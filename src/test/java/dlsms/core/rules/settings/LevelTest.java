@@ -126,7 +126,9 @@ class LevelTest {
                     ? Level.ONE
                     : rule.compareTo(BookingRule.GAP_MINUTES) < 0
                             ? Level.TWO
-                            : rule.compareTo(BookingRule.ROOM_QUESTION) <= 0 ? Level.THREE : rule == BookingRule.LIMITS_FOR_DESK_STAFF ? Level.FOUR : Level.FIVE;
+                            : rule.compareTo(BookingRule.ROOM_QUESTION) <= 0
+                                    ? Level.THREE
+                                    : rule == BookingRule.LIMITS_FOR_DESK_STAFF ? Level.FOUR : Level.FIVE;
             assertThat(set.requiredLevel()).as("%s", rule).isEqualTo(since);
         }
         var neverPassedOn =

@@ -1,0 +1,83 @@
+package dlsms.core.rules.eligibility;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.state.Turnover;
+import dlsms.core.model.state.TurnoverRule;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.context.BookingAttempt;
+import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.RuleContext;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks {@link BookingRule#TURNOVER_MINUTES}. Staff may override it for a seat that they name, but a seat that the
+ * system chooses or offers always keeps its turnovers.
+ */
+public final class TurnoverChecks {
+
+    private TurnoverChecks() {}
+
+    /** Time that the user already has at the seat is not checked, because it may be older than the rule. */
+    static Optional<Outcome.Rejected> check(BookingAttempt attempt) {
+        RuleContext context = attempt.context();
+        if (context.actor().isStaff() || !context.state().rules().isSet(BookingRule.TURNOVER_MINUTES)) {
+            return Optional.empty();
+        }
+        Seat seat = attempt.seat();
+        return attempt.request()
+                .replaced()
+                .filter(old -> old.status().isOpen() && old.seat().equals(seat.id()))
+                .map(old -> attempt.slot().without(old.slot()))
+                .orElseGet(() -> Stream.of(attempt.slot()))
+                .flatMap(part -> context.turnoversExcluding(attempt.user(), seat, part).stream())
+                .findFirst()
+                .map(turnover -> refusalFor(turnover).retryableFrom(nextStart(attempt)));
+    }
+
+    /** Returns whether the user could have the slot without entering another user's turnover. */
+    public static boolean allows(RuleContext context, UserId user, Seat seat, Slot slot) {
+        return context.turnoversExcluding(user, seat, slot).isEmpty();
+    }
+
+    /** Refuses a slot that is too close to one of the seat's reservations that are not in the state. */
+    public static Optional<Outcome.Rejected> checkAgainst(
+            RuleContext context, UserId user, Seat seat, Slot slot, List<Reservation> uncommitted) {
+        TurnoverRule rule = context.state().rules().turnoverAt(seat);
+        if (!rule.isSet()) {
+            return Optional.empty();
+        }
+        return uncommitted.stream()
+                .filter(each -> each.seat().equals(seat.id()))
+                .flatMap(each -> rule.around(Turnover.Use.of(each)))
+                .filter(each -> each.excludes(user) && each.slot().overlaps(slot.from(context.now())))
+                .findFirst()
+                .map(TurnoverChecks::refusalFor);
+    }
+
+    public static Outcome.Rejected refusalFor(Turnover turnover) {
+        return Refusal.SEAT_TURNOVER.rejected(
+                Turnover.pad(turnover.use().slot(), turnover.minutes()), turnover.minutes());
+    }
+
+    /** Returns the next start at which the seat is free for the same length, if its area is open then. */
+    private static Optional<Instant> nextStart(BookingAttempt attempt) {
+        if (attempt.path() == BookingPath.EXTEND) {
+            return Optional.empty();
+        }
+        Slot slot = attempt.context().remainingSlot(attempt.slot());
+        Instant start = attempt.context()
+                .state()
+                .schedule(attempt.seat().id())
+                .orElseThrow()
+                .nextFreeFor(attempt.user(), slot);
+        return attempt.calendar().isOpen(start, start.plus(slot.length())) ? Optional.of(start) : Optional.empty();
+    }
+}
