@@ -35,11 +35,13 @@ final class OpenTimeLimit {
         int max = attempt.rules().get(LIMIT);
         Slot added = attempt.addedSlot().from(now);
         long allowedMicros = Micros.ofMinutes(max) - added.lengthMicros();
+        // At its end, a reservation can no longer be extended.
+        Instant lastChance = attempt.path() == BookingPath.EXTEND ? added.start().minusNanos(1) : added.start();
         return remainingMicros(held, now) <= allowedMicros
                 ? Optional.empty()
                 : Optional.of(Refusal.OPEN_TOO_LONG
                         .rejected(max)
-                        .retryableFrom(firstMinuteWithin(held, allowedMicros, new Slot(now, added.start()))));
+                        .retryableFrom(firstMinuteWithin(held, allowedMicros, new Slot(now, lastChance))));
     }
 
     /** A user who is over the limit, because staff have lowered or overridden it, can still change seats and times. */

@@ -68,6 +68,7 @@ class OpenTimeLimitTest {
         assertThat(refused(OPEN_TOO_LONG, ann.changesEnd(held, campus.at("17:00")))
                         .possibleFrom())
                 .contains(campus.at("13:00"));
+        assertThat(ann.changesEnd(held, campus.at("19:00"))).isEqualTo(OPEN_TOO_LONG.rejected(240));
         accepted(ann.changesEnd(held, campus.at("16:00")));
     }
 
