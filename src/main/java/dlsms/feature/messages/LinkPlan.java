@@ -19,7 +19,8 @@ record LinkPlan(LinkedActions.LinkedAction linkedAction, Actor actor, Optional<L
     /**
      * Returns the plan for a link whose reservation was cancelled or released.
      *
-     * @param pastReservation the reservation from the history; empty if it was deleted
+     * @param pastReservation the reservation from the history; empty if it was deleted. An import that changes a
+     *     reservation deletes it, so the user may still have the seat under another id
      */
     static LinkPlan forPastReservation(ActionLink link, Optional<Reservation> pastReservation) {
         var linkedAction = new LinkedActions.LinkedAction(
@@ -27,10 +28,11 @@ record LinkPlan(LinkedActions.LinkedAction linkedAction, Actor actor, Optional<L
         Outcome.Rejected rejection = switch (link.action()) {
             case ACCEPT_INVITATION, DECLINE_INVITATION -> Refusal.NOT_INVITED.rejected();
             case CHECK_IN -> toRejection(Refusal.CANNOT_CHECK_IN, pastReservation);
+            case GIVE_BACK -> Refusal.LINK_OVER.rejected();
             default -> toRejection(Refusal.CANNOT_EXTEND, pastReservation);
         };
         return new LinkPlan(
-                link.action() == ActionLink.Action.GIVE_BACK
+                link.action() == ActionLink.Action.GIVE_BACK && pastReservation.isPresent()
                         ? linkedAction
                         : linkedAction.asRefused(new Failure.Rejected(rejection)),
                 Actor.SYSTEM,

@@ -19,9 +19,11 @@ import dlsms.integration.auth.ActionLinks;
 import dlsms.service.Call;
 import dlsms.service.Result;
 import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -330,6 +332,34 @@ class MessagesOverHttpTest extends SingleNodeTestBase {
         JsonObject late = preview(link(Action.CHECK_IN, id, from.plusSeconds(3_600)));
         assertThat(late.getAsJsonObject("details").get("status").getAsString()).isEqualTo("CANCELLED");
         assertThat(state(preview(back))).isEqualTo("DONE");
+    }
+
+    @Test
+    void linkDoesNotClaimToHaveCancelledAReservationThatAnImportReplaced() {
+        Instant from = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        int id = importForBob(from, from.plusSeconds(3_600));
+        String back = link(Action.GIVE_BACK, id, from.plusSeconds(3_600));
+        assertThat(importForBob(from, from.plusSeconds(7_200))).isNotEqualTo(id);
+
+        JsonObject answer = use(back);
+
+        assertThat(state(answer)).isEqualTo("REFUSED");
+        assertThat(reason(answer)).isEqualTo("LINK_OVER");
+    }
+
+    /** Imports the same booking of another system each time, and returns its id here. */
+    private int importForBob(Instant from, Instant until) {
+        String file = "student_id,number,start,end,source_id\nS2021002,3,%s,%s,old-1\n".formatted(from, until);
+        JsonCalls staff = JsonCalls.staff(node);
+        staff.ok(
+                "POST /v1/reservations:import",
+                "{'file':'%s'}".formatted(Base64.getEncoder().encodeToString(file.getBytes(StandardCharsets.UTF_8))));
+        return staff.get("/v1/users/" + BOB + "/reservations")
+                .getAsJsonArray("reservations")
+                .get(0)
+                .getAsJsonObject()
+                .get("id")
+                .getAsInt();
     }
 
     @Test
