@@ -154,6 +154,23 @@ class RoomTimesPageTest {
     }
 
     @Test
+    void hourInsideAFixedSlotLeadsToThatSlot() {
+        publish();
+        staff.ok("POST /v1/bookingRules:set", "{'slots':'08:00-12:00, 12:00-16:00, 16:00-20:00'}");
+        alice.signIn("/");
+        alice.open(PAGE);
+        browser.press(".days button:nth-child(2)");
+        browser.press(link(3, 1, "14:00"));
+        browser.await(".sheet .main", "12:00 PM – 4:00 PM");
+        assertThat(browser.texts("[role=alert]")).isEmpty();
+
+        alice.open(PAGE);
+        browser.press(link(4, 0, "11:00"));
+        browser.await(".sheet .main", "until 12:00 PM");
+        assertThat(browser.texts("[role=alert]")).as("in a slot that has begun").isEmpty();
+    }
+
+    @Test
     void freeTimeAfterManyReservationsOfTheRoomCanBeReserved() {
         publish();
         for (int hour = 0; hour <= SeatTimes.TAKEN_PERIODS_MAX; hour++) {

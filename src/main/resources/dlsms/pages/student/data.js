@@ -24,7 +24,7 @@ import {
   show,
   startSession,
 } from './page.js';
-import { daysAfter } from './reservations/slots.js';
+import { daysAfter, slotAt } from './reservations/slots.js';
 import { daysAheadMax } from './reservations/starts.js';
 import { adjustStart, rulesForStart } from './reservations/wish.js';
 
@@ -131,9 +131,15 @@ async function selectLinkedRoom(link) {
 function finishRoomLink(link, isRoomSelected) {
   history.replaceState(null, '', '/');
   page.tab = 'seats';
+  // The public page offers every hour, so a link can point into the middle of a fixed slot.
+  const linkedStart = parseTime(link.start_time);
+  const earliest = slotAt(rulesForStart(linkedStart), linkedStart)?.start ?? linkedStart;
+  if (isRoomSelected) {
+    page.start = earliest;
+  }
   adjustStart();
   const start = page.start ?? libraryNow();
-  if (!isRoomSelected || start < parseTime(link.start_time) || start >= parseTime(link.end_time)) {
+  if (!isRoomSelected || start < earliest || start >= parseTime(link.end_time)) {
     page.notice = say('room.link-unavailable');
   }
 }

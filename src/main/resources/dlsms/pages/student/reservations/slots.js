@@ -46,6 +46,12 @@ export const slotsOn = (rules, day) =>
     return { start: toInstant(day, from), end: toInstant(until > from ? day : daysAfter(day, 1), until) };
   });
 
+/** Returns the slot that contains a time, if there is one. @param {BookingRules} rules @param {Date} at */
+export const slotAt = (rules, at) =>
+  [-1, 0]
+    .flatMap((days) => slotsOn(rules, daysAfter(isoDate(at), days)))
+    .find(({ start, end }) => start <= at && at < end);
+
 /**
  * Returns the end times of the slot that contains `from` and of all slots that follow it back to back.
  * @param {BookingRules} rules
