@@ -62,8 +62,8 @@ public record Capacity(int users, int usersExpected, int usersMax, int seats, in
         return countsInactiveRecords(state) || !seat.details().retired();
     }
 
-    public static boolean hasRoomForSeat(LibraryState state, Policy policy) {
-        return state.seats().size() < policy.seatsMax() || countSeats(state) < policy.seatsMax();
+    public static boolean hasRoomForSeats(LibraryState state, long count, Policy policy) {
+        return state.seats().size() + count <= policy.seatsMax() || countSeats(state) + count <= policy.seatsMax();
     }
 
     private static boolean countsInactiveRecords(LibraryState state) {

@@ -121,7 +121,7 @@ public final class SeatChangeRules {
         long reinstatedCount = seats.stream()
                 .filter(each -> !Capacity.isCounted(state, each.before()) && Capacity.isCounted(state, each.after()))
                 .count();
-        return reinstatedCount > 0 && Capacity.countSeats(state) + reinstatedCount > policy.seatsMax()
+        return reinstatedCount > 0 && !Capacity.hasRoomForSeats(state, reinstatedCount, policy)
                 ? Optional.of(Refusal.limitReached("seatsMax", policy.seatsMax()))
                 : Optional.empty();
     }

@@ -66,7 +66,7 @@ public final class CatalogueRules {
     }
 
     public Decision addSeat(RuleContext context, LibraryCommand.AddSeat command) {
-        if (!Capacity.hasRoomForSeat(context.state(), policy)) {
+        if (!Capacity.hasRoomForSeats(context.state(), 1, policy)) {
             return Decision.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
         }
         var seat = new Seat(
