@@ -24,8 +24,8 @@ record KeyHolder(String name, Optional<User> account, boolean isNamedById) {
         var byName = new KeyHolder(input, accountById.apply(MachineAccountIds.PROGRAM_PREFIX + input), false);
         String name = ID_PREFIX.matcher(input).replaceFirst("");
         var byId = new KeyHolder(name, accountById.apply(MachineAccountIds.PROGRAM_PREFIX + name), true);
-        // Release 1.0 took an ID for a name, so a program may have the account api:api:NAME and no other.
-        return name.equals(input) || byId.account.isEmpty() && byName.account.isPresent() ? byName : byId;
+        // Release 1.0 took an ID for a name, so a script may renew the account api:api:NAME in this way.
+        return name.equals(input) || byName.account.isPresent() ? byName : byId;
     }
 
     /** Returns the role for a request that names none. Renewing a key by the ID must not demote a running program. */

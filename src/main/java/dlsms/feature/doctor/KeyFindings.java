@@ -2,6 +2,7 @@ package dlsms.feature.doctor;
 
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.User;
+import dlsms.core.model.value.MachineAccountIds;
 import dlsms.integration.language.AbbreviatedList;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -45,8 +47,11 @@ final class KeyFindings {
                 .forEach(expiry -> accountsByExpiry
                         .computeIfAbsent(expiry, first -> new ArrayList<>())
                         .add(program.studentId())));
+        Set<String> programNames = programs.stream()
+                .map(program -> program.studentId().substring(MachineAccountIds.PROGRAM_PREFIX.length()))
+                .collect(Collectors.toSet());
         var findings = new ArrayList<Finding>();
-        accountsByExpiry.forEach((expiry, accounts) -> warnings(expiry, accounts).stream()
+        accountsByExpiry.forEach((expiry, accounts) -> warnings(expiry, accounts, programNames).stream()
                 .map(warning -> warning.escalatedIf(!expiry.date().isAfter(toUtcDate(now.plus(PROBLEM_LEAD_TIME)))))
                 .forEach(findings::add));
         List<String> unrecordedAccounts = programs.stream()
@@ -94,8 +99,11 @@ final class KeyFindings {
                 .values();
     }
 
-    /** Returns a warning for each program, because each has its own command, or one for all devices. */
-    private static List<Finding> warnings(Expiry expiry, List<String> accounts) {
+    /**
+     * Returns a warning for each program, because each has its own command, or one for all devices. An account whose ID
+     * is another program's name gets no command, because that would renew the other's key.
+     */
+    private static List<Finding> warnings(Expiry expiry, List<String> accounts, Set<String> programNames) {
         String prefix = (expiry.isFuture() ? "Keys expire on " : "Keys expired on ") + expiry.date() + ": ";
         if (!expiry.kind().equals(IssuedKey.API)) {
             return List.of(CheckTopic.KEYS.warning(prefix + formatAccounts(accounts)
@@ -103,14 +111,18 @@ final class KeyFindings {
                     + expiry.kind().toLowerCase(Locale.ROOT).replace('_', ' ')
                     + " key for each, with the same name and place, and put it into the device."));
         }
-        List<String> sortedAccounts = accounts.stream().sorted().toList();
-        var findings = new ArrayList<>(sortedAccounts.stream()
+        List<String> withCommand = accounts.stream()
+                .filter(account -> !programNames.contains(account))
+                .sorted()
                 .limit(LISTED_ACCOUNTS_MAX)
-                .map(account -> CheckTopic.KEYS.warning(prefix + account, Remedy.RENEW_API_KEY, account))
-                .toList());
-        if (accounts.size() > LISTED_ACCOUNTS_MAX) {
-            findings.add(CheckTopic.KEYS.warning(
-                    prefix + formatAccounts(sortedAccounts.subList(LISTED_ACCOUNTS_MAX, accounts.size()))));
+                .toList();
+        var findings = new ArrayList<Finding>();
+        withCommand.forEach(
+                account -> findings.add(CheckTopic.KEYS.warning(prefix + account, Remedy.RENEW_API_KEY, account)));
+        List<String> others =
+                accounts.stream().filter(account -> !withCommand.contains(account)).toList();
+        if (!others.isEmpty()) {
+            findings.add(CheckTopic.KEYS.warning(prefix + formatAccounts(others)));
         }
         return findings;
     }

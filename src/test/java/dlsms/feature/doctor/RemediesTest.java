@@ -173,6 +173,18 @@ class RemediesTest {
         assertThat(accountOfNewKey("api:old")).isEqualTo("api:api:old");
     }
 
+    @Test
+    void idThatIsAlsoAProgramsNameMeansThatProgramAndIsNotAdvised() {
+        accountOfNewKey("twin");
+        node.testNode.clock.advance(Duration.ofDays(340));
+        accountOfNewKey("api:api:twin");
+
+        assertThat(accountOfNewKey("api:twin")).isEqualTo("api:api:twin");
+        assertThat(awaitFinding("keys")).endsWith("api:twin. See docs/runbook.md#key-expiry");
+        accountOfNewKey("twin");
+        awaitResolved("keys");
+    }
+
     private String accountOfNewKey(String name) {
         return staff().ok("POST /v1/apiKeys", "{'name':'%s'}".formatted(name))
                 .getAsJsonObject("user")
