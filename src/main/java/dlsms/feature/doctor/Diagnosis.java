@@ -17,8 +17,8 @@ public record Diagnosis(List<Line> lines) {
      */
     private static final List<Finding> DEFAULT_FINDINGS = List.of(
             CheckTopic.BACKUPS.warning(
-                    "No node reports a backup. Enable dlsms-backup.timer or the backup service of compose,"
-                            + " and check that the node's --backups names its folder.",
+                    "No node reports a backup. If backups are scheduled, make the first one, and check that the node's"
+                            + " --backups names their folder.",
                     Remedy.SCHEDULE_BACKUPS),
             CheckTopic.CERTIFICATES.off("No certificate is monitored. See --tls and --front-certificate."));
 

@@ -114,7 +114,7 @@ public final class NodeFindings {
             return time.isAfter(now.minus(BACKUP_AGE_MAX))
                     ? CheckTopic.BACKUPS.ok(text)
                     : CheckTopic.BACKUPS.problem(
-                            text + " Check that dlsms-backup.timer or the backup container is running.");
+                            text + " Check that dlsms-backup.timer, the backup container or the CronJob runs.");
         });
     }
 

@@ -63,6 +63,5 @@ function topicSection(findings) {
         (each) => html`
         <li>${each.nodes.length ? html`<b>${each.nodes.join(', ')}:</b>` : nothing} ${each.text}</li>`,
       )}</ul>
-      ${needsAttention ? html`<p class="small">${say('doctor.manual', { section: worstFinding.manual })}</p>` : nothing}
     </details>`;
 }
