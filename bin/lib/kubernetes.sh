@@ -43,6 +43,10 @@ isolate_host() {
 
 start_control_plane() {
   openssl genrsa -out accounts.key 2048 2>/dev/null
+  # The API server's own certificate would expire after a year, and years.sh moves the pods' clock further.
+  mkdir certs
+  openssl req -x509 -days 3650 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=kubernetes \
+    -addext subjectAltName=DNS:kubernetes.default.svc -keyout certs/apiserver.key -out certs/apiserver.crt 2>/dev/null
   local token
   token=$(openssl rand -hex 16)
   echo "$token,admin,1,system:masters" >tokens

@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# For bin/check-servers and bin/check-containers: moves an installation's clock on by 100, 400 and 800 days. On each of
+# For the checks of the installation guides: moves an installation's clock on by 100, 400 and 800 days. On each of
 # these days a student must be able to sign in and reserve. The operator does only what an email has asked for.
 #
 # The services are stopped and then started with libfaketime, as if the servers had been off meanwhile. This machine's
