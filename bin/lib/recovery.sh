@@ -13,7 +13,7 @@ start_store() {
   mkdir -p "$store/dlsms-backups"
   printf '%s\n' "s3proxy.endpoint=$store_url" s3proxy.authorization=aws-v4 s3proxy.identity=ACCESS_KEY \
     s3proxy.credential=SECRET_KEY jclouds.provider=filesystem-nio2 "jclouds.filesystem.basedir=$store" >"$store.conf"
-  echo "s3proxy.maximum-timeskew=$((1000 * 86400))" >>"$store.conf" # years.sh moves the clock of its clients
+  echo "s3proxy.maximum-timeskew=$((2000 * 86400))" >>"$store.conf" # years.sh moves the clock of its clients
   nsenter -t "$engine_pid" --net --pid --mount "$java_home/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \
     -jar "$store_jar" --properties "$store.conf" >"$work/store.log" 2>&1 </dev/null &
   disown
