@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import dlsms.process.FreePorts;
+import dlsms.process.LevelFiveData;
 import dlsms.process.NodeClient;
+import dlsms.process.OperatorCalls;
 import dlsms.process.ReleasedVersion;
 import dlsms.process.Tool;
 import dlsms.server.Server;
@@ -31,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the example programs of released versions against a current node. Their clients are generated from the release's
- * own OpenAPI document, with its own settings.
+ * own OpenAPI document, with its own settings. The library uses the features of later releases.
  */
 @Tier.Release
 class ReleasedClientsIT {
@@ -52,32 +54,44 @@ class ReleasedClientsIT {
     Path folder;
 
     @Test
-    void examplesOfTheFourthReleasePass() throws Exception {
-        prepare(ReleasedVersion.FOURTH, "0.4");
+    void examplesOfTheFifthReleasePass() throws Exception {
+        prepare(ReleasedVersion.FIFTH);
 
-        assertBothPassed(runOnNode(RUN_EXAMPLES, Map.of()));
+        assertBothPassed(runOnNode(RUN_EXAMPLES, Map.of(), false));
+    }
+
+    @Test
+    void examplesOfTheFourthReleasePass() throws Exception {
+        assertPinned("0.4", prepare(ReleasedVersion.FOURTH));
+
+        assertBothPassed(runOnNode(RUN_EXAMPLES, Map.of(), true));
     }
 
     @Test
     void examplesOfTheThirdReleasePassOnlyWithTheOption() throws Exception {
-        prepare(ReleasedVersion.THIRD, "0.3");
+        assertPinned("0.3", prepare(ReleasedVersion.THIRD));
 
-        assertBothPassed(runOnNode(RUN_EXAMPLES, Map.of(NodeOption.OLD_CLIENTS, "0.3")));
+        assertBothPassed(runOnNode(RUN_EXAMPLES, Map.of(NodeOption.OLD_CLIENTS, "0.3"), true));
 
-        Tool.Result withoutOption = runOnNode(RUN_JAVA_AGAIN, Map.of());
+        Tool.Result withoutOption = runOnNode(RUN_JAVA_AGAIN, Map.of(), true);
         assertThat(withoutOption.exitCode()).isNotZero();
         assertThat(withoutOption.output()).contains("The field `local_suspensions` in the JSON string is not defined");
     }
 
-    private void prepare(ReleasedVersion version, String release) throws Exception {
-        Path home = version.home();
-        String document = documentOf(home);
+    private static void assertPinned(String release, String document) {
         assertThat(PinnedSchemas.ofRelease(release))
                 .as("the pinned schemas are those of the released document")
                 .isEqualTo(PinnedSchemas.of(JsonParser.parseString(document).getAsJsonObject()));
+    }
+
+    /** Prepares the version's examples, and returns its OpenAPI document. */
+    private String prepare(ReleasedVersion version) throws Exception {
+        Path home = version.home();
+        String document = documentOf(home);
         Files.writeString(Files.createDirectory(folder.resolve("target")).resolve("openapi.json"), document);
         Tool.Result prepared = run(PREPARE, home.toString());
         assertThat(prepared.exitCode()).as(prepared.output()).isZero();
+        return document;
     }
 
     private static String documentOf(Path home) throws IOException, ReflectiveOperationException {
@@ -96,11 +110,13 @@ class ReleasedClientsIT {
         }
     }
 
-    private Tool.Result runOnNode(String script, Map<NodeOption, String> more) throws IOException {
+    /** @param isOldClient whether the node must restrict its responses to the client's schemas */
+    private Tool.Result runOnNode(String script, Map<NodeOption, String> more, boolean isOldClient) throws IOException {
+        Path data = Files.createTempDirectory(folder, "node");
         List<Integer> ports = FreePorts.take(2);
         var options = new TreeMap<>(more);
         options.put(NodeOption.ID, "n1");
-        options.put(NodeOption.DATA, Files.createTempDirectory(folder, "node").toString());
+        options.put(NodeOption.DATA, data.toString());
         options.put(NodeOption.GRPC_PORT, ports.getFirst().toString());
         options.put(NodeOption.HTTP_PORT, ports.getLast().toString());
         options.put(NodeOption.SAMPLE_DATA, "true");
@@ -108,11 +124,13 @@ class ReleasedClientsIT {
                 var client = NodeClient.of("127.0.0.1", ports.getFirst(), Optional.empty())) {
             client.awaitSampleData();
             String node = "http://127.0.0.1:" + ports.getLast();
+            String token = Files.readString(data.resolve("operator-token")).strip();
+            LevelFiveData.addTo(new OperatorCalls(() -> node, token));
             Tool.Result result = run(script, node);
             try (InputStream metrics = URI.create(node + "/metrics").toURL().openStream()) {
                 assertThat(new String(metrics.readAllBytes(), StandardCharsets.UTF_8))
                         .as(result.output())
-                        .containsPattern("\ndlsms_old_client_calls_total [1-9]");
+                        .containsPattern("\ndlsms_old_client_calls_total " + (isOldClient ? "[1-9]" : "0"));
             }
             return result;
         }

@@ -39,6 +39,8 @@ class UpgradeIT {
                 LevelThreeData data = LevelThreeData.addTo(cluster);
                 upgradeUnderLoad(cluster, released);
                 data.assertKept();
+                LevelFiveData.addTo(OperatorCalls.ofLeader(cluster));
+                assertSameStates(cluster);
             } catch (RuntimeException | AssertionError e) {
                 System.err.println(cluster.tailOfLogs());
                 throw e;
