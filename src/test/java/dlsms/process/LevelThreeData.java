@@ -36,7 +36,8 @@ final class LevelThreeData {
 
     private void add() {
         for (int days : List.of(10, 20)) {
-            operator.call("PATCH /v1/seats/" + seat, "{'closing':{%s,'reason':'Closure %d'}}".formatted(hourIn(days), days));
+            operator.call(
+                    "PATCH /v1/seats/" + seat, "{'closing':{%s,'reason':'Closure %d'}}".formatted(hourIn(days), days));
         }
         operator.call(
                 "POST /v1/bookingRules:set",
@@ -51,7 +52,8 @@ final class LevelThreeData {
     void assertKept() {
         assertThat(operator.call("GET /v1/seats/" + seat, "")).contains("Closure 10", "Closure 20");
         assertThat(operator.call("GET /v1/bookingRules", "")).contains("'daily_draw':true", "Which course?");
-        assertThat(operator.call("GET /v1/users/" + ENTRANT + "/drawEntries", "")).contains("'seat_id':" + seat);
+        assertThat(operator.call("GET /v1/users/" + ENTRANT + "/drawEntries", ""))
+                .contains("'seat_id':" + seat);
         assertThat(operator.call("GET /v1/users/" + ASSISTANT, "")).contains("'DESK'");
         assertThat(operator.call("GET /v1/texts/en", "")).contains("shut today");
     }

@@ -119,8 +119,9 @@ final class KeyFindings {
         var findings = new ArrayList<Finding>();
         withCommand.forEach(
                 account -> findings.add(CheckTopic.KEYS.warning(prefix + account, Remedy.RENEW_API_KEY, account)));
-        List<String> others =
-                accounts.stream().filter(account -> !withCommand.contains(account)).toList();
+        List<String> others = accounts.stream()
+                .filter(account -> !withCommand.contains(account))
+                .toList();
         if (!others.isEmpty()) {
             findings.add(CheckTopic.KEYS.warning(prefix + formatAccounts(others)));
         }

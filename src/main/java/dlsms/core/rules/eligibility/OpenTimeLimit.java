@@ -36,7 +36,8 @@ final class OpenTimeLimit {
         Slot added = attempt.addedSlot().from(now);
         long allowedMicros = Micros.ofMinutes(max) - added.lengthMicros();
         // At its end, a reservation can no longer be extended.
-        Instant lastChance = attempt.path() == BookingPath.EXTEND ? added.start().minusNanos(1) : added.start();
+        Instant lastChance =
+                attempt.path() == BookingPath.EXTEND ? added.start().minusNanos(1) : added.start();
         return remainingMicros(held, now) <= allowedMicros
                 ? Optional.empty()
                 : Optional.of(Refusal.OPEN_TOO_LONG
