@@ -255,12 +255,23 @@ public final class RuleBook {
         for (Scope place : scope.selfAndEnclosingScopes().reversed()) {
             for (BookingRules each : byScope.getOrDefault(place, List.of()).reversed()) {
                 if (each.terms().appliesOn(day)) {
-                    merged = merged.overriddenBy(each);
-                    each.rules().forEach(rule -> sources.put(rule, each));
+                    BookingRules effective = withoutGroupTurnover(each);
+                    merged = merged.overriddenBy(effective);
+                    effective.rules().forEach(rule -> sources.put(rule, each));
                 }
             }
         }
         return new EffectiveRules(firstEquivalentDay(day), merged, sources);
+    }
+
+    /** {@link #turnoverAt} ignores a group's value, so the group's members must not be shown it. */
+    private static BookingRules withoutGroupTurnover(BookingRules rules) {
+        if (rules.scope().group().isEmpty() || !rules.has(BookingRule.TURNOVER_MINUTES)) {
+            return rules;
+        }
+        var values = new TreeMap<>(rules.values());
+        values.remove(BookingRule.TURNOVER_MINUTES);
+        return new BookingRules(rules.number(), rules.scope(), values, rules.terms(), rules.since());
     }
 
     /**

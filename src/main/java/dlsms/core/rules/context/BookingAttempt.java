@@ -96,11 +96,33 @@ public record BookingAttempt(
     }
 
     /**
+     * If the request takes an offer that starts after the previous user's turnover, returns it as if it were made at
+     * that start. The rules for the start then treat it like an offer that starts at once.
+     */
+    public BookingAttempt afterTurnover() {
+        if (!context.state().rules().isSet(BookingRule.TURNOVER_MINUTES) || path() != BookingPath.RESERVE) {
+            return this;
+        }
+        Instant start = slot().start();
+        boolean isOffered = context.state().offersOf(seat.id()).stream()
+                .filter(entry -> entry.user().equals(user()))
+                .anyMatch(entry -> entry.offer().orElseThrow().slot().start().equals(start));
+        if (!isOffered || !start.isAfter(now())) {
+            return this;
+        }
+        Slot remainder = context.awaitedRemainder(user(), seat, new Slot(now(), slot().end()));
+        var later = new RuleContext(context.state(), context.actor(), start);
+        return remainder.equals(slot())
+                ? new BookingAttempt(later, seat, request, rules, calendar, otherReservations)
+                : this;
+    }
+
+    /**
      * Runs a slot or length check. A request for the remainder of a waitlist entry's period passes if the whole period
      * would, because the user doesn't choose when a seat becomes free.
      */
     public Optional<Outcome.Rejected> checkAsRequested(Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
-        Optional<Outcome.Rejected> refusal = check.apply(asRequested());
+        Optional<Outcome.Rejected> refusal = check.apply(afterTurnover().asRequested());
         return refusal.isPresent() && asAwaited().map(check).anyMatch(Optional::isEmpty) ? Optional.empty() : refusal;
     }
 

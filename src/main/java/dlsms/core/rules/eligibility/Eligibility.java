@@ -12,6 +12,7 @@ import dlsms.core.rules.context.BookingAttempt;
 import dlsms.core.rules.context.BookingPath;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.Map;
@@ -108,9 +109,7 @@ public final class Eligibility {
             case LENGTH ->
                 attempt.checkAsRequested(
                         isExtension ? ExtensionRules::checkMaxLength : BookingRuleChecks::checkLengthAndStart);
-            case HOURS_AHEAD ->
-                attempt.checkEachDay(day -> DeadlineRules.checkHoursAhead(
-                        day.rules(), attempt.slot().start(), attempt.now()));
+            case HOURS_AHEAD -> checkHoursAhead(attempt.afterTurnover());
             case FREE_GUESTS -> GuestChecks.checkGuestsAvailable(attempt);
             case ONE_ROOM -> GuestChecks.checkNoOtherMeeting(attempt);
             case SEATS_AT_A_TIME -> BookingRuleChecks.checkSimultaneousSeats(attempt, attempt.addedSlot());
@@ -129,5 +128,10 @@ public final class Eligibility {
                         attempt.request().party()));
             case DATA_LIMITS -> AvailabilityChecks.checkDataLimits(attempt);
         };
+    }
+
+    private static Optional<Outcome.Rejected> checkHoursAhead(BookingAttempt attempt) {
+        Instant start = attempt.slot().start();
+        return attempt.checkEachDay(day -> DeadlineRules.checkHoursAhead(day.rules(), start, attempt.now()));
     }
 }

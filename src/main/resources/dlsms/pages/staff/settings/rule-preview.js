@@ -146,8 +146,9 @@ export function studentPreview() {
   const ruleLayers = selectedLayers();
   /** @type {import('./rule-draft.js').Rules} */
   const rules = { sources: [] };
+  const placeLayers = ruleLayers.filter((each) => !each.group);
   for (const name of ruleNames) {
-    const source = definingLayer(name, ruleLayers);
+    const source = definingLayer(name, name === 'turnover_minutes' ? placeLayers : ruleLayers);
     if (source && !valueError(name, source[name])) {
       const setAt = changedFields(source).includes(name) ? undefined : ruleChangeTime(name, source);
       rules[name] = catalogue[name].kind === 'list' ? normaliseList(name, source[name]) : source[name];

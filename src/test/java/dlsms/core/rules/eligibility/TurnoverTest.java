@@ -9,8 +9,11 @@ import static dlsms.core.rules.Campus.anyIn;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.WaitlistEntry;
@@ -32,6 +35,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@code turnover_minutes}, with 15 minutes for the two rooms of the main branch. */
 class TurnoverTest {
@@ -223,6 +228,23 @@ class TurnoverTest {
         assertThat(offerTo(ben)).contains(campus.from("09:15", "12:00"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"start_step_minutes: 60", "slots: '08:00-12:00'", "only_for_now: true"})
+    void offerThatATurnoverDelaysCanBeTakenWhateverTheRulesForTheStart(String rule) {
+        Reservation first = accepted(ann.sitsDown(ROOM, campus.at("12:00")));
+        campus.sets("{" + rule + ", offer_minutes: 10}");
+        ben.waitsFor(ROOM);
+        campus.waitsUntil("09:10");
+
+        accepted(ann.checksOut(first));
+
+        Slot offered = campus.from("09:25", "12:00");
+        assertThat(offerTo(ben)).map(Slot::start).contains(offered.start());
+        assertThat(cem.reserves(ROOM, offered)).isInstanceOf(Outcome.Rejected.class);
+        assertThat(ben.reserves(ROOM, campus.from("09:26", "12:00"))).isInstanceOf(Outcome.Rejected.class);
+        accepted(ben.reserves(ROOM, offered));
+    }
+
     @Test
     void offerEndsIfSomebodyReservesNextToItUnlessItIsHeld() {
         ben.waitsFor(ROOM, campus.from("12:00", "13:00"));
@@ -250,6 +272,16 @@ class TurnoverTest {
         assertThat(room().isTaken(campus.from("12:00", "13:00"))).isFalse();
         assertThat(room().isTaken(campus.from("2026-03-03 12:14", "13:00"))).isTrue();
         has(ben, ROOM, "2026-03-03 12:15", "13:00");
+    }
+
+    @Test
+    void groupIsShownTheTurnoverThatAppliesToIt() {
+        campus.sets("{group: doctoral, turnover_minutes: 0, minutes_max: 600}");
+
+        BookingRules shown = state.rules().resolve(new Scope("Main", "Rooms", "doctoral"), campus.library.now());
+
+        assertThat(shown.value(BookingRule.TURNOVER_MINUTES)).contains(15);
+        assertThat(shown.value(BookingRule.MINUTES_MAX)).contains(600);
     }
 
     private SeatSchedule room() {
