@@ -11,8 +11,10 @@ import dlsms.core.rules.context.BookingPath;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /** Checks {@link BookingRule#OPEN_MINUTES_MAX}, which counts what remains of a user's open reservations. */
 final class OpenTimeLimit {
@@ -35,14 +37,22 @@ final class OpenTimeLimit {
         int max = attempt.rules().get(LIMIT);
         Slot added = attempt.addedSlot().from(now);
         long allowedMicros = Micros.ofMinutes(max) - added.lengthMicros();
+        if (remainingMicros(held, now) <= allowedMicros) {
+            return Optional.empty();
+        }
+        var untilTooLate = new Slot(now, lastChance(attempt, added));
+        return Optional.of(Refusal.OPEN_TOO_LONG
+                .rejected(max)
+                .retryableFrom(firstMinuteWithin(held, allowedMicros, untilTooLate)));
+    }
+
+    /** Returns the last time at which the same request can be made. For a series, its first date decides. */
+    private static Instant lastChance(BookingAttempt attempt, Slot added) {
         // At its end, a reservation can no longer be extended.
-        Instant lastChance =
-                attempt.path() == BookingPath.EXTEND ? added.start().minusNanos(1) : added.start();
-        return remainingMicros(held, now) <= allowedMicros
-                ? Optional.empty()
-                : Optional.of(Refusal.OPEN_TOO_LONG
-                        .rejected(max)
-                        .retryableFrom(firstMinuteWithin(held, allowedMicros, new Slot(now, lastChance))));
+        Instant own = attempt.path() == BookingPath.EXTEND ? added.start().minusNanos(1) : added.start();
+        return attempt.request().uncommittedReservations().stream()
+                .map(each -> attempt.context().notBeforeNow(each.slot().start()))
+                .reduce(own, BinaryOperator.minBy(Comparator.naturalOrder()));
     }
 
     /** A user who is over the limit, because staff have lowered or overridden it, can still change seats and times. */

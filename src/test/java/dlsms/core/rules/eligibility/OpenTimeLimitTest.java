@@ -55,6 +55,14 @@ class OpenTimeLimitTest {
     }
 
     @Test
+    void refusalOfASeriesNamesNoTimeAfterItsFirstStart() {
+        Outcome outcome =
+                ann.reservesSeveral(DESK, campus.from("09:00", "12:00"), campus.from("2026-03-16 09:00", "12:00"));
+
+        assertThat(refused(OPEN_TOO_LONG, outcome).possibleFrom()).isEmpty();
+    }
+
+    @Test
     void everyWayToGetTimeCounts() {
         Reservation cancelled = accepted(ann.reserves(DESK, campus.from("18:00", "20:00")));
         accepted(ann.cancels(cancelled));
