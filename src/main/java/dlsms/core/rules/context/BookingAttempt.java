@@ -99,7 +99,7 @@ public record BookingAttempt(
      * If the request takes an offer that starts after the previous user's turnover, returns it as if it were made at
      * that start. The rules for the start then treat it like an offer that starts at once.
      */
-    public BookingAttempt afterTurnover() {
+    private BookingAttempt afterTurnover() {
         if (!context.state().rules().isSet(BookingRule.TURNOVER_MINUTES) || path() != BookingPath.RESERVE) {
             return this;
         }
@@ -122,7 +122,16 @@ public record BookingAttempt(
      * would, because the user doesn't choose when a seat becomes free.
      */
     public Optional<Outcome.Rejected> checkAsRequested(Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
-        Optional<Outcome.Rejected> refusal = check.apply(afterTurnover().asRequested());
+        return unlessAwaited(check.apply(afterTurnover().asRequested()), check);
+    }
+
+    /** Runs a check of how far ahead the start is. A turnover that delays an awaited seat doesn't count. */
+    public Optional<Outcome.Rejected> checkUndelayed(Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
+        return unlessAwaited(check.apply(afterTurnover()), check);
+    }
+
+    private Optional<Outcome.Rejected> unlessAwaited(
+            Optional<Outcome.Rejected> refusal, Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
         return refusal.isPresent() && asAwaited().map(check).anyMatch(Optional::isEmpty) ? Optional.empty() : refusal;
     }
 

@@ -109,7 +109,7 @@ public final class Eligibility {
             case LENGTH ->
                 attempt.checkAsRequested(
                         isExtension ? ExtensionRules::checkMaxLength : BookingRuleChecks::checkLengthAndStart);
-            case HOURS_AHEAD -> checkHoursAhead(attempt.afterTurnover());
+            case HOURS_AHEAD -> attempt.checkUndelayed(Eligibility::checkHoursAhead);
             case FREE_GUESTS -> GuestChecks.checkGuestsAvailable(attempt);
             case ONE_ROOM -> GuestChecks.checkNoOtherMeeting(attempt);
             case SEATS_AT_A_TIME -> BookingRuleChecks.checkSimultaneousSeats(attempt, attempt.addedSlot());

@@ -1,5 +1,6 @@
 package dlsms.core.rules.eligibility;
 
+import static dlsms.core.model.Refusal.ONLY_FOR_NOW;
 import static dlsms.core.model.Refusal.SEAT_TURNOVER;
 import static dlsms.core.rules.Campus.OTHER_ROOM;
 import static dlsms.core.rules.Campus.ROOM;
@@ -242,6 +243,24 @@ class TurnoverTest {
         assertThat(offerTo(ben)).map(Slot::start).contains(offered.start());
         assertThat(cem.reserves(ROOM, offered)).isInstanceOf(Outcome.Rejected.class);
         assertThat(ben.reserves(ROOM, campus.from("09:26", "12:00"))).isInstanceOf(Outcome.Rejected.class);
+        accepted(ben.reserves(ROOM, offered));
+    }
+
+    @Test
+    void restOfAnAwaitedPeriodIsOfferedWhereReservationsMustStartNow() {
+        campus.sets("{only_for_now: true}");
+        Reservation first = accepted(ann.sitsDown(ROOM, campus.at("12:00")));
+        ben.waitsFor(ROOM, campus.from("08:00", "12:00"));
+        campus.waitsUntil("09:10");
+
+        accepted(ann.checksOut(first));
+        campus.waitsUntil("09:15");
+
+        Slot offered = campus.from("09:25", "12:00");
+        assertThat(offerTo(ben)).contains(offered);
+        refused(ONLY_FOR_NOW, cem.reserves(ROOM, offered));
+        refused(ONLY_FOR_NOW, ben.reserves(OTHER_ROOM, offered));
+        refused(ONLY_FOR_NOW, ben.reserves(ROOM, campus.from("10:00", "12:00")));
         accepted(ben.reserves(ROOM, offered));
     }
 
