@@ -117,12 +117,17 @@ class TermTest {
 
     @Test
     void failureIsReducedToTheStoryOfAFewPeople() {
-        SimulatedTerm term = SimulatedTerm.run(TermSpec.of(1, Level.NEWEST, 2).with(Defect.NEEDLESS_WAITING));
+        SimulatedTerm term = LongStream.range(1, 1 + SEEDS_MAX)
+                .mapToObj(seed ->
+                        SimulatedTerm.run(TermSpec.of(seed, Level.NEWEST, 2).with(Defect.NEEDLESS_WAITING)))
+                .filter(each -> !each.judge.findings().isEmpty())
+                .findFirst()
+                .orElseThrow();
 
         String story = TermShrinker.explain(term, term.judge.findings().getFirst());
 
         assertThat(story.lines().findFirst().orElseThrow().split(", ")).hasSizeLessThanOrEqualTo(2);
-        assertThat(story).contains("WaitlistJoined", "BROKEN: promise 5", "bin/simulate --term --seed 1");
+        assertThat(story).contains("WaitlistJoined", "BROKEN: promise 5", "bin/simulate --term --seed ");
     }
 
     @Test

@@ -207,8 +207,14 @@ final class WasteCheck {
         return wasReserved ? observations.turnovers.around(vacancy.seat(), freed) : freed;
     }
 
-    /** Returns what the user can have once the seat's last user has left and the turnover has passed. */
+    /**
+     * Returns what the user can have once the seat's last user has left and the turnover has passed. A turnover doesn't
+     * hide a closure, whose end is checked like any other.
+     */
     private Slot afterTurnover(WaitlistEntry entry, SeatId seat, Slot wanted, Slot freed) {
+        if (observations.seat(seat).isClosed(wanted)) {
+            return wanted;
+        }
         Slot rest = observations.turnovers.afterFinished(entry.user(), seat, wanted);
         return entry.end().isEmpty()
                         && freed.contains(rest.start())
