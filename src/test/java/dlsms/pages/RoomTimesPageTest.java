@@ -171,6 +171,62 @@ class RoomTimesPageTest {
     }
 
     @Test
+    void studentIsToldOfAnyOtherTimeOrRoomThanTheLinkedOne() {
+        alice.signIn("/");
+        Map.of(
+                        "{'start_step_minutes':90}", "10:30 AM – 11:30 AM",
+                        "{'length_step_minutes':45}", "10:00 AM – 10:45 AM",
+                        "{'minutes_min':120}", "10:00 AM – 12:00 PM",
+                        "{'minutes_max':30}", "10:00 AM – 10:30 AM")
+                .forEach((rules, offered) -> {
+                    staff.ok("POST /v1/bookingRules:set", rules);
+                    followLink(3, 1, "10:00", "11:00");
+                    browser.await(".sheet .main", offered);
+                    browser.await("[role=alert]", "can’t be reserved at the moment");
+                });
+
+        staff.ok("POST /v1/bookingRules:set", "{}");
+        followLink(3, 0, "09:30", "10:30");
+        browser.await(".sheet .main", "9:30 AM – 10:00 AM");
+        browser.await("[role=alert]", "can’t be reserved at the moment");
+
+        staff.ok("PATCH /v1/seats/5", "{'retired':true}");
+        followLink(5, 1, "10:00", "11:00");
+        browser.find(".dock");
+        browser.await("[role=alert]", "can’t be reserved at the moment");
+    }
+
+    @Test
+    void linkedPeriodKeepsItsEnd() {
+        alice.othersTake(4, at(1, "14:55"), Duration.ofHours(1));
+        alice.signIn("/");
+        followLink(4, 0, "09:00", "10:00");
+        browser.await(".sheet .main", "until 10:00 AM");
+        assertThat(browser.texts("[role=alert]"))
+                .as("in an hour that has begun")
+                .isEmpty();
+
+        followLink(4, 1, "14:00", "14:55");
+        browser.await(".sheet .main", "2:00 PM – 2:55 PM");
+        assertThat(browser.texts("[role=alert]")).as("before a reservation").isEmpty();
+    }
+
+    @Test
+    void linkedRoomIsTheFirstPreferenceInADailyDraw() {
+        staff.ok("POST /v1/bookingRules:set", "{'daily_draw':true,'ahead_days_max':1,'ahead_from':'18:00'}");
+        alice.signIn("/");
+        followLink(3, 1, "10:00", "11:00");
+        browser.await(".daily", "Room G1");
+        assertThat(browser.texts("[role=alert]")).isEmpty();
+        browser.press(".sheet .main");
+        browser.await(".sheet .main", "Update my entry");
+
+        node.testNode.clock.advance(Duration.ofHours(9));
+        await().atMost(Duration.ofMinutes(1)).until(() -> !alice.reservations().isEmpty());
+        assertThat(alice.reservations().getFirst().get("seat_id").getAsInt()).isEqualTo(3);
+    }
+
+    @Test
     void freeTimeAfterManyReservationsOfTheRoomCanBeReserved() {
         publish();
         for (int hour = 0; hour <= SeatTimes.TAKEN_PERIODS_MAX; hour++) {
@@ -244,6 +300,13 @@ class RoomTimesPageTest {
     private void tapInFrame(String css) {
         List<?> position = findInFrame(css);
         browser.drag((Long) position.get(0), (Long) position.get(1), 0, 0);
+    }
+
+    /** Opens a link as if the public page had shown it earlier. */
+    private void followLink(int room, int day, String from, String until) {
+        alice.open("/icon.svg"); // a new fragment alone loads no page
+        alice.open("/#room/%d/%d/%d"
+                .formatted(room, at(day, from).getEpochSecond(), at(day, until).getEpochSecond()));
     }
 
     private String link(int room, int day, String time) {

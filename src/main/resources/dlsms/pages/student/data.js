@@ -7,7 +7,15 @@ import { LiveSeats } from '../live.js';
 import { noticeText } from '../notices.js';
 import { linkedRoom } from '../room-link.js';
 import { mayHaveSession } from '../session.js';
-import { hasOffer, offeredSeatId, isRoom, seatLabel, offersFingerprint, isStillWaiting } from '../standing.js';
+import {
+  availability,
+  hasOffer,
+  offeredSeatId,
+  isRoom,
+  seatLabel,
+  offersFingerprint,
+  isStillWaiting,
+} from '../standing.js';
 import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../times.js';
 import { say } from '../words.js';
 import { saveForOffline } from './kept.js';
@@ -26,7 +34,7 @@ import {
 } from './page.js';
 import { daysAfter, slotAt } from './reservations/slots.js';
 import { daysAheadMax } from './reservations/starts.js';
-import { adjustStart, rulesForStart } from './reservations/wish.js';
+import { adjustStart, endForSeat, notBeforeNow, requestedPeriod, rulesForStart } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
@@ -67,10 +75,10 @@ let runningEnterCalls = 0;
 /** Loads the first view with one request, and opens the seat stream. */
 export async function loadFirstView() {
   const link = linkedRoom();
-  const isRoomSelected = link && (await selectLinkedRoom(link));
+  const room = link && (await selectLinkedRoom(link));
   const lastBranch = localStorage.getItem(lastBranchKey) ?? '';
   const isShown = Boolean(page.live && page.open);
-  const restoredArea = page.start || isRoomSelected ? page.area : ''; // restored after a reload, or linked
+  const restoredArea = page.start || room ? page.area : ''; // restored after a reload, or linked
   runningEnterCalls += 1;
   try {
     if (lastBranch && !page.desk && !page.live) {
@@ -97,7 +105,7 @@ export async function loadFirstView() {
       await usePlace(place);
     }
     if (link) {
-      finishRoomLink(link, Boolean(isRoomSelected));
+      finishRoomLink(link, room);
     }
     startSession(user);
     saveForOffline();
@@ -109,39 +117,60 @@ export async function loadFirstView() {
 
 /** @typedef {NonNullable<ReturnType<typeof linkedRoom>>} RoomLink */
 
-/** Selects the room and time of a link. Returns false if there is no such room. @param {RoomLink} link */
+/**
+ * Selects the room and time of a link.
+ * @param {RoomLink} link
+ * @returns {Promise<import('./page.js').Seat | undefined>} the room, unless it no longer exists
+ */
 async function selectLinkedRoom(link) {
   try {
-    const { branch, area } = await ask(`/v1/seats/${link.seat_id}`);
-    watchBranch(branch, area);
-    showSeatOnPlan({ ...link, branch, area });
-    return true;
+    const room = await ask(`/v1/seats/${link.seat_id}`);
+    if (room.retired) {
+      return undefined;
+    }
+    watchBranch(room.branch, room.area);
+    showSeatOnPlan({ ...link, branch: room.branch, area: room.area });
+    return room;
   } catch (error) {
     if (error instanceof Problem && error.status === 404) {
-      return false;
+      return undefined;
     }
     throw error;
   }
 }
 
 /**
- * Removes a link from the address, and tells the user if the page can't offer its time.
- * @param {RoomLink} link @param {boolean} isRoomSelected
+ * Removes a link from the address, and tells the user if the page can't offer its room and time.
+ * @param {RoomLink} link @param {import('./page.js').Seat | undefined} room
  */
-function finishRoomLink(link, isRoomSelected) {
+function finishRoomLink(link, room) {
   history.replaceState(null, '', '/');
   page.tab = 'seats';
-  // The public page offers every hour, so a link can point into the middle of a fixed slot.
-  const linkedStart = parseTime(link.start_time);
-  const earliest = slotAt(rulesForStart(linkedStart), linkedStart)?.start ?? linkedStart;
-  if (isRoomSelected) {
-    page.start = earliest;
-  }
-  adjustStart();
-  const start = page.start ?? libraryNow();
-  if (!isRoomSelected || start < earliest || start >= parseTime(link.end_time)) {
+  if (!room || !requestLinkedPeriod(room, parseTime(link.start_time), parseTime(link.end_time))) {
     page.notice = say('room.link-unavailable');
   }
+}
+
+/**
+ * Requests what is left of a period, or the fixed slot in which it starts. Returns false if the page offers another
+ * time instead.
+ * @param {import('./page.js').Seat} room @param {Date} start @param {Date} end
+ */
+function requestLinkedPeriod(room, start, end) {
+  if (end <= libraryNow()) {
+    return false;
+  }
+  // The public page offers every hour, so a link can point into the middle of a fixed slot.
+  const slot = slotAt(rulesForStart(start), start);
+  const earliest = slot?.start ?? start;
+  page.start = earliest;
+  page.minutes = (+end - +notBeforeNow(start)) / 60_000;
+  adjustStart();
+  const wish = requestedPeriod();
+  const state = availability(room, wish, page.mine);
+  const until = state.kind === 'short' ? endForSeat(wish, state) : wish.until;
+  const isStartKept = page.start ? page.start >= earliest && page.start <= start : earliest <= libraryNow();
+  return isStartKept && (slot ? until >= end : +until === +end);
 }
 
 const retryMillis = 1_500;

@@ -26,19 +26,20 @@ export const seatsMatching = ({ seat_id: id, area, features }) =>
   );
 
 /**
- * Suggests the user's favourite or last seat, then the area with the selected features, then the whole branch.
+ * Suggests the selected, favourite or last seat, then the area with the selected features, then the whole branch.
  * @param {import('../page.js').Seat[]} seats the seats of the area that match the filters
  * @returns {Preference[]}
  */
 export function suggestedPreferences(seats) {
-  const usualSeat = seats.find(({ id }) => isFavourite(id)) ?? seats.find(({ id }) => id === lastSeat());
+  const chosenSeat = seats.find(({ id }) => id === page.chosen);
+  const firstSeat = chosenSeat ?? seats.find(({ id }) => isFavourite(id)) ?? seats.find(({ id }) => id === lastSeat());
   const requiredFeatures = [
-    seats.length && seats.every(isRoom) ? 'group_room' : [],
+    seats.length && (chosenSeat ? [chosenSeat] : seats).every(isRoom) ? 'group_room' : [],
     page.features.has('accessible') ? 'accessible' : [],
   ].flat();
   const features = [...new Set([...page.features, ...requiredFeatures])].filter((each) => each !== 'favourite');
   return [
-    usualSeat ? { ...anySeatIn(usualSeat.area), seat_id: usualSeat.id } : [],
+    firstSeat ? { ...anySeatIn(firstSeat.area), seat_id: firstSeat.id } : [],
     anySeatIn(page.area, features),
     anySeatIn('', requiredFeatures),
   ].flat();
