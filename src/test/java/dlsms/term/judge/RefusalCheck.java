@@ -63,12 +63,16 @@ final class RefusalCheck {
     }
 
     private void checkTurnover(LibraryCommand command, Request request) {
-        if (request.seats().stream()
-                .noneMatch(seat -> request.slots().stream()
-                        .anyMatch(slot -> observations.turnovers.excludes(request.user(), seat, slot)))) {
+        if (Stream.concat(Stream.of(request), possibleMoves(command)).noneMatch(this::entersTurnover)) {
             observations.report(
                     Promise.LIMITS_HOLD, "turnover_minutes refuses what it allows", request.user(), command);
         }
+    }
+
+    private boolean entersTurnover(Request request) {
+        return request.seats().stream()
+                .anyMatch(seat -> request.slots().stream()
+                        .anyMatch(slot -> observations.turnovers.excludes(request.user(), seat, slot)));
     }
 
     private void checkHeldTime(LibraryCommand command, Request request) {
@@ -87,19 +91,26 @@ final class RefusalCheck {
         observations.report(Promise.LIMITS_HOLD, "open_minutes_max refuses what it allows", request.user(), command);
     }
 
-    /** Accepting an offer may move the rest of a longer reservation to that seat, and under its quota. */
-    private boolean isMoveBeyond(Quota quota, LibraryCommand command) {
+    /** Accepting an offer may move the rest of a longer reservation to that seat, under its quota and turnovers. */
+    private Stream<Request> possibleMoves(LibraryCommand command) {
         if (!(command instanceof LibraryCommand.Reserve asked)
                 || observations.state.offersOf(asked.seat()).stream()
                         .noneMatch(entry -> entry.user().equals(asked.user()))) {
-            return false;
+            return Stream.empty();
         }
         return observations.state.reservationsOf(asked.user()).stream()
                 .filter(own -> own.status().isOpen() && own.slot().overlaps(asked.slot()))
                 .map(own -> new Request(
-                        own, asked.seat(), own.slot().union(asked.slot()).from(observations.now())))
+                        own, asked.seat(), own.slot().union(asked.slot()).from(observations.now())));
+    }
+
+    private boolean isMoveBeyond(Quota quota, LibraryCommand command) {
+        return possibleMoves(command)
                 .anyMatch(move -> windows(
-                                quota, move, asked.seat(), move.slots().getFirst())
+                                quota,
+                                move,
+                                move.seats().getFirst(),
+                                move.slots().getFirst())
                         .stream()
                         .anyMatch(window -> observations.usage.exceeds(window, usesWith(move, window), true)));
     }

@@ -6,7 +6,10 @@ import dlsms.core.model.BookingRules;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LiveReservation;
+import dlsms.core.model.state.SeatIndex;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -143,13 +147,25 @@ public record BookingAttempt(
         }
         return context.state().waitlistOf(user()).stream()
                 .filter(entry -> entry.isForPlaceOf(seat))
-                .flatMap(entry -> entry.requestedPeriod().stream())
-                .filter(period ->
-                        period.contains(slot().start()) && period.end().equals(slot().end()))
-                .filter(period ->
-                        !slot().start().isAfter(now()) || slot().equals(context.awaitedRemainder(user(), seat, period)))
+                .flatMap(entry -> entry.requestedPeriod().filter(period -> isRemainderOf(entry, period)).stream())
                 .map(period -> new BookingAttempt(
                         context, seat, request.withSlot(period), rules, calendar, otherReservations));
+    }
+
+    /** A desk that is offered instead of an accessible one has the start that the turnover leaves at that one. */
+    private boolean isRemainderOf(WaitlistEntry entry, Slot period) {
+        if (!period.contains(slot().start()) || !period.end().equals(slot().end())) {
+            return false;
+        }
+        Predicate<Seat> leavesSlot = each -> slot().equals(context.awaitedRemainder(user(), each, period));
+        if (!slot().start().isAfter(now()) || leavesSlot.test(seat)) {
+            return true;
+        }
+        SeatIndex index = context.state().seatIndex();
+        return context.state().rules().isSet(BookingRule.TURNOVER_MINUTES)
+                && index.seats(index.seatsWithFeature(SeatFeature.ACCESSIBLE.fieldName()))
+                        .filter(entry::isForPlaceOf)
+                        .anyMatch(leavesSlot);
     }
 
     /**

@@ -217,6 +217,43 @@ class TurnoverTest {
     }
 
     @Test
+    void accessibleDeskIsSparedIfOnlyItsTurnoverGivesEnoughNotice() {
+        campus.changes(Campus.DESK, SeatChanges.equipped(SeatFeature.ACCESSIBLE, 1));
+        Reservation accessible = accepted(ann.sitsDown(Campus.DESK, campus.at("12:00")));
+        Reservation ordinary = has(cem, Campus.OTHER_DESK, "09:00", "12:00");
+        ben.reservesAny(
+                campus.from("09:00", "12:00"),
+                anyIn(state.seat(Campus.DESK).orElseThrow().area()));
+        campus.waitsUntil("09:05");
+        campus.sets("{turnover_minutes: 15, start_step_minutes: 30, reserve_before_minutes: 5}");
+        accepted(cem.cancels(ordinary));
+        campus.waitsUntil("09:10");
+        assertThat(ben.offeredSeats()).isEmpty();
+
+        accepted(ann.checksOut(accessible));
+
+        assertThat(ben.offeredSeats()).containsExactly(Campus.OTHER_DESK);
+        assertThat(ben.reserves(Campus.OTHER_DESK, campus.from("09:26", "12:00")))
+                .isInstanceOf(Outcome.Rejected.class);
+        has(ben, Campus.OTHER_DESK, "09:25", "12:00");
+    }
+
+    @Test
+    void runningStayMovesToAnOfferedSeatOnlyAfterTheTurnover() {
+        campus.sets("{turnover_minutes: 15, day_minutes_max: 240, offer_minutes: 30}");
+        Reservation first = accepted(ann.sitsDown(Campus.DESK, campus.at("11:00")));
+        accepted(ben.sitsDown(Campus.OTHER_DESK, campus.at("11:00")));
+        ben.waitsFor(Campus.DESK);
+        campus.waitsUntil("09:00");
+        accepted(ann.checksOut(first));
+
+        refused(SEAT_TURNOVER, ben.reserves(Campus.DESK, campus.from("09:15", "11:00")));
+
+        campus.waitsUntil("09:15");
+        has(ben, Campus.DESK, "09:15", "11:00");
+    }
+
+    @Test
     void entryWithoutAPeriodIsOfferedTheTimeBetweenTheTurnovers() {
         Reservation first = accepted(ann.sitsDown(ROOM, campus.at("12:00")));
         has(cem, ROOM, "12:15", "13:00");
