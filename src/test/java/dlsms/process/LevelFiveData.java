@@ -18,6 +18,7 @@ public final class LevelFiveData {
         operator.call("POST /v1/bookingRules:set", "{'turnover_minutes':15,'open_minutes_max':1200}");
         operator.call("POST /v1/seatFeatures/own_dock", "{'name':'Docking station','names':{'de':'Dockingstation'}}");
         operator.call("PATCH /v1/seats/1", "{'power':true,'own_features':{'own_dock':true}}");
+        operator.call("POST /v1/branches/Main%20Library/seats", "{'area':'Rooms','features':['group_room']}");
         operator.call("PATCH /v1/branches/Main%20Library", "{'public_room_times':true}");
         operator.call(
                 "POST /v1/reservations:batchCreate",
