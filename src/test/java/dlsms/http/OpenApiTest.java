@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.MethodDescriptor;
 import dlsms.service.methods.PublicApi;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -134,20 +135,28 @@ class OpenApiTest {
         }
     }
 
+    /** The comment of a method also explains its request. */
     @Test
-    void everyMessageAndFieldHasAComment() {
+    void everyFieldAndEveryMessageExceptRequestsHasAComment() {
         ApiComments comments = ApiComments.read();
+        List<Descriptor> requests = PublicApi.v1()
+                .flatMap(file -> file.getServices().stream())
+                .flatMap(service -> service.getMethods().stream())
+                .map(MethodDescriptor::getInputType)
+                .filter(message -> message.getName().endsWith("Request"))
+                .toList();
         assertThat(PublicApi.v1()
                         .flatMap(file -> file.getMessageTypes().stream())
                         .flatMap(OpenApiTest::withInner))
-                .hasSizeGreaterThan(50)
-                .allSatisfy(message -> assertThat(comments.commentOf(message.getFullName()))
-                        .as(message.getFullName())
-                        .isNotEmpty())
                 .allSatisfy(message -> assertThat(message.getFields())
                         .allSatisfy(field -> assertThat(comments.commentOf(field.getFullName()))
                                 .as(field.getFullName())
-                                .isNotEmpty()));
+                                .isNotEmpty()))
+                .filteredOn(message -> !requests.contains(message))
+                .hasSizeGreaterThan(50)
+                .allSatisfy(message -> assertThat(comments.commentOf(message.getFullName()))
+                        .as(message.getFullName())
+                        .isNotEmpty());
     }
 
     private static Stream<Descriptor> withInner(Descriptor message) {
