@@ -29,6 +29,7 @@ class DocumentsTest {
     /** A name such as {@code LibraryRules} or {@code LibraryStore.OUTBOX_BYTES_MAX}. */
     private static final Pattern NAME = Pattern.compile("`([A-Z][a-z]+[A-Z]\\w*|[A-Z][a-z]\\w*\\.\\w+)(\\(.*?\\))?`");
 
+    private static final Pattern SCRIPT_ROW = Pattern.compile("(?m)^\\|[^|]*\\| `(bin/[^`]+)` \\| \\w");
     private static final Pattern WORD = Pattern.compile("\\w+");
     private static final List<String> SOURCES = List.of("src", "proto", "compose", "bin", "nginx.conf", "pom.xml");
 
@@ -131,8 +132,17 @@ class DocumentsTest {
         assertThat(unknown).isEmpty();
     }
 
+    @Test
+    void contributorsTableListsExactlyTheScripts() {
+        Path bin = Path.of("bin");
+        assertThat(SCRIPT_ROW.matcher(read(Path.of("CONTRIBUTING.md"))).results())
+                .map(row -> Path.of(row.group(1)))
+                .containsExactlyInAnyOrderElementsOf(
+                        files(bin).filter(file -> file.getParent().equals(bin)).toList());
+    }
+
     private static List<Path> pages() {
-        return Stream.concat(Stream.of(Path.of("README.md")), files(Path.of("docs")))
+        return Stream.concat(Stream.of(Path.of("README.md"), Path.of("CONTRIBUTING.md")), files(Path.of("docs")))
                 .filter(page -> page.toString().endsWith(".md"))
                 .toList();
     }
