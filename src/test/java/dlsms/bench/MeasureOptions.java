@@ -6,7 +6,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The options for duration and load that all benchmarks share. */
+/**
+ * The options for duration and load that all benchmarks share.
+ *
+ * <p>With {@code --clients}, each client sends its next call after the answer or the retry delay; a single one needs
+ * {@code --through leader,follower}, or it calls only the first node. With {@code --rate}, a call's time counts from
+ * when it was due, and calls that are unanswered at the end are counted as backlog instead. Add {@code --nice 10}, or
+ * the generator measures its own queue.
+ */
 final class MeasureOptions {
     @Option(
             names = "--clients",

@@ -26,6 +26,19 @@ import java.util.function.Supplier;
 /**
  * One morning: all students open the page, a day's seats are released, and each taps until there is a result. The
  * students run on one event loop, while the caller's thread waits and measures.
+ *
+ * <p>Half of the students have had a seat before. After a refusal they tap every second, for up to a minute. Latencies
+ * count from when an action was due. Each student has an IP address and a new HTTP/2 connection with a full TLS 1.3
+ * handshake, and nginx has the measured version's nginx.conf. With nginx alone, the schedule is the same.
+ *
+ * <p>Requests are those of the measured version's page, which {@link CurrentPageTest} checks with a real browser,
+ * except that a read may take 30 s and the service worker's daily check is omitted. One browser in ten has none of the
+ * page's files; the others revalidate what they must. The page is open when its calls are answered and the seats begin
+ * to arrive.
+ *
+ * <p>Rounds are consecutive days, beginning right after the start and the import, and the versions take turns to play
+ * first. CPU time includes JIT compilation, garbage collection, and 1.5 s after each phase. Afterwards, every seat must
+ * have been given once, and every student must have exactly the seat or waitlist entry that the page showed.
  */
 final class MorningRound {
     private static final Duration STAY_LENGTH = Duration.ofHours(4);

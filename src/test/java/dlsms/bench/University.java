@@ -35,7 +35,15 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Generates years of a university library's timestamped commands, as described in docs/contributing/benchmarks.md. */
+/**
+ * Generates years of a university library's timestamped commands, for docs/contributing/benchmarks.md.
+ *
+ * <p>Students sign in monthly. In each of a day's three slots of four hours, 60 % of the seats are reserved during
+ * lectures and 20 % in the vacation, and half as many at weekends. Of ten reservations, one is cancelled and one is a
+ * no-show; one in a hundred gets a waitlist entry. The rules count no-shows and weekly hours. Each term, staff end nine
+ * in ten accounts of those who have left, with 30 days' notice; the rest expire after 12 months. The searches for old
+ * names and due accounts run once a week.
+ */
 final class University {
 
     static final int STUDENTS_PER_YEAR = 20_000;

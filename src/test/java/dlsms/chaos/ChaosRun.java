@@ -17,6 +17,11 @@ import java.util.stream.IntStream;
 
 /**
  * One chaos run: starts five real nodes and their clients, injects faults, heals the cluster and checks the history.
+ *
+ * <p>The calls of twelve clients on ten seats must be linearizable. All nodes must reach the same state, with exactly
+ * the acknowledged proofs, approvals, waitlist entries and loans. Each race for a seat or locker must have one winner,
+ * and only the next in line may get an offer. Each due email must arrive, unless a later write outdated it. Repeats
+ * have the same Message-ID, and no other email arrives.
  */
 final class ChaosRun {
     private static final int CLIENTS = 12;

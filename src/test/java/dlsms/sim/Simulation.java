@@ -9,7 +9,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Runs scenarios for {@code bin/simulate}. On a failure, it prints the last events and how to replay the run. */
+/**
+ * Runs scenarios for {@code bin/simulate}. On a failure, it prints the last events and how to replay the run.
+ *
+ * <p>A run has 10,000 to 16,000 events. Half of the seeds use clients under fixed rules; the others use random
+ * commands, draws, loans or the first days of a term, and skip time for the rules ({@link LibraryTime}). About half
+ * have only some of the {@link Fault}s, because some bugs appear only when something else does not fail. Finally the
+ * faults stop, and a random majority stays alive. Within 60 of the longest election timeouts, it must have one leader,
+ * commit a write and hold the same log.
+ */
 final class Simulation {
     private Simulation() {}
 

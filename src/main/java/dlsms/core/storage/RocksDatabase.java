@@ -341,7 +341,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     /**
-     * Makes the staged snapshot the live database. See docs/contributing/storage.md for the order of the steps.
+     * Makes the staged snapshot the live database. {@link RocksStaging#makeLive} has the order of the steps.
      *
      * @throws DiskException if the disk fails or the snapshot is not staged
      */

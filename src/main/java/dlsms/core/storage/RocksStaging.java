@@ -104,8 +104,17 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
     }
 
     /**
-     * Makes the staged database live. First this node's own records are added durably, then the pointer file is
-     * switched, then {@code openLive} opens the new database.
+     * Makes the staged database live.
+     *
+     * <ol>
+     *   <li>Term, vote, name, disk, base and members are written into it and synced. If the snapshot ends in a later
+     *       term, the node adopts that term without a vote.
+     *   <li>{@code current.new} is written, synced and renamed to {@code current}. Nothing else is written meanwhile,
+     *       so the staged term is the newest.
+     *   <li>The folder is synced. If that fails, the content of {@code current} is unknown, so all writes fail until
+     *       reopening rewrites it.
+     *   <li>{@code openLive} opens the new database while readers wait, and the old one is deleted.
+     * </ol>
      *
      * @throws DiskException if this snapshot is not staged any more
      */

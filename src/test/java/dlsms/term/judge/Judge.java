@@ -14,6 +14,9 @@ import java.util.function.Consumer;
 /**
  * Checks the {@link Promise}s from the people's side. It reads the library's settings, what pages and messages show,
  * and the {@link GroundTruth}, but knows nothing of how the rules decide.
+ *
+ * <p>It counts each user's usage itself, and objects both when a quota is exceeded and when it refuses what that count
+ * allows. {@code JudgeTest} checks that it finds the known faults of level 4.
  */
 public final class Judge {
 
