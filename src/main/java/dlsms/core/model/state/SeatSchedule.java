@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class SeatSchedule {
 
     /** No turnover reaches further than this from its reservation. */
-    private static final Duration TURNOVER_REACH = Duration.ofMinutes(BookingRule.TURNOVER_MINUTES.max() + 1);
+    public static final Duration TURNOVER_REACH = Duration.ofMinutes(BookingRule.TURNOVER_MINUTES.max() + 1);
 
     private final Seat seat;
     private final SeatReservations reservations;

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -100,38 +99,16 @@ public record BookingAttempt(
     }
 
     /**
-     * If the request takes an offer that starts after the previous user's turnover, returns it as if it were made at
-     * that start. The rules for the start then treat it like an offer that starts at once.
-     */
-    private BookingAttempt afterTurnover() {
-        if (!context.state().rules().isSet(BookingRule.TURNOVER_MINUTES) || path() != BookingPath.RESERVE) {
-            return this;
-        }
-        Instant start = slot().start();
-        boolean isOffered = context.state().offersOf(seat.id()).stream()
-                .filter(entry -> entry.user().equals(user()))
-                .anyMatch(entry -> entry.offer().orElseThrow().slot().start().equals(start));
-        if (!isOffered || !start.isAfter(now())) {
-            return this;
-        }
-        Slot remainder = context.awaitedRemainder(user(), seat, new Slot(now(), slot().end()));
-        var later = new RuleContext(context.state(), context.actor(), start);
-        return remainder.equals(slot())
-                ? new BookingAttempt(later, seat, request, rules, calendar, otherReservations)
-                : this;
-    }
-
-    /**
      * Runs a slot or length check. A request for the remainder of a waitlist entry's period passes if the whole period
      * would, because the user doesn't choose when a seat becomes free.
      */
     public Optional<Outcome.Rejected> checkAsRequested(Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
-        return unlessAwaited(check.apply(afterTurnover().asRequested()), check);
+        return unlessAwaited(check.apply(asRequested()), check);
     }
 
     /** Runs a check of how far ahead the start is. A turnover that delays an awaited seat doesn't count. */
     public Optional<Outcome.Rejected> checkUndelayed(Function<BookingAttempt, Optional<Outcome.Rejected>> check) {
-        return unlessAwaited(check.apply(afterTurnover()), check);
+        return unlessAwaited(check.apply(this), check);
     }
 
     private Optional<Outcome.Rejected> unlessAwaited(
@@ -139,33 +116,54 @@ public record BookingAttempt(
         return refusal.isPresent() && asAwaited().map(check).anyMatch(Optional::isEmpty) ? Optional.empty() : refusal;
     }
 
-    /** Returns an attempt for the whole period of each waitlist entry whose remainder is being requested. */
+    /**
+     * Returns an attempt for the whole period of each waitlist entry whose remainder is being requested. If a turnover
+     * has delayed an awaited seat, the request counts as made at its start.
+     */
     private Stream<BookingAttempt> asAwaited() {
         if (!context.has(Behaviour.REMAINDER_OF_AWAITED_PERIOD)
                 || request.replaced().isPresent()) {
             return Stream.empty();
         }
-        return context.state().waitlistOf(user()).stream()
-                .filter(entry -> entry.isForPlaceOf(seat))
-                .flatMap(entry -> entry.requestedPeriod().filter(period -> isRemainderOf(entry, period)).stream())
+        Stream<WaitlistEntry> entries =
+                context.state().waitlistOf(user()).stream().filter(entry -> entry.isForPlaceOf(seat));
+        if (slot().start().isAfter(now())) {
+            var atStart = new BookingAttempt(
+                    new RuleContext(context.state(), context.actor(), slot().start()),
+                    seat,
+                    request,
+                    rules,
+                    calendar,
+                    otherReservations);
+            return entries.anyMatch(this::isDelayedByTurnover)
+                    ? Stream.concat(Stream.of(atStart), atStart.asAwaited())
+                    : Stream.empty();
+        }
+        return entries.flatMap(entry -> entry.requestedPeriod().stream())
+                .filter(period ->
+                        period.contains(slot().start()) && period.end().equals(slot().end()))
                 .map(period -> new BookingAttempt(
                         context, seat, request.withSlot(period), rules, calendar, otherReservations));
     }
 
-    /** A desk that is offered instead of an accessible one has the start that the turnover leaves at that one. */
-    private boolean isRemainderOf(WaitlistEntry entry, Slot period) {
-        if (!period.contains(slot().start()) || !period.end().equals(slot().end())) {
+    /**
+     * Returns whether the waitlist offers this start because a turnover ends then: at this seat, or at an accessible
+     * desk that the seat is offered in place of.
+     */
+    private boolean isDelayedByTurnover(WaitlistEntry entry) {
+        boolean isOffered = path() == BookingPath.WAIT
+                || entry.notified().isPresent()
+                        && entry.offer().stream().allMatch(offer -> offer.seat().equals(seat.id()));
+        if (!isOffered
+                || !context.state().rules().isSet(BookingRule.TURNOVER_MINUTES)
+                || !entry.requestedPeriod().stream().allMatch(period -> period.contains(slot().start()))) {
             return false;
         }
-        Predicate<Seat> leavesSlot = each -> slot().equals(context.awaitedRemainder(user(), each, period));
-        if (!slot().start().isAfter(now()) || leavesSlot.test(seat)) {
-            return true;
-        }
         SeatIndex index = context.state().seatIndex();
-        return context.state().rules().isSet(BookingRule.TURNOVER_MINUTES)
-                && index.seats(index.seatsWithFeature(SeatFeature.ACCESSIBLE.fieldName()))
-                        .filter(entry::isForPlaceOf)
-                        .anyMatch(leavesSlot);
+        Stream<Seat> accessibleDesks = index.seats(index.seatsWithFeature(SeatFeature.ACCESSIBLE.fieldName()));
+        var fromNow = new Slot(now(), slot().end());
+        return Stream.concat(Stream.of(seat), accessibleDesks.filter(entry::isForPlaceOf))
+                .anyMatch(each -> slot().equals(context.awaitedRemainder(user(), each, fromNow)));
     }
 
     /**

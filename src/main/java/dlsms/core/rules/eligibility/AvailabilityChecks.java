@@ -28,18 +28,21 @@ public final class AvailabilityChecks {
 
     /** Refuses a seat that is closed, lent, reserved, held for another user, or in a turnover. */
     static Optional<Outcome.Rejected> checkSeat(BookingAttempt attempt) {
+        // An extension meets the next user's turnover before their reservation.
+        return checkSeatOpen(attempt.seat(), attempt.addedSlot())
+                .or(() -> attempt.path() == BookingPath.EXTEND
+                        ? TurnoverChecks.check(attempt).or(() -> checkNotTaken(attempt))
+                        : checkNotTaken(attempt).or(() -> TurnoverChecks.check(attempt)));
+    }
+
+    private static Optional<Outcome.Rejected> checkNotTaken(BookingAttempt attempt) {
         RuleContext context = attempt.context();
         Seat seat = attempt.seat();
-        SeatRequest request = attempt.request();
         Slot slot = attempt.addedSlot();
-        return checkSeatOpen(seat, slot)
-                // An extension meets the next user's turnover before their reservation.
-                .or(() -> attempt.path() == BookingPath.EXTEND ? TurnoverChecks.check(attempt) : Optional.empty())
-                .or(() -> findFirstConflict(context, seat, request, slot).map(Refusal.SEAT_TAKEN::rejected))
-                .or(() -> findEarlyOccupancy(context.state(), seat, slot, request.user())
-                        .map(Refusal.SEAT_TAKEN::rejected))
-                .or(() -> checkNotHeld(context, request.user(), seat, slot))
-                .or(() -> TurnoverChecks.check(attempt));
+        return findFirstConflict(context, seat, attempt.request(), slot)
+                .or(() -> findEarlyOccupancy(context.state(), seat, slot, attempt.user()))
+                .map(Refusal.SEAT_TAKEN::rejected)
+                .or(() -> checkNotHeld(context, attempt.user(), seat, slot));
     }
 
     /** Returns the period in which another user's early check-in occupies the seat, if it overlaps the slot. */

@@ -5,6 +5,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
+import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.state.Turnover;
 import dlsms.core.model.state.TurnoverRule;
 import dlsms.core.model.value.Slot;
@@ -67,17 +68,33 @@ public final class TurnoverChecks {
                 Turnover.pad(turnover.use().slot(), turnover.minutes()), turnover.minutes());
     }
 
-    /** Returns the next start at which the seat is free for the same length, if its area is open then. */
+    /**
+     * Returns the next start that the steps and fixed slots allow and at which the seat is free for the same length, if
+     * its area is open then.
+     */
     private static Optional<Instant> nextStart(BookingAttempt attempt) {
         if (attempt.path() == BookingPath.EXTEND) {
             return Optional.empty();
         }
-        Slot slot = attempt.context().remainingSlot(attempt.slot());
-        Instant start = attempt.context()
-                .state()
-                .schedule(attempt.seat().id())
-                .orElseThrow()
-                .nextFreeFor(attempt.user(), slot);
-        return attempt.calendar().isOpen(start, start.plus(slot.length())) ? Optional.of(start) : Optional.empty();
+        RuleContext context = attempt.context();
+        SeatSchedule schedule = context.state().schedule(attempt.seat().id()).orElseThrow();
+        Slot wanted = context.remainingSlot(attempt.slot());
+        Optional<Instant> from = Optional.of(wanted.start());
+        while (from.isPresent()) {
+            Instant start = schedule.nextFreeFor(
+                    attempt.user(), new Slot(from.get(), from.get().plus(wanted.length())));
+            var slot = new Slot(start, start.plus(wanted.length()));
+            if (!attempt.calendar().isOpen(slot.start(), slot.end())) {
+                break;
+            }
+            var next =
+                    BookingAttempt.of(context, attempt.seat(), attempt.request().withSlot(slot));
+            var refusal = SlotRules.check(next).or(() -> BookingRuleChecks.checkLengthAndStart(next));
+            if (refusal.isEmpty()) {
+                return Optional.of(start);
+            }
+            from = refusal.get().possibleFrom().filter(start::isBefore);
+        }
+        return Optional.empty();
     }
 }

@@ -9,6 +9,7 @@ import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.SeatIndex;
+import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -89,8 +90,16 @@ public final class SpanOffers {
                 && entry.requirements().isPresent()
                 && !entry.isDisplaced()
                 && !hasBegun(entry)
-                && !context.state().rules().isSet(BookingRule.TURNOVER_MINUTES); // a seat may be free after one
+                && !mayStartInTurnover(entry);
         return changed.after().isPresent() && entry.notified().isEmpty() && !hasJustSearched;
+    }
+
+    /** Returns whether a running turnover can cover the start of the entry's period. A seat may be free after it. */
+    private boolean mayStartInTurnover(WaitlistEntry entry) {
+        return context.state().rules().isSet(BookingRule.TURNOVER_MINUTES)
+                && entry.desired()
+                        .filter(context.now().plus(SeatSchedule.TURNOVER_REACH)::isAfter)
+                        .isPresent();
     }
 
     /**

@@ -2,6 +2,7 @@ package dlsms.core.rules.eligibility;
 
 import static dlsms.core.model.Refusal.ONLY_FOR_NOW;
 import static dlsms.core.model.Refusal.SEAT_TURNOVER;
+import static dlsms.core.model.Refusal.START_BETWEEN_STEPS;
 import static dlsms.core.rules.Campus.OTHER_ROOM;
 import static dlsms.core.rules.Campus.ROOM;
 import static dlsms.core.rules.Campus.TABLE;
@@ -79,6 +80,44 @@ class TurnoverTest {
                 .isEqualTo(refusal.retryableFrom(campus.at("14:15")));
         has(ben, ROOM, "12:15", "12:45");
         has(ben, ROOM, "09:00", "09:45");
+    }
+
+    @Test
+    void nextStartFollowsTheSteps() {
+        campus.sets("{start_step_minutes: 30}");
+        has(ann, ROOM, "10:00", "12:00");
+        has(cem, ROOM, "13:30", "14:00");
+
+        assertThat(ben.reserves(ROOM, campus.from("12:00", "13:00")))
+                .isEqualTo(SEAT_TURNOVER
+                        .rejected(campus.from("09:45", "12:15"), 15)
+                        .retryableFrom(campus.at("14:30")));
+        has(ben, ROOM, "14:30", "15:30");
+    }
+
+    @Test
+    void nextStartIsAFixedSlotOfTheSameLength() {
+        campus.sets("{slots: '10:00-12:00, 12:00-14:00, 14:00-16:00, 16:00-17:00'}");
+        has(ann, ROOM, "10:00", "12:00");
+
+        Outcome.Rejected refusal = SEAT_TURNOVER.rejected(campus.from("09:45", "12:15"), 15);
+        assertThat(ben.reserves(ROOM, campus.from("12:00", "14:00")))
+                .isEqualTo(refusal.retryableFrom(campus.at("14:00")));
+        has(ben, ROOM, "14:00", "16:00");
+    }
+
+    @Test
+    void onlyTheUserWithTheOfferMayStartBetweenTheSteps() {
+        campus.sets("{start_step_minutes: 60}");
+        Reservation first = accepted(ann.sitsDown(ROOM, campus.at("12:00")));
+        ben.waitsFor(ROOM, campus.from("09:00", "12:00"));
+        cem.waitsFor(ROOM, campus.from("09:00", "12:00"));
+        campus.waitsUntil("09:05");
+
+        accepted(ann.checksOut(first));
+
+        refused(START_BETWEEN_STEPS, cem.reserves(ROOM, campus.from("09:20", "12:00")));
+        has(ben, ROOM, "09:20", "12:00");
     }
 
     @Test
