@@ -6,7 +6,7 @@ import java.text.ParseException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.parsers.ParserConfigurationException;
@@ -17,12 +17,12 @@ import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
 /**
- * Reads the size of an SVG file, and refuses one with scripts. The content security policy already blocks scripts in a
- * served file, but not in a copy that a user saves and opens.
+ * Reads the size of an uploaded SVG file, and refuses one with scripts, or with an element that {@link SvgElements}
+ * doesn't allow. The content security policy already blocks scripts in a served file, but not in a copy that a user
+ * saves and opens.
  */
 final class SvgFormat extends DefaultHandler {
 
-    private static final String NAMESPACE = "http://www.w3.org/2000/svg";
     private static final String NOT_A_PICTURE_MESSAGE = "the file is not a PNG, JPEG, WebP or SVG picture";
 
     /**
@@ -37,7 +37,6 @@ final class SvgFormat extends DefaultHandler {
     private static final Map<String, Double> PIXELS_PER_UNIT =
             Map.of("", 1.0, "px", 1.0, "pt", 96 / 72.0, "pc", 16.0, "mm", 96 / 25.4, "cm", 96 / 2.54, "in", 96.0);
 
-    private static final Set<String> SCRIPT_ELEMENTS = Set.of("script", "iframe", "object", "embed");
     private static final Pattern EVENT_HANDLER = Pattern.compile("on[a-z]+");
     private static final Pattern SPACE = Pattern.compile("\\s");
 
@@ -55,6 +54,8 @@ final class SvgFormat extends DefaultHandler {
     private int elementCount;
     private boolean isSvg;
     private boolean hasScript;
+    private Optional<String> refusedElement = Optional.empty();
+    private int metadataDepth;
     private double width;
     private double height;
 
@@ -73,6 +74,12 @@ final class SvgFormat extends DefaultHandler {
         }
         if (svg.hasScript) {
             throw new ParseException("the SVG file contains a script: save it without, or as a PNG file", 0);
+        }
+        if (svg.refusedElement.isPresent()) {
+            throw new ParseException(
+                    "the SVG file contains the element <" + svg.refusedElement.get()
+                            + ">, which is not allowed: save it without, or as a PNG file",
+                    0);
         }
         if (svg.width <= 0 || svg.height <= 0) {
             throw new ParseException("the SVG file has no size: give it a viewBox, or save it as a PNG file", 0);
@@ -110,14 +117,27 @@ final class SvgFormat extends DefaultHandler {
     @Override
     public void startElement(String namespace, String name, String qualifiedName, Attributes attributes) {
         if (elementCount++ == 0) {
-            isSvg = namespace.equals(NAMESPACE) && name.equals("svg");
+            isSvg = namespace.equals(SvgElements.SVG_NAMESPACE) && name.equals("svg");
             readSize(attributes);
         }
-        hasScript |= SCRIPT_ELEMENTS.contains(name);
+        hasScript |= name.equals("script");
+        if (refusedElement.isEmpty() && !SvgElements.isAllowed(namespace, name, metadataDepth > 0)) {
+            refusedElement = Optional.of(name);
+        }
+        if (name.equals("metadata")) {
+            metadataDepth++;
+        }
         for (int index = 0; index < attributes.getLength(); index++) {
             String value =
                     SPACE.matcher(attributes.getValue(index)).replaceAll("").toLowerCase(Locale.ROOT);
             hasScript |= EVENT_HANDLER.matcher(attributes.getQName(index)).matches() || value.contains("javascript:");
+        }
+    }
+
+    @Override
+    public void endElement(String namespace, String name, String qualifiedName) {
+        if (name.equals("metadata")) {
+            metadataDepth--;
         }
     }
 

@@ -120,10 +120,69 @@ class PictureFormatTest {
                 "<?xml-stylesheet type='text/xsl' href='#a' title='text/css'?>",
                 "<rect onclick='alert(1)'/>",
                 "<a href='Java&#10;Script:alert(1)'/>",
-                "<foreignObject><iframe xmlns='http://www.w3.org/1999/xhtml' srcdoc='x'/></foreignObject>"
+                "<metadata><script>alert(1)</script></metadata>"
             })
     void drawingWithAScriptIsRefused(String content) {
         assertRefused(svg("viewBox='0 0 1 1'", content), "contains a script");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"frame", "frameset", "iframe", "object", "embed", "meta", "base", "link", "form", "future"})
+    void drawingWithAnotherXhtmlElementIsRefusedWhereverItIs(String name) {
+        String element = "<h:" + name + " xmlns:h='http://www.w3.org/1999/xhtml'/>";
+        for (String place : List.of(
+                "%s",
+                "<foreignObject>%s</foreignObject>", "<metadata>%s</metadata>", "<data xmlns='urn:x'>%s</data>")) {
+            assertRefused(svg("viewBox='0 0 1 1'", place.formatted(element)), "the element <" + name + ">");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"handler", "iframe", "future"})
+    void drawingWithAnotherSvgElementIsRefused(String name) {
+        assertRefused(svg("viewBox='0 0 1 1'", "<metadata/><" + name + "/>"), "the element <" + name + ">");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                // draw.io
+                """
+                <switch><foreignObject><div xmlns='http://www.w3.org/1999/xhtml'><h1>Floor 2</h1><hr/>
+                <font color='red'><b>Quiet</b><br/><span>m<sup>2</sup></span></font><ul><li><a href='#a'>A</a></li></ul>
+                <table><tbody><tr><td><img src='data:image/png;base64,'/></td></tr></tbody></table>
+                <mjx-container><math xmlns='http://www.w3.org/1998/Math/MathML'><mi>x</mi></math></mjx-container>
+                </div></foreignObject><text>Floor 2</text></switch>""",
+                // Inkscape
+                """
+                <namedview xmlns='http://sodipodi.sourceforge.net/DTD/sodipodi-0.dtd'>
+                <grid xmlns='http://www.inkscape.org/namespaces/inkscape'/></namedview>
+                <metadata><RDF xmlns='http://www.w3.org/1999/02/22-rdf-syntax-ns#'/></metadata>
+                <flowRoot><flowRegion><rect/></flowRegion><flowPara>Hall</flowPara></flowRoot>
+                <meshgradient><meshrow><meshpatch><stop/></meshpatch></meshrow></meshgradient>""",
+                // Illustrator
+                """
+                <metadata><sfw xmlns='http://ns.adobe.com/SaveForWeb/1.0/'><sliceSourceBounds/></sfw></metadata>
+                <switch xmlns:i='http://ns.adobe.com/AdobeIllustrator/10.0/'><foreignObject><i:pgfRef/></foreignObject>
+                <g/><i:pgf>AAAA</i:pgf></switch>""",
+                // Visio
+                """
+                <g xmlns:v='http://schemas.microsoft.com/visio/2003/SVGExtensions/'><v:documentProperties/>
+                <title>Desk</title><desc>1</desc><text><v:paragraph/><v:tabList/>1</text></g>""",
+                // LibreOffice
+                """
+                <defs xmlns:ooo='http://xml.openoffice.org/svg/export'><g ooo:number-of-slides='1'/>
+                <font><font-face/><missing-glyph/><glyph unicode='a'/></font><clipPath><rect/></clipPath></defs>""",
+                // Sketch
+                """
+                <title>Plan</title><desc>Created with Sketch.</desc>
+                <filter><feMorphology/><feOffset/><feGaussianBlur/><feColorMatrix/><feMerge><feMergeNode/></feMerge>
+                </filter><g xmlns:sketch='http://www.bohemiancoding.com/sketch/ns' sketch:type='MSPage'><mask/></g>""",
+                "<metadata><author><name>Ann</name></author></metadata>"
+            })
+    void drawingMayHaveHtmlLabelsAndItsEditorsMetadata(String content) throws ParseException {
+        assertThat(PictureFormat.of(svg("viewBox='0 0 1 1'", content)).mediaType())
+                .isEqualTo("image/svg+xml");
     }
 
     @Test

@@ -7,11 +7,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.core.model.Picture;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
+import dlsms.engine.hash.Sha256;
 import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
+import dlsms.service.Call;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +67,26 @@ class PicturesOverHttpTest extends SingleNodeTestBase {
         assertThat(response.headers().firstValue("Content-Security-Policy").orElseThrow())
                 .contains("default-src 'none'", "sandbox");
         assertThat(staff.get(areas).toString()).contains("\"width\":4,\"height\":3");
+    }
+
+    @Test
+    void storedDrawingThatUploadsNowRefuseIsStillServed() {
+        String text = "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 1 1'><future/></svg>";
+        byte[] file = text.getBytes(StandardCharsets.UTF_8);
+        String hash = HexFormat.of().formatHex(Sha256.digest().digest(file));
+        var stored = new Picture.Upload(
+                new Picture.File(hash, file.length, 1, 1), new Picture.Content("image/svg+xml", ByteBuffer.wrap(file)));
+        var command = new LibraryCommand.SetPicture(
+                Scope.ALL, Optional.of(new SeatId(1)), new Picture.Change(Optional.of(stored), new TreeMap<>()));
+        node.testNode
+                .gateway
+                .change(Call.bySystem("", Duration.ofMinutes(1)), command, Seat.class)
+                .join();
+
+        assertThat(staff.send(SEAT, upload(file)).body()).contains("future", "not allowed");
+        staff.ok(SEAT, "{'descriptions':{'en':'Old plan'}}");
+
+        assertThat(node.send(node.request("/v1/pictures/" + hash)).body()).isEqualTo(text);
     }
 
     @Test
