@@ -7,6 +7,7 @@ import dlsms.integration.language.LocalizedText;
 import dlsms.integration.language.TranslationValidator;
 import dlsms.integration.language.Translations;
 import dlsms.service.Call;
+import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
@@ -17,6 +18,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -29,6 +32,9 @@ public final class LibraryTexts {
 
     /** The maximum size of a language file, chosen so that its Base64 form fits into an ordinary HTTP request. */
     private static final int FILE_BYTES_MAX = 750_000;
+
+    /** The maximum number of keys in one request that this release doesn't have. Another release may have them. */
+    private static final int UNKNOWN_KEYS_MAX = 2_000;
 
     private static final int PROBLEMS_SHOWN_MAX = 10;
     private static final Logger LOG = LoggerFactory.getLogger(LibraryTexts.class);
@@ -55,9 +61,11 @@ public final class LibraryTexts {
 
     /** Overrides single texts. An empty text restores the default. */
     CompletableFuture<Result<LibraryCommand.SetTexts>> update(Call call, String language, Map<String, String> entries) {
-        return read(call, language)
+        return Inputs.check(checkUnknownKeys("texts", entries.keySet()))
+                .then(valid -> read(call, language))
                 .thenCompose(result -> result.flatMap(languageState -> buildUpdateCommand(languageState, entries))
-                        .then(command -> propose(call, command)));
+                        .then(command -> propose(call, command)))
+                .thenApply(LibraryTexts::refuseIfTooLarge);
     }
 
     /** Replaces the library's texts in a language with those in a file. */
@@ -91,6 +99,25 @@ public final class LibraryTexts {
                         Result.failed(Inputs.invalid("language", "language " + LanguageTags.INVALID_TAG_MESSAGE)));
     }
 
+    private static Optional<Failure> checkUnknownKeys(String field, Set<String> keys) {
+        long unknownCount = keys.stream()
+                .filter(key -> !Translations.english().containsKey(LocalizedText.baseKey(key)))
+                .limit(UNKNOWN_KEYS_MAX + 1)
+                .count();
+        return Inputs.require(
+                unknownCount <= UNKNOWN_KEYS_MAX,
+                field,
+                "more than " + UNKNOWN_KEYS_MAX + " keys are not texts of this release (unknownTextKeysMax)");
+    }
+
+    /** Reports a command that is too large for the log as invalid input, because no retry could succeed. */
+    private static Result<LibraryCommand.SetTexts> refuseIfTooLarge(Result<LibraryCommand.SetTexts> result) {
+        return result instanceof Result.Failed<LibraryCommand.SetTexts>(Failure.Busy(String limit, var _), var _)
+                        && limit.equals("commandBytesMax")
+                ? Result.failed(Inputs.invalid("texts", "the change is too large (commandBytesMax); send it in parts"))
+                : result;
+    }
+
     private static Result<LibraryCommand.SetTexts> buildUpdateCommand(
             LanguageState languageState, Map<String, String> entries) {
         var updatedTexts = new TreeMap<>(languageState.translations().customFile(languageState.tag()));
@@ -121,7 +148,7 @@ public final class LibraryTexts {
             return Collections.disjoint(texts.keySet(), Translations.english().keySet())
                     ? Result.failed(
                             Inputs.invalid("content", "the file has no known text; start from a downloaded file"))
-                    : Result.ok(texts);
+                    : Inputs.check(checkUnknownKeys("content", texts.keySet())).map(valid -> texts);
         } catch (ParseException e) {
             return Result.failed(Inputs.invalid("content", e.getMessage()));
         }

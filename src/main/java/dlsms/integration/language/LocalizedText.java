@@ -38,7 +38,8 @@ public record LocalizedText(String key, Map<String, String> forms) {
         return Stream.concat(Stream.of(key), PLURAL_FORMS.stream().map(form -> key + "_" + form));
     }
 
-    private static String baseKey(String key) {
+    /** Returns the key without its plural suffix. */
+    public static String baseKey(String key) {
         int end = key.lastIndexOf('_');
         return end > 0 && PLURAL_FORMS.contains(key.substring(end + 1)) ? key.substring(0, end) : key;
     }

@@ -7,6 +7,8 @@ import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the library's own texts and the translated names of places. */
@@ -79,6 +81,37 @@ class TextsOverHttpTest extends SingleNodeTestBase {
         assertThat(upload("de", "{}")).contains("no known text");
         assertThat(upload("de", " ".repeat(750_001))).contains("languageFileBytesMax");
         assertThat(node.testNode.gateway.machine().customTexts()).isEmpty();
+    }
+
+    @Test
+    void manyUnknownKeysAreInvalidInput() {
+        for (String text : List.of("", "x")) {
+            var response = staff().send("PATCH /v1/texts/en", "{'texts':{" + entries(50_000, "a:", text) + "}}");
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).contains("unknownTextKeysMax");
+        }
+        assertThat(upload("de", "{\"widget\":{\"closed\":\"zu\"," + entries(50_000, "", "x") + "}}"))
+                .contains("BAD_VALUE", "unknownTextKeysMax");
+        assertThat(staff().send("PATCH /v1/texts/en", "{'texts':{" + entries(2_000, "a".repeat(400), "") + "}}")
+                        .body())
+                .contains("BAD_VALUE", "commandBytesMax");
+        assertThat(node.testNode.gateway.machine().customTexts()).isEmpty();
+    }
+
+    private static String entries(int count, String prefix, String text) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> "\"" + prefix + number + "\":\"" + text + "\"")
+                .collect(Collectors.joining(","));
+    }
+
+    @Test
+    void textOfAnotherReleaseCanBeRemoved() {
+        upload("cy", WELSH);
+
+        staff().ok("PATCH /v1/texts/cy", "{'texts':{'widget:gone':''}}");
+
+        assertThat(node.testNode.gateway.machine().customTexts().getFirst().texts())
+                .doesNotContainKey("widget:gone");
     }
 
     @Test
