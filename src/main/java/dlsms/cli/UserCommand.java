@@ -159,8 +159,29 @@ final class UserCommand {
             User user = client.call(
                     AccountServiceGrpc.getUpdateUserMethod(),
                     changes.toRequest(ReservationCommand.userReference(studentId)));
+            if (user.getRemovedCredentialsCount() > 0) {
+                output.printNote(describeRemovedCredentials(user));
+            }
             return print(output, user);
         }
+    }
+
+    private static String describeRemovedCredentials(User user) {
+        String removed = user.getRemovedCredentialsList().stream()
+                .map(credential -> switch (credential) {
+                    case PASSWORD -> "password";
+                    case SECOND_FACTOR -> "authenticator app";
+                    case UNIVERSITY_LINK -> "link to the university account";
+                    case SIGN_IN_CODE -> "sign-in code";
+                    case KEYS -> "keys";
+                    case CREDENTIAL_UNSPECIFIED, UNRECOGNIZED -> "another credential";
+                })
+                .collect(Collectors.joining(", "));
+        String remedy = user.getRemovedCredentialsList().contains(User.Credential.KEYS)
+                ? "Create a new key with: dlsms user key "
+                : "Give the owner a new sign-in code with: dlsms user code ";
+        return "The promotion removed what an administrator could use to sign in: " + removed + ". " + remedy
+                + user.getStudentId();
     }
 
     @Command(
@@ -413,6 +434,10 @@ final class UserCommand {
     }
 
     private static String formatRole(User user) {
+        if (user.hasEffectiveRole()
+                && !user.getEffectiveRole().equals(user.getStaffRole().name())) {
+            return user.getEffectiveRole().toLowerCase(Locale.ROOT);
+        }
         String staffRoleName = user.getStaffRole().name().toLowerCase(Locale.ROOT);
         if (user.getStaffBranchesCount() == 0) {
             return user.getStaffOfAllBranches()

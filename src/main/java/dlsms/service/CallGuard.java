@@ -40,11 +40,15 @@ public final class CallGuard {
     private static final Actor UNAUTHENTICATED_STAFF = new Actor(new UserId(0), Role.STAFF, "unauthenticated");
 
     /**
-     * The refusals that are not logged here. A wrong password has its own log event, and asking for the second factor
-     * is a normal step of signing in.
+     * The refusals that are not logged as refused calls. A wrong password or code has its own log event, which names
+     * the account, and asking for the second factor is a normal step of signing in.
      */
-    private static final Set<String> UNLOGGED_REASONS =
-            Set.of("CREDENTIALS_WRONG", Refusal.SECOND_FACTOR_NEEDED.name(), Refusal.SECOND_FACTOR_MISSING.name());
+    private static final Set<String> UNLOGGED_REASONS = Set.of(
+            "CREDENTIALS_WRONG",
+            Refusal.SECOND_FACTOR_WRONG.name(),
+            Refusal.SECOND_FACTOR_LOCKED.name(),
+            Refusal.SECOND_FACTOR_NEEDED.name(),
+            Refusal.SECOND_FACTOR_MISSING.name());
 
     private final Gateway gateway;
     private final Tokens tokens;
@@ -169,10 +173,7 @@ public final class CallGuard {
      */
     public void logRefusal(String method, Problem problem, Optional<String> authorization, CallOrigin from) {
         boolean isRefusal = problem.kind() == Problem.Kind.PERMISSION || problem.kind() == Problem.Kind.UNAUTHENTICATED;
-        if (isRefusal
-                && !UNLOGGED_REASONS.contains(problem.reason())
-                && refusalLogLimiter.waitMillis(from.address()) == 0) {
-            refusalLogLimiter.consume(from.address());
+        if (isRefusal && !UNLOGGED_REASONS.contains(problem.reason()) && tryAcquireLogPermit(from)) {
             UserId user = authorization
                                     .map(CallGuard::parseBearerToken)
                                     .map(this::verify)
@@ -182,6 +183,22 @@ public final class CallGuard {
                     : ANONYMOUS.user();
             LOG.info("event=call-refused method={} reason={} user={} {}", method, problem.reason(), user, from);
         }
+    }
+
+    /** Logs a refused code from a user's authenticator app, within the same limit as {@link #logRefusal}. */
+    public void logIfCodeRefused(Refusal refusal, UserId user, CallOrigin from) {
+        boolean isCodeRefused = refusal == Refusal.SECOND_FACTOR_WRONG || refusal == Refusal.SECOND_FACTOR_LOCKED;
+        if (isCodeRefused && tryAcquireLogPermit(from)) {
+            LOG.info("event=login-refused user={} reason={} {}", user, refusal.name(), from);
+        }
+    }
+
+    private boolean tryAcquireLogPermit(CallOrigin from) {
+        if (refusalLogLimiter.waitMillis(from.address()) > 0) {
+            return false;
+        }
+        refusalLogLimiter.consume(from.address());
+        return true;
     }
 
     private static Optional<Failure> checkPermitted(MethodRule method, Actor actor) {

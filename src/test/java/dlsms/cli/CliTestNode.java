@@ -92,6 +92,10 @@ final class CliTestNode implements AutoCloseable {
         }
     }
 
+    String address() {
+        return address;
+    }
+
     URI page(String path) {
         return URI.create("http://" + server.readyLine().replaceFirst(".* http=([^ ]+).*", "$1") + path);
     }

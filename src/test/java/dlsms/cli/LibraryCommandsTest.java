@@ -7,7 +7,12 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dlsms.client.ClientSettings;
+import dlsms.client.LibraryClient;
+import dlsms.client.NodeAddress;
 import dlsms.core.model.value.Times;
+import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.SetPasswordRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterAll;
@@ -307,6 +313,45 @@ class LibraryCommandsTest {
         CliTestNode.Said again = node.type("reservation", "cancel", "" + id);
         assertThat(again.code()).isEqualTo(8);
         assertThat(again.err().lines()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"staff, desk", "operator, manager", "staff, administrator"})
+    void promotedUserIsListedWithTheNewRole(String role, String staffRole) throws IOException {
+        String id = "p" + staffRole.length();
+        Path password = Files.writeString(folder.resolve("password"), "password123");
+        json("staff", "add", id, "--password-file", password.toString());
+        json("user", "change", id, "--role", "student", "--staff-role", staffRole, "--staff-of", "Main Library");
+        assertThat(node.type("user", "find", id).out()).containsPattern("desk of|staff of|administrator");
+
+        assertThat(node.type("user", "change", id, "--role", role).err()).isEmpty();
+
+        assertThat(node.type("user", "find", id).out())
+                .contains(" " + role + " ")
+                .doesNotContain(staffRole, "Main Library");
+    }
+
+    @Test
+    void promotionSaysWhatItRemoved() throws IOException {
+        Path password = Files.writeString(folder.resolve("password"), "password123");
+        json("staff", "add", "p0", "--password-file", password.toString());
+        json("user", "change", "p0", "--role", "student");
+        String key = json("user", "key", "office", "--staff-role", "administrator")
+                .getAsJsonObject()
+                .get("token")
+                .getAsString();
+        var settings = ClientSettings.of(List.of(NodeAddress.parse(node.address())));
+        try (var administrator = new LibraryClient(settings.withToken(() -> Optional.of(key)))) {
+            administrator.call(
+                    AccountServiceGrpc.getSetPasswordMethod(),
+                    SetPasswordRequest.newBuilder()
+                            .setUser("student:p0")
+                            .setPassword("password456")
+                            .build());
+        }
+
+        assertThat(node.type("user", "change", "p0", "--role", "operator").err())
+                .contains("The promotion removed", ": password.", "dlsms user code p0");
     }
 
     @Test

@@ -69,8 +69,8 @@ public final class WebNode implements AutoCloseable {
     public final TestNode testNode;
     public final SeatFeed feed;
     public final Access access;
+    public final Passwords passwords = FastPasswords.pool();
 
-    private final Passwords passwords = FastPasswords.pool();
     private final Backups backups;
     private final GrpcApi api;
     private final Tokens tokens;

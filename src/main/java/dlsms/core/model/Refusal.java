@@ -310,7 +310,9 @@ public enum Refusal {
     /** The new student ID would change a personal account into a program's or screen's account, or vice versa. */
     ACCOUNT_KIND_FIXED(Kind.PRECONDITION, "Programs have keys and people have passwords; an account can't be both"),
     SECOND_FACTOR_NEEDED(Kind.PERMISSION, "Also send the code from the authenticator app"),
-    SECOND_FACTOR_WRONG(Kind.PERMISSION, "The code from the authenticator app is wrong, or was already used"),
+    SECOND_FACTOR_WRONG(
+            Kind.PERMISSION,
+            "The code from the authenticator app is wrong, or was already used. Check the phone's clock"),
     /** Too many wrong codes were entered. Reports when the next attempt is allowed. */
     SECOND_FACTOR_LOCKED(Kind.PERMISSION, "Too many wrong codes from the authenticator app"),
     /** With {@code --strict}, staff who have a local password must set up a second factor. */

@@ -102,6 +102,11 @@ public record User(
         return details.access().assignment();
     }
 
+    /** Returns the name of the {@link Role} or staff role that determines the user's rights. Ignores a block. */
+    public String effectiveRoleName() {
+        return assignment().isEffectiveFor(role) ? assignment().role().name() : role.name();
+    }
+
     /**
      * Returns whether the account has a role other than student. This is also true while the account is blocked and
      * can't use that role's rights.

@@ -83,7 +83,7 @@ public record Access(CallGuard guard, SignInFlow logIns, Accounts accounts, Toke
         var attempts = new AttemptLimiter(System::nanoTime);
         var accounts = new Accounts(gateway, passwords, mailer, signIn.isStrict());
         var guard = new CallGuard(gateway, tokens, attempts, allowUnauthenticated, signIn.isStrict());
-        var secondFactors = new SecondFactors(gateway, mailer, signIn.isStrict());
+        var secondFactors = new SecondFactors(gateway, guard, mailer, signIn.isStrict());
         var logIns = new SignInFlow(accounts, secondFactors, passwords, attempts, tokens, guard.sessions(), signIn);
         return new Access(guard, logIns, accounts, tokens, attempts);
     }

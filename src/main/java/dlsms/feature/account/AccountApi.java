@@ -206,12 +206,13 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     private CompletableFuture<Result<User>> removeSecondFactor(CallContext incoming, UserId id, String code) {
         boolean mayRead = incoming.actor().user().equals(id) || incoming.actor().isStaff();
         return requireRecentSignInForOthers(incoming, id)
-                .then(recentSignIn -> signInFlow.removeSecondFactor(incoming.call(""), id, code))
+                .then(recentSignIn -> signInFlow.removeSecondFactor(incoming.call(""), incoming.origin(), id, code))
                 .thenApply(result -> result.map(user -> mayRead
                         ? user(user)
                         : User.newBuilder()
                                 .setId(id.value())
                                 .setRole(convertRole(user.role()))
+                                .setEffectiveRole(user.effectiveRoleName())
                                 .setCreateTime(Convert.timestamp(user.created()))
                                 .build()));
     }
@@ -252,10 +253,17 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                                 user -> resolveAssignment(incoming, user, maskedRequest)
                                         .thenCompose(given -> given.then(assignment -> applyChange(
                                                 incoming, request, user, toUserChange(maskedRequest, assignment)))))),
-                AccountApi::user);
+                AccountApi::toChangedUser);
     }
 
-    private CompletableFuture<Result<dlsms.core.model.User>> applyChange(
+    private static User toChangedUser(Accounts.ChangedAccount changed) {
+        var message = user(changed.user()).toBuilder();
+        changed.removedCredentials()
+                .forEach(each -> message.addRemovedCredentials(User.Credential.valueOf(each.name())));
+        return message.build();
+    }
+
+    private CompletableFuture<Result<Accounts.ChangedAccount>> applyChange(
             CallContext incoming, UpdateUserRequest request, UserId user, UserChange change) {
         Call call = incoming.callWithInputHash(request).withReason(request.getReason());
         Result<Inputs.Success> recentSignIn = incoming.requireRecentSignIn();
@@ -451,6 +459,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 .setStudentId(user.studentId())
                 .setName(user.name())
                 .setRole(convertRole(user.role()))
+                .setEffectiveRole(user.effectiveRoleName())
                 .setCreateTime(Convert.timestamp(user.created()))
                 .addAllStaffBranches(user.assignment().branches())
                 .setStaffOfAllBranches(user.assignment().everywhere())

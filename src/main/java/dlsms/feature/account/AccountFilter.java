@@ -23,15 +23,9 @@ public record AccountFilter(String role, String group, boolean onlySuspended) {
     }
 
     boolean matches(User user, Instant now) {
-        return (role.isEmpty() || role.equals(roleOf(user)))
+        return (role.isEmpty() || role.equals(user.effectiveRoleName()))
                 && (group.isEmpty() || group.equalsIgnoreCase(user.details().group()))
                 && (!onlySuspended || isSuspended(user, now));
-    }
-
-    private static String roleOf(User user) {
-        return user.role() == Role.STUDENT && user.assignment().isAssigned()
-                ? user.assignment().role().name()
-                : user.role().name();
     }
 
     private static boolean isSuspended(User user, Instant now) {

@@ -43,9 +43,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Manages the accounts of students and staff. Thread-safe. */
 public final class Accounts {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
 
     private static final Result<Optional<User>> NOT_READY =
             Result.failed(new Failure.Unavailable(Failure.Reason.NOT_READY, "the first accounts are being made"));
@@ -155,9 +159,21 @@ public final class Accounts {
 
     /** Finds, links or creates the account of a person whom the university has authenticated. */
     CompletableFuture<Result<User>> link(Call call, LibraryCommand.LinkPerson command) {
-        return gateway.change(Call.bySystem("", call.timeout()), command, User.class)
-                .thenCompose(done -> gateway.readAfterWrite(
-                        call, done, (state, user) -> state.user(user.id()).orElse(user)));
+        return withSecrets(call, gateway.change(Call.bySystem("", call.timeout()), command, User.class));
+    }
+
+    /** Rereads the account that a write has changed, because the write's outcome omits the secrets. */
+    private CompletableFuture<Result<User>> withSecrets(Call call, CompletableFuture<Result<User>> write) {
+        return write.thenCompose(done -> gateway.readAfterWrite(
+                call, done, (state, user) -> state.user(user.id()).orElse(user)));
+    }
+
+    /** Emails the owner if linking the account with a sign-in code has removed its password. */
+    void notifyOfLink(User before, User after) {
+        if (before.id().equals(after.id())
+                && Credential.removedBetween(before, after, gateway.now()).contains(Credential.PASSWORD)) {
+            mailer.send(after, "linked-without-password");
+        }
     }
 
     /**
@@ -293,15 +309,22 @@ public final class Accounts {
     }
 
     /** In a strict installation, refuses a password that is short or easy to guess. */
-    CompletableFuture<Result<Inputs.Success>> checkPasswordStrength(String password, String studentId) {
+    CompletableFuture<Result<Inputs.Success>> checkPasswordStrength(
+            Call call, Passwords.Lane lane, String password, String studentId) {
         Result<Inputs.Success> valid = Inputs.check(Inputs.required(TextRule.PASSWORD, password));
         if (!isStrict) {
             return CompletableFuture.completedFuture(valid);
         }
-        return valid.then(ok -> gateway.runAsync(() -> StrictMode.isStrong(password, studentId)
-                ? valid
-                : Result.failed(
-                        new Failure.Rejected(Refusal.PASSWORD_TOO_WEAK.rejected(StrictMode.PASSWORD_CHARS_MIN)))));
+        Deadline deadline = call.deadline(clock());
+        return valid.then(ok -> passwords
+                .checkStrength(lane, password, studentId, () -> !deadline.isExpiredOrCancelled(clock()))
+                .thenApply(strength -> switch (strength) {
+                    case STRONG -> valid;
+                    case WEAK ->
+                        Result.failed(new Failure.Rejected(
+                                Refusal.PASSWORD_TOO_WEAK.rejected(StrictMode.PASSWORD_CHARS_MIN)));
+                    case NOT_CHECKED -> Result.failed(Failure.PASSWORD_QUEUE_FULL);
+                }));
     }
 
     /** Creates a staff account. */
@@ -351,9 +374,11 @@ public final class Accounts {
     CompletableFuture<Result<User>> add(Call call, Registration registration, Role role) {
         Clock clock = gateway.node().clock();
         Deadline deadline = call.deadline(clock);
+        var lane = role == Role.STAFF ? Passwords.Lane.FIRST : Passwords.Lane.ANYBODY;
         return validate(call, registration)
-                .then(valid -> checkPasswordStrength(registration.password(), registration.studentId()))
-                .thenCompose(result -> result.then(valid -> hashPassword(call, registration, role)))
+                .then(valid -> checkPasswordStrength(call, lane, registration.password(), registration.studentId()))
+                .thenCompose(result -> result.then(valid ->
+                        hashPassword(lane, registration.password(), deriveSalt(call, registration.studentId()))))
                 .thenCompose(result -> result.then(hash -> {
                     var command =
                             new LibraryCommand.Register(registration.studentId(), registration.name(), hash, role);
@@ -363,29 +388,60 @@ public final class Accounts {
                 }));
     }
 
-    public CompletableFuture<Result<User>> change(Call call, UserId user, UserChange change) {
+    /** @param removedCredentials the credentials that a promotion has removed; empty for a retry */
+    record ChangedAccount(User user, List<Credential> removedCredentials) {}
+
+    /** Changes an account, and tells its owner about changes that affect signing in. */
+    CompletableFuture<Result<ChangedAccount>> change(Call call, UserId user, UserChange change) {
         return Inputs.check(
                         change.name().flatMap(name -> Inputs.required(TextRule.NAME, name)),
                         change.studentId().flatMap(id -> Inputs.required(TextRule.STUDENT_ID, id)),
                         Inputs.texts(change.texts()))
                 .then(valid -> change.texts().containsKey(ProfileField.EMAIL)
-                        ? changeWithEmail(call, user, change)
-                        : gateway.change(call, new LibraryCommand.ChangeUser(user, change), User.class));
+                                || change.role().isPresent()
+                        ? gateway.read(call, state -> state.user(user))
+                        : CompletableFuture.completedFuture(Result.ok(Optional.<User>empty())))
+                .thenCompose(result -> result.then(before -> {
+                    var write = gateway.change(call, new LibraryCommand.ChangeUser(user, change), User.class);
+                    if (before.isEmpty()) {
+                        return write.thenApply(done -> done.map(after -> new ChangedAccount(after, List.of())));
+                    }
+                    return notifyOwner(call, before.get(), change, write);
+                }));
     }
 
     /**
-     * Changes an account. If its email address changes, sends a warning to the old address, because whoever receives
-     * the account's emails can reset its password.
+     * If the email address changes, warns the old address, because whoever receives the account's emails can reset its
+     * password. If a promotion removes credentials, explains why signing in has stopped working.
      */
-    private CompletableFuture<Result<User>> changeWithEmail(Call call, UserId user, UserChange change) {
-        return gateway.read(call, state -> state.user(user))
-                .thenCompose(result -> result.then(before -> gateway.change(
-                                call, new LibraryCommand.ChangeUser(user, change), User.class)
-                        .thenApply(changed -> changed.map(afterId -> {
-                            before.filter(old -> !TypedText.areEquivalent(email(old), email(afterId)))
-                                    .ifPresent(old -> mailer.send(old, "address-changed"));
-                            return afterId;
-                        }))));
+    private CompletableFuture<Result<ChangedAccount>> notifyOwner(
+            Call call, User before, UserChange change, CompletableFuture<Result<User>> write) {
+        boolean isPromotion = before.role() == Role.STUDENT && change.role().orElse(Role.STUDENT) != Role.STUDENT;
+        return (isPromotion ? withSecrets(call, write) : write)
+                .thenApply(result -> result.map(after -> {
+                    if (change.texts().containsKey(ProfileField.EMAIL)
+                            && !TypedText.areEquivalent(email(before), email(after))) {
+                        mailer.send(before, "address-changed");
+                    }
+                    return new ChangedAccount(
+                            after,
+                            isPromotion && !result.basis().replayed()
+                                    ? reportRemovedCredentials(before, after)
+                                    : List.of());
+                }));
+    }
+
+    private List<Credential> reportRemovedCredentials(User before, User after) {
+        List<Credential> removed = Credential.removedBetween(before, after, gateway.now());
+        if (!removed.isEmpty()) {
+            LOG.info("event=credentials-removed user={} credentials=\"{}\"", after.id(), removed);
+        }
+        if (removed.contains(Credential.PASSWORD)) {
+            mailer.send(after, "promoted-without-password");
+        } else if (removed.contains(Credential.UNIVERSITY_LINK)) {
+            mailer.send(after, "promoted-without-link");
+        }
+        return removed;
     }
 
     private static String email(User user) {
@@ -485,7 +541,7 @@ public final class Accounts {
         Clock clock = gateway.node().clock();
         Deadline deadline = call.deadline(clock);
         String storedProof = gateway.has(Behaviour.CREDENTIAL_ORIGINS) ? proof : "";
-        return checkPasswordStrength(password, user.studentId())
+        return checkPasswordStrength(call, Passwords.Lane.FIRST, password, user.studentId())
                 .thenCompose(result ->
                         result.then(valid -> hashPassword(Passwords.Lane.FIRST, password, deriveSalt(call, user.id()))))
                 .thenCompose(result -> result.then(hash -> gateway.change(
@@ -524,11 +580,6 @@ public final class Accounts {
         return user.passwordHash().equals(hash)
                 ? Result.ok(user)
                 : Result.failed(new Failure.Rejected(Refusal.REQUEST_ID_REUSED.rejected()));
-    }
-
-    private CompletableFuture<Result<String>> hashPassword(Call call, Registration registration, Role role) {
-        var lane = role == Role.STAFF ? Passwords.Lane.FIRST : Passwords.Lane.ANYBODY;
-        return hashPassword(lane, registration.password(), deriveSalt(call, registration.studentId()));
     }
 
     private CompletableFuture<Result<String>> hashPassword(

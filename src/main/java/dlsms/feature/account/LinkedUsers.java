@@ -82,7 +82,11 @@ final class LinkedUsers {
                         .map(proof::hash)
                         .orElseGet(() -> OwnershipProof.NONE.hash(null))
                         .thenCompose(proofResult -> proofResult.then(
-                                hash -> accounts.link(call, linkCommand(person, identity, existingUser, hash))))))
+                                hash -> accounts.link(call, linkCommand(person, identity, existingUser, hash))))
+                        .thenApply(linked -> linked.map(user -> {
+                            existingUser.ifPresent(before -> accounts.notifyOfLink(before, user));
+                            return user;
+                        }))))
                 .thenApply(result -> result.map(user -> {
                     LOG.info(
                             "event=account-linked user={} studentId={} issuer={}",

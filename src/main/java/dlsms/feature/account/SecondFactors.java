@@ -12,6 +12,8 @@ import dlsms.core.model.value.Rights;
 import dlsms.integration.auth.Authenticators;
 import dlsms.service.AccountOwnerMailer;
 import dlsms.service.Call;
+import dlsms.service.CallGuard;
+import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
@@ -31,12 +33,14 @@ public final class SecondFactors {
     private static final int SETUP_ID_CHARS_MAX = 100;
 
     private final Gateway gateway;
+    private final CallGuard guard;
     private final Authenticators authenticators;
     private final AccountOwnerMailer mailer;
     private final boolean isRequiredOfStaff;
 
-    SecondFactors(Gateway gateway, AccountOwnerMailer mailer, boolean isRequiredOfStaff) {
+    SecondFactors(Gateway gateway, CallGuard guard, AccountOwnerMailer mailer, boolean isRequiredOfStaff) {
         this.gateway = gateway;
+        this.guard = guard;
         this.authenticators = new Authenticators(gateway::secretsFor);
         this.mailer = mailer;
         this.isRequiredOfStaff = isRequiredOfStaff;
@@ -78,7 +82,16 @@ public final class SecondFactors {
      * Checks or adds the second factor of a user whose password was checked. Returns the account, including a newly
      * added factor.
      */
-    CompletableFuture<Result<User>> verifyOrAdd(Call call, User user, Input input) {
+    CompletableFuture<Result<User>> verifyOrAdd(Call call, CallOrigin origin, User user, Input input) {
+        return verifyOrAdd(call, user, input).thenApply(result -> {
+            if (result instanceof Result.Failed<User>(Failure.Rejected(var why), var ignored)) {
+                guard.logIfCodeRefused(why.refusal(), user.id(), origin);
+            }
+            return result;
+        });
+    }
+
+    private CompletableFuture<Result<User>> verifyOrAdd(Call call, User user, Input input) {
         boolean isAdded = user.security().secondFactor().map(SecondFactor::seed).equals(Optional.of(input.setupId()));
         if (!input.setupId().isEmpty() && !isAdded) {
             return add(call, user, input);
@@ -135,9 +148,9 @@ public final class SecondFactors {
     }
 
     /** Removes a second factor. Users who remove their own must enter a current code from the authenticator app. */
-    CompletableFuture<Result<User>> remove(Call call, User user, String code) {
+    CompletableFuture<Result<User>> remove(Call call, CallOrigin origin, User user, String code) {
         return (call.actor().user().equals(user.id())
-                        ? verifyOrAdd(call, user, new Input(code, ""))
+                        ? verifyOrAdd(call, origin, user, new Input(code, ""))
                         : CompletableFuture.completedFuture(Result.ok(user)))
                 .thenCompose(result -> result.then(checked ->
                         gateway.change(call, new CredentialCommand.RemoveSecondFactor(user.id()), User.class)))

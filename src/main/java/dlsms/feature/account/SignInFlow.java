@@ -104,7 +104,8 @@ public final class SignInFlow {
                         origin,
                         person,
                         account -> checkOwnershipProof(call, origin, account, input)
-                                .thenCompose(proven -> checkSecondFactor(call, account, proven, secondFactorCode)))))
+                                .thenCompose(
+                                        proven -> checkSecondFactor(call, origin, account, proven, secondFactorCode)))))
                 .thenApply(result -> result.flatMap(user -> issueSession(new AuthenticatedUser(user, true), origin)));
     }
 
@@ -113,11 +114,11 @@ public final class SignInFlow {
      * or sign-in code alone is not enough.
      */
     private CompletableFuture<Result<String>> checkSecondFactor(
-            Call call, User account, Result<String> proof, String code) {
+            Call call, CallOrigin origin, User account, Result<String> proof, String code) {
         return proof.then(hash -> hash.isEmpty()
                 ? CompletableFuture.completedFuture(proof)
                 : secondFactors
-                        .verifyOrAdd(call, account, new SecondFactors.Input(code, ""))
+                        .verifyOrAdd(call, origin, account, new SecondFactors.Input(code, ""))
                         .thenApply(checked -> checked.map(user -> hash)));
     }
 
@@ -214,7 +215,7 @@ public final class SignInFlow {
                 .thenCompose(result -> result.then(known -> known.isByUniversity()
                         ? CompletableFuture.completedFuture(result.flatMap(isRetry -> issueSession(known, origin)))
                         : secondFactors
-                                .verifyOrAdd(call, known.user(), secondFactor)
+                                .verifyOrAdd(call, origin, known.user(), secondFactor)
                                 .thenApply(checked -> checked.flatMap(user -> issuePasswordSession(user, origin)))));
     }
 
@@ -225,9 +226,9 @@ public final class SignInFlow {
                 .thenCompose(result -> result.then(known -> secondFactors.beginSetup(call, known.user())));
     }
 
-    CompletableFuture<Result<User>> removeSecondFactor(Call call, UserId user, String code) {
+    CompletableFuture<Result<User>> removeSecondFactor(Call call, CallOrigin origin, UserId user, String code) {
         return accounts.get(call, user)
-                .thenCompose(result -> result.then(known -> secondFactors.remove(call, known, code)));
+                .thenCompose(result -> result.then(known -> secondFactors.remove(call, origin, known, code)));
     }
 
     /** Checks a password, locally or at the university's directory. */
@@ -332,7 +333,8 @@ public final class SignInFlow {
                                         call, origin, user, new EnteredCredentials(studentId, password))
                                 .thenApply(
                                         retried -> retried.map(owner -> new Redemption(owner, owner.passwordHash()))))))
-                .thenCompose(result -> result.then(valid -> setPassword(call, valid, password, secondFactorCode)))
+                .thenCompose(
+                        result -> result.then(valid -> setPassword(call, origin, valid, password, secondFactorCode)))
                 .thenApply(result -> result.flatMap(user -> {
                     attemptLimiter.resetFailures(user.studentId(), origin.address());
                     return issuePasswordSession(user, origin);
@@ -356,12 +358,13 @@ public final class SignInFlow {
     // The new password is validated before the second factor. Each code from the authenticator app works only once, and
     // would be wasted if the password were refused afterwards.
     private CompletableFuture<Result<User>> setPassword(
-            Call call, Redemption valid, String password, String secondFactorCode) {
+            Call call, CallOrigin origin, Redemption valid, String password, String secondFactorCode) {
         User user = valid.user();
         return checkPasswordAllowed(user)
-                .then(isAllowed -> accounts.checkPasswordStrength(password, user.studentId()))
-                .thenCompose(result -> result.then(
-                        strong -> secondFactors.verifyOrAdd(call, user, new SecondFactors.Input(secondFactorCode, ""))))
+                .then(isAllowed ->
+                        accounts.checkPasswordStrength(call, Passwords.Lane.FIRST, password, user.studentId()))
+                .thenCompose(result -> result.then(strong ->
+                        secondFactors.verifyOrAdd(call, origin, user, new SecondFactors.Input(secondFactorCode, ""))))
                 .thenCompose(result -> result.then(
                         checked -> accounts.setPassword(call.withActor(user), user, password, valid.proof())));
     }

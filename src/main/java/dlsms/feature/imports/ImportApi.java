@@ -155,7 +155,8 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     public void listImportCodes(GetImportRequest request, StreamObserver<ImportCodeList> to) {
         Replies.sendList(
                 to,
-                incoming -> imports.codes(incoming.read(), request.getImportId()),
+                incoming -> incoming.requireRecentSignIn()
+                        .then(recent -> imports.codes(incoming.read(), request.getImportId())),
                 codes -> ImportCodeList.newBuilder()
                         .addAllNewAccounts(toNewAccounts(codes))
                         .build());

@@ -50,8 +50,7 @@ final class PrivacyRecordProtos {
                         + " host's name, and the host sees the name of a guest who has confirmed.")
                 .build());
         all.add(reader("branch_staff", "Staff of single branches")
-                .setAccounts(inventory.countPeople(
-                        user -> !user.isStaff() && user.assignment().isAssigned()))
+                .setAccounts(inventory.countPeople(user -> user.assignment().isEffectiveFor(user.role())))
                 .setSees("They can look up accounts, reservations, waitlist entries and notices."
                         + " Their role may limit this to some branches, or to reports without names.")
                 .build());

@@ -22,8 +22,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Hashes and checks passwords with bcrypt at cost 12, which takes a third of a second of CPU time. The work runs on a
- * small thread pool with a bounded queue, and is refused immediately if the queue is full. Thread-safe.
+ * Hashes and checks passwords with bcrypt at cost 12, which takes a third of a second of CPU time, and estimates their
+ * strength, which can take two seconds. The work runs on a small thread pool with a bounded queue, and is refused
+ * immediately if the queue is full. Thread-safe.
  */
 public final class Passwords implements AutoCloseable {
 
@@ -138,6 +139,30 @@ public final class Passwords implements AutoCloseable {
                         BCrypt.with(BCrypt.Version.VERSION_2B)
                                 .hash(cost, Arrays.copyOf(salt, BCrypt.SALT_LENGTH), bytes),
                         StandardCharsets.US_ASCII));
+    }
+
+    /** The result of {@link #checkStrength}. */
+    public enum Strength {
+        STRONG,
+        WEAK,
+        /** The queue was full, or the caller stopped waiting. */
+        NOT_CHECKED
+    }
+
+    /**
+     * Checks a new password with {@link StrictMode#isStrong}. The future completes on a pool thread.
+     *
+     * @param isStillNeeded returns false if the caller has stopped waiting, which skips the check
+     */
+    public CompletableFuture<Strength> checkStrength(
+            Lane lane, String password, String studentId, BooleanSupplier isStillNeeded) {
+        return submit(lane, () -> {
+                    if (!isStillNeeded.getAsBoolean()) {
+                        return Strength.NOT_CHECKED;
+                    }
+                    return StrictMode.isStrong(password, studentId) ? Strength.STRONG : Strength.WEAK;
+                })
+                .orElseGet(() -> CompletableFuture.completedFuture(Strength.NOT_CHECKED));
     }
 
     /** Derives the salt for a repeatable hash. The salt can't be guessed without the secret. */

@@ -9,7 +9,10 @@ FROM projection.position p JOIN projection.clusters c ON c.number = p.cluster;
 CREATE OR REPLACE VIEW public.users AS
 SELECT id, student_id, name, staff, created_at, user_group, blocked, no_shows, paused_until_at, card, staff_branches,
        operator, email, language, messages, ends_at, paused_in, staff_everywhere,
-       CASE WHEN staff_role = '' AND staff_branches <> '' THEN 'manager' ELSE staff_role END AS staff_role
+       CASE WHEN staff_role = '' AND staff_branches <> '' THEN 'manager' ELSE staff_role END AS staff_role,
+       -- as in User.effectiveRoleName
+       CASE WHEN staff THEN 'staff' WHEN operator THEN 'operator' WHEN staff_role <> '' THEN staff_role
+            WHEN staff_branches <> '' THEN 'manager' ELSE 'student' END AS effective_role
 FROM projection.users WHERE epoch = (SELECT epoch FROM projection.position);
 
 CREATE OR REPLACE VIEW public.branches AS

@@ -233,7 +233,7 @@ class AccountTakeoverTest {
     }
 
     private static User changed(User user, UserChange change) {
-        return account(ok(access.accounts().change(CALL, user.id(), change)));
+        return account(ok(access.accounts().change(CALL, user.id(), change)).user());
     }
 
     private static User withRole(User user, Role role) {

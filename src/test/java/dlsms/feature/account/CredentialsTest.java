@@ -3,6 +3,7 @@ package dlsms.feature.account;
 import static dlsms.feature.account.SignInClient.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dlsms.core.model.MessageDefaults;
@@ -124,6 +125,94 @@ class CredentialsTest extends SingleNodeTestBase {
         assertThat(signIns.of(signIns.anybody().ok("POST /v1/sessions", ofIntruder))
                         .outcome("GET /v1/node", ""))
                 .isEqualTo("NOT_ALLOWED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"STAFF", "OPERATOR"})
+    void promotionTellsTheOwnerAndTheCallerThatItRemovedThePasswordAndTheApp(String role) {
+        redeem("L1", importedCode(administrator, "L1"));
+        JsonObject setup =
+                signIns.anybody().ok("POST /v1/sessions:beginSecondFactor", SignInClient.withPassword("L1", ""));
+        signIns.session(
+                "L1",
+                ",'second_factor_code':'%s','second_factor_setup_id':'%s'"
+                        .formatted(
+                                signIns.nextAppCode(setup.get("secret").getAsString()),
+                                setup.get("setup_id").getAsString()));
+        staff.ok("PATCH /v1/users/student:L1", "{'email':'l1@uni.example'}");
+
+        try (var log = new LogCapture()) {
+            assertThat(removedBy("L1", "{'role':'" + role + "'}")).containsExactly("PASSWORD", "SECOND_FACTOR");
+            log.await("event=credentials-removed user=", "PASSWORD, SECOND_FACTOR");
+        }
+        assertThat(node.testNode.ownerMails).containsOnly(Map.entry("l1@uni.example", "promoted-without-password"));
+
+        node.testNode.ownerMails.clear();
+        assertThat(removedBy("L1", "{'role':'" + role + "'}")).isEmpty();
+        assertThat(node.testNode.ownerMails).isEmpty();
+    }
+
+    @Test
+    void promotionReportsARemovedLinkCodeOrKeyAndNothingThatItKept() {
+        signIns.anybody().ok("POST /v1/sessions", signIns.byUniversity("person", "S9", Optional.empty()));
+        administrator.ok("PATCH /v1/users/student:S9", "{'student_id':'L1','email':'l1@uni.example'}");
+        importedCode(administrator, "L2");
+        administrator.ok("POST /v1/apiKeys", "{'name':'app'}");
+        signIns.add("L3", "{'email':'l3@uni.example'}");
+
+        assertThat(removedBy("L1", "{'role':'STAFF'}")).containsExactly("UNIVERSITY_LINK");
+        assertThat(removedBy("L2", "{'role':'STAFF'}")).containsExactly("SIGN_IN_CODE");
+        assertThat(removedBy("api:app", "{'role':'STAFF'}")).containsExactly("KEYS");
+        assertThat(removedBy("L3", "{'role':'STAFF'}")).isEmpty();
+        assertThat(node.testNode.ownerMails).containsOnly(Map.entry("l1@uni.example", "promoted-without-link"));
+    }
+
+    private List<String> removedBy(String id, String change) {
+        return staff.ok("PATCH /v1/users/student:" + id, change).getAsJsonArray("removed_credentials").asList().stream()
+                .map(JsonElement::getAsString)
+                .toList();
+    }
+
+    @Test
+    void linkingWithACodeTellsTheOwnerThatThePasswordIsGone() {
+        signIns.add("L1", "{'email':'l1@uni.example'}");
+        signIns.add("L2", "{'email':'l2@uni.example'}");
+
+        Map.of("L1", SignInClient.code(staff, "L1"), "L2", SignInClient.PASSWORD)
+                .forEach((id, proof) -> signIns.anybody()
+                        .ok(
+                                "POST /v1/sessions",
+                                signIns.byUniversity(id, id, Optional.empty())
+                                        .replace("}", ",'password':'" + proof + "'}")));
+
+        assertThat(node.testNode.ownerMails).containsOnly(Map.entry("l1@uni.example", "linked-without-password"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"STAFF", "OPERATOR"})
+    void promotedDeskAssistantIsListedAndCountedWithTheNewRoleOnly(String role) {
+        signIns.add("L1", "{'staff_of':{'role':'DESK','branches':['Main Library']}}");
+        assertThat(staff.get("/v1/users/student:L1").get("effective_role").getAsString())
+                .isEqualTo("DESK");
+        int branchStaffCount = branchStaffCount();
+
+        JsonObject promoted = staff.ok("PATCH /v1/users/student:L1", "{'role':'" + role + "'}");
+
+        assertThat(promoted.get("effective_role").getAsString()).isEqualTo(role);
+        assertThat(promoted.get("staff_role").getAsString()).isEqualTo("DESK");
+        assertThat(staff.get("/v1/users?role=" + role).toString()).contains("\"L1\"");
+        assertThat(staff.get("/v1/users?role=DESK").toString()).doesNotContain("\"L1\"");
+        assertThat(branchStaffCount()).isEqualTo(branchStaffCount - 1);
+    }
+
+    private int branchStaffCount() {
+        return staff.get("/v1/privacyRecord").getAsJsonArray("readers").asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .filter(reader -> reader.get("id").getAsString().equals("branch_staff"))
+                .findFirst()
+                .orElseThrow()
+                .get("accounts")
+                .getAsInt();
     }
 
     @Test

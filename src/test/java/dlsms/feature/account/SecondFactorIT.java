@@ -53,7 +53,9 @@ class SecondFactorIT {
             signIn(browser, others.getFirst());
             enter(browser, first);
             browser.await(
-                    "dialog .alert", "This code is wrong or was already used. Enter the next one that your app shows.");
+                    "dialog .alert",
+                    "This code is wrong or was already used. Enter the next one that your app shows."
+                            + " If that fails too, check that your phone’s clock is right.");
             enter(browser, code(secret, 30));
             signOut(browser);
 

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import dlsms.core.model.SecondFactor;
 import dlsms.http.JsonCalls;
+import dlsms.http.LogCapture;
 import dlsms.http.WebNode;
+import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.StrictMode;
 import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
@@ -14,9 +16,11 @@ import dlsms.wire.library.AddStaffRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -75,6 +79,24 @@ class StrictInstallationTest {
         String code = nextCode("L1");
         assertThat(signIns.outcome("L1", code)).isEqualTo("OK");
         assertThat(signIns.outcome("L1", code)).isEqualTo("SECOND_FACTOR_WRONG");
+    }
+
+    @Test
+    void wrongCodeIsLoggedWithItsAccountAndItsMessageMentionsTheClock() {
+        int id = setUpApp("L1").id();
+        String redemption = field("000") + ",'code':'" + SignInClient.code(signIns.staff(), "L1") + "'";
+
+        try (var log = new LogCapture()) {
+            assertThat(signIns.anybody()
+                            .send("POST /v1/sessions", SignInClient.withPassword("L1", field("000")))
+                            .body())
+                    .contains("SECOND_FACTOR_WRONG", "clock");
+            signIns.anybody().send("POST /v1/sessions:redeem", SignInClient.withPassword("L1", redemption));
+
+            assertThat(log.countContaining("event=login-refused user=" + id + " reason=SECOND_FACTOR_WRONG from="))
+                    .isEqualTo(2);
+            assertThat(log.countContaining("user=0")).isZero();
+        }
     }
 
     @Test
@@ -297,6 +319,55 @@ class StrictInstallationTest {
         String account = "{'student_id':'librarian','name':'L','password':'" + password + "'}";
 
         assertThat(signIns.staff().outcome("POST /v1/users", account)).isEqualTo("PASSWORD_TOO_WEAK");
+    }
+
+    @Test
+    void strengthIsNotEstimatedWhileThePasswordQueueIsFull() {
+        String weak = "'password':'password1234'";
+        String code = SignInClient.code(signIns.staff(), "S2021001");
+        Map<String, String> calls = Map.of(
+                "POST /v1/users:register", "{'student_id':'screen-0123456789ab','name':'Screen'," + weak + "}",
+                "POST /v1/sessions:redeem", "{'student_id':'S2021001','code':'" + code + "'," + weak + "}",
+                "POST /v1/users", "{'student_id':'L2','name':'L2'," + weak + "}",
+                "POST /v1/users/1:setPassword", "{" + weak + "}");
+        var started = new CompletableFuture<Boolean>();
+        var release = new CompletableFuture<Boolean>();
+        node.passwords.matches(
+                Passwords.Lane.FIRST, "", Optional.empty(), () -> started.complete(true) && release.join());
+        started.join();
+        var queued = new ArrayList<CompletableFuture<Passwords.Strength>>();
+        for (Passwords.Lane lane : Passwords.Lane.values()) {
+            for (int count = 0; count < Passwords.QUEUED_PER_THREAD_MAX; count++) {
+                queued.add(node.passwords.checkStrength(lane, "", "", () -> false));
+            }
+        }
+
+        try {
+            calls.forEach((call, body) ->
+                    assertThat(signIns.staff().send(call, body).body()).as(call).contains("passwordsWaitingMax"));
+        } finally {
+            release.complete(false);
+        }
+
+        assertThat(queued.stream().map(CompletableFuture::join)).containsOnly(Passwords.Strength.NOT_CHECKED);
+        calls.forEach((call, body) ->
+                assertThat(signIns.staff().outcome(call, body)).as(call).isEqualTo("PASSWORD_TOO_WEAK"));
+    }
+
+    @Test
+    void codesOfAnImportNeedARecentSignIn() {
+        JsonCalls session = setUpApp("L1");
+        String table = SignInClient.imported("student_id,name\nS9,New\n").replace('\'', '"');
+        node.send(WebNode.post(session.request("/v1/users:import").header("Idempotency-Key", "first"), table));
+        assertThat(session.get("/v1/imports/first/codes").toString()).contains("S9");
+
+        node.testNode.clock.advance(StrictMode.SIGN_IN_AGE_MAX.plusSeconds(1));
+
+        assertThat(session.outcome("GET /v1/imports/first/codes", "")).isEqualTo("SIGN_IN_AGAIN");
+        assertThat(signIns.session("L1", nextCode("L1"))
+                        .get("/v1/imports/first/codes")
+                        .toString())
+                .contains("S9");
     }
 
     @Test

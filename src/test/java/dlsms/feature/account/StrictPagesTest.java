@@ -132,6 +132,50 @@ class StrictPagesTest {
     }
 
     @Test
+    void librarianLearnsWhatAPromotionRemovedAndSignsInAgainForAnImportsCodes() {
+        signIns.add("L1", "{'role':'STAFF','name':'Lena Librarian'}");
+        JsonCalls administrator = signIns.of(
+                signIns.staff().ok("POST /v1/apiKeys", "{'name':'office','staff_of':{'role':'ADMINISTRATOR'}}"));
+        administrator.ok("POST /v1/users/student:S9:setPassword", "{'password':'" + SignInClient.PASSWORD + "'}");
+        browser.resize(1_280, 820);
+        signIn("/staff#people", "L1");
+        String secret = setUpApp();
+
+        browser.pressText("Sam Student");
+        browser.pressText("Edit");
+        browser.set("dialog [name=role]", "STAFF");
+        browser.pressText("Save");
+        browser.await(".removed-credentials", "Password");
+        checkLayout("promoted");
+        browser.pressText("Create sign-in code");
+        browser.find("dialog .code");
+        browser.press("dialog .close");
+
+        int id = copyOfCookie().id();
+        String table = SignInClient.imported("student_id,name\nS10,Nina New\n").replace('\'', '"');
+        node.send(WebNode.post(copyOfCookie().request("/v1/users:import").header("Idempotency-Key", "first"), table));
+        browser.run("localStorage.setItem('dlsms.imports." + id
+                + ".users', JSON.stringify([{id: 'first', name: 'people.csv', time: 0, counts: {added: 1}}]))");
+        node.testNode.clock.advance(StrictMode.SIGN_IN_AGE_MAX.plusSeconds(1));
+        browser.pressText("Import");
+        browser.pressText("Show codes");
+        enterPassword();
+        enterCode(secret);
+        browser.await(".codes", "Nina New");
+    }
+
+    @Test
+    void myDataShowsThePromotedRole() {
+        signIns.add("L1", "{'role':'STAFF','staff_of':{'role':'DESK','branches':['Main Library']}}");
+        signIn("/#me", "L1");
+        setUpApp();
+        browser.press(".my-data summary");
+
+        browser.await(".stored dl", "Staff");
+        assertThat(browser.find(".stored dl").getText()).doesNotContain("Desk assistant", "Main Library");
+    }
+
+    @Test
     void librarianConfirmsThePasswordAndRevokesAKey() {
         signIns.add("L1", "{'role':'STAFF','name':'Lena Librarian'}");
         browser.resize(1_280, 820);

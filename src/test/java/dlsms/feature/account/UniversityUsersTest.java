@@ -93,7 +93,7 @@ class UniversityUsersTest {
     }
 
     private User change(User user, UserChange change) {
-        return ok(access.accounts().change(CALL, user.id(), change));
+        return ok(access.accounts().change(CALL, user.id(), change)).user();
     }
 
     private static UserChange role(Role role) {

@@ -19,10 +19,13 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.StaffRole;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.SeatChanges;
 import dlsms.core.storage.LibraryStore;
@@ -32,6 +35,7 @@ import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -147,6 +151,31 @@ class ProjectorTest {
         assertThat(site.rows("SELECT id FROM users")).containsExactly("2");
         assertThat(site.rows("SELECT student_id FROM report_user_history")).containsExactly("erased-1");
         site.isRight();
+    }
+
+    @Test
+    void effectiveRoleIsThatOfTheState() {
+        List<Assignment> assignments = List.of(
+                Assignment.NONE,
+                Assignment.managerOf(List.of("Main")),
+                new Assignment(StaffRole.DESK, List.of("Main"), false),
+                new Assignment(StaffRole.ADMINISTRATOR, List.of(), true));
+        site.library.furnished(Role.values().length * assignments.size(), 2);
+        var expected = new ArrayList<String>();
+        for (Role role : Role.values()) {
+            for (Assignment assignment : assignments) {
+                var change = UserChange.NONE.role(Optional.of(role)).withAssignment(Optional.of(assignment));
+                var id = new UserId(expected.size() + 1);
+                site.library.apply(new LibraryCommand.ChangeUser(id, change));
+                expected.add(site.library.machine.state().user(id).orElseThrow().effectiveRoleName());
+            }
+        }
+        site.start("n1");
+        site.caughtUp();
+
+        assertThat(expected).contains("STUDENT", "MANAGER", "DESK", "ADMINISTRATOR", "OPERATOR", "STAFF");
+        assertThat(site.rows("SELECT upper(effective_role) FROM users ORDER BY id"))
+                .isEqualTo(expected);
     }
 
     @Test

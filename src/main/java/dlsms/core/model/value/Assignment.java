@@ -28,6 +28,11 @@ public record Assignment(StaffRole role, List<String> branches, boolean everywhe
         return everywhere || !branches.isEmpty();
     }
 
+    /** Returns whether the assignment takes effect in an account with this role. Other roles supersede it. */
+    public boolean isEffectiveFor(Role accountRole) {
+        return accountRole == Role.STUDENT && isAssigned();
+    }
+
     /**
      * Returns whether this assignment grants all permissions of {@code other} in every branch where {@code other}
      * applies.

@@ -24,7 +24,7 @@ public record Rights(List<Permission> permissions, List<String> branches, boolea
 
     /** Returns the rights of an account. The assignment is ignored for operators and full staff. */
     public static Rights of(Role role, Assignment assignment) {
-        return role == Role.STUDENT && assignment.isAssigned()
+        return assignment.isEffectiveFor(role)
                 ? new Rights(assignment.role().permissions(), assignment.branches(), assignment.everywhere())
                 : of(role);
     }

@@ -321,9 +321,13 @@ function openEditDialog(user) {
             unlink: Boolean(values.unlink) || undefined,
             reason: values.reason,
           };
-          await ask(`/v1/users/${user.id}`, { verb: 'PATCH', body });
+          /** @type {User} */
+          const changedUser = await ask(`/v1/users/${user.id}`, { verb: 'PATCH', body });
           dismissDialog();
           reloadPageData();
+          if (changedUser.removed_credentials?.length) {
+            showRemovedCredentials(changedUser);
+          }
         },
       },
       html`
@@ -344,6 +348,26 @@ function openEditDialog(user) {
     ),
   );
 }
+
+/**
+ * Shows what a promotion has removed, and offers a code with which the person can sign in again.
+ * @param {User} user
+ */
+const showRemovedCredentials = (user) =>
+  showDialog(() =>
+    form(
+      say('staff.promoted'),
+      html`
+  <p>${say('staff.promoted-removed', { name: user.name ?? '' })}</p>
+  <ul class="removed-credentials">${user.removed_credentials?.map(
+    (each) => html`<li>${say(`staff.credential-${each}`)}</li>`,
+  )}</ul>`,
+      undefined,
+      user.removed_credentials?.includes('KEYS')
+        ? undefined
+        : html`<button type="button" class="main" @click=${() => createSignInCode(user)}>${say('staff.code')}</button>`,
+    ),
+  );
 
 /**
  * Downloads a user's personal data for a subject access request.

@@ -1,23 +1,15 @@
 /** The form fields for a user's role and its branches. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { roleOf } from '../../role.js';
 import { say } from '../../words.js';
 import { desk, may, show } from '../desk.js';
 import { checkbox, select, inputValue } from '../parts.js';
 
 /** @typedef {import('../desk.js').User} User */
-/** @typedef {NonNullable<User['staff_role']> | 'STUDENT' | 'OPERATOR' | 'STAFF'} Role */
 
 const branchRoles = ['DESK', 'ANALYST', 'MANAGER'];
 const libraryRoles = [...branchRoles, 'ADMINISTRATOR'];
-
-/** @param {Partial<User>} user */
-const roleOf = (user) =>
-  /** @type {Role} */ (
-    user.role && user.role !== 'STUDENT'
-      ? user.role
-      : (user.staff_role ?? (user.staff_branches?.length ? 'MANAGER' : 'STUDENT'))
-  );
 
 /** @param {string} role */
 const roleName = (role) => say(/** @type {'staff.role-desk'} */ (`staff.role-${role.toLowerCase()}`));
@@ -43,7 +35,7 @@ export const mayChangeAccount = (user) => may(user.role === 'STUDENT' ? 'adminis
  * @param {Partial<User>} user
  */
 export function roleFields(user = {}) {
-  let role = /** @type {string} */ (roleOf(user));
+  let role = roleOf(user);
   let isForAllBranches = Boolean(user.staff_of_all_branches) && branchRoles.includes(role);
   const branchIds = desk.branches.map((each) => each.id ?? '');
   const choices = ['STUDENT', ...libraryRoles, ...(may('full') ? ['OPERATOR', 'STAFF'] : [])];

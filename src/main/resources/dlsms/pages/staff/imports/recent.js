@@ -63,6 +63,21 @@ export const importSummary = ({ added = 0, changed = 0, unchanged = 0, skipped_c
   + (skippedCount ? ` · ${sayCount('transfer.skipped', skippedCount)}` : '');
 
 /**
+ * Fetches an import's codes. Only writes prompt for a new sign-in by themselves, so this read does it explicitly.
+ * @param {string} id
+ */
+function askForCodes(id) {
+  const path = `/v1/imports/${id}/codes`;
+  const options = { millisMax: codesTimeoutMillis };
+  return ask(path, options).catch(async (error) => {
+    if (error.reason !== 'SIGN_IN_AGAIN') {
+      throw error;
+    }
+    return (await import('../../credentials.js')).retryWithCredentials(error, path, options);
+  });
+}
+
+/**
  * Returns the view of the latest imports for the open dialog, and polls those that are still running.
  * @param {string} kind
  * @param {(accounts: NewAccount[]) => void} showCodes
@@ -73,7 +88,7 @@ export function recentImports(kind, showCodes) {
   unpolledImports.forEach((each) => pollProgress(kind, each, () => unpolledImports.delete(each)));
   const fetchCodes = (/** @type {Recent} */ { id }) =>
     attempt(async () => {
-      const { new_accounts: accounts } = await ask(`/v1/imports/${id}/codes`, { millisMax: codesTimeoutMillis });
+      const { new_accounts: accounts } = await askForCodes(id);
       if (accounts.length) {
         showCodes(accounts);
       } else {

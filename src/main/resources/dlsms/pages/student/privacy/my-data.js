@@ -3,6 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { noticeText } from '../../notices.js';
 import { fetchPersonalData, savePersonalData } from '../../personal-file.js';
+import { roleOf } from '../../role.js';
 import { formatClock, formatEnd, formatMinutes, parseTime, currentZone, weekdayList } from '../../times.js';
 import { whenLoaded } from '../../view-state.js';
 import { languageName, loadTexts, locale, say } from '../../words.js';
@@ -107,8 +108,10 @@ const facts = ({ account, ...data }) => [
   [
     dataText('role'),
     joinParts(
-      dataText(`role-${/** @type {'STUDENT'} */ (account.staff_role ?? account.role)}`),
-      ...(account.staff_branches ?? []).map((id) => dataText('staff-of', { branch: branchName(id) })),
+      dataText(`role-${/** @type {'STUDENT'} */ (roleOf(account))}`),
+      ...(roleOf(account) === account.role ? [] : (account.staff_branches ?? [])).map((id) =>
+        dataText('staff-of', { branch: branchName(id) }),
+      ),
     ),
   ],
   [dataText('created'), formatDate(account.create_time)],
