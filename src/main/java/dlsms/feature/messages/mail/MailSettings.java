@@ -34,49 +34,6 @@ public record MailSettings(
         Optional<String> operatorAddress,
         Optional<OAuthClient> oauthClient) {
 
-    /** Creates settings without an operator's address and without OAuth. */
-    public MailSettings(
-            Server server,
-            Optional<String> password,
-            String from,
-            Optional<String> replyTo,
-            Optional<SSLSocketFactory> sslSocketFactory,
-            int mailsPerHour,
-            Optional<Mailbox> bounceMailbox,
-            EhloName ehlo) {
-        this(
-                server,
-                password,
-                from,
-                replyTo,
-                sslSocketFactory,
-                mailsPerHour,
-                bounceMailbox,
-                ehlo,
-                Optional.empty(),
-                Optional.empty());
-    }
-
-    /** Creates settings with the default EHLO name. */
-    public MailSettings(
-            Server server,
-            Optional<String> password,
-            String from,
-            Optional<String> replyTo,
-            Optional<SSLSocketFactory> sslSocketFactory,
-            int mailsPerHour,
-            Optional<Mailbox> bounceMailbox) {
-        this(
-                server,
-                password,
-                from,
-                replyTo,
-                sslSocketFactory,
-                mailsPerHour,
-                bounceMailbox,
-                new EhloName(Optional.empty(), Optional.empty()));
-    }
-
     /** A mailbox that is read with IMAP. */
     public record Mailbox(Server server, String password) {
 

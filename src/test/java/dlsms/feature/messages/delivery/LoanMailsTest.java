@@ -78,14 +78,7 @@ class LoanMailsTest {
         }
         var server = MailSettings.Server.parse(
                 "smtp://127.0.0.1:" + mailServer.getSmtp().getPort() + "?tls=off");
-        mail = new MailSender(new MailSettings(
-                server,
-                Optional.empty(),
-                "seats@uni.example",
-                Optional.empty(),
-                Optional.empty(),
-                1_000,
-                Optional.empty()));
+        mail = new MailSender(MailServers.settings(server, 1_000));
         webhooks = startWebhook();
         URI site = URI.create("https://seats.uni.example");
         var dispatch = new MessageDispatcher(

@@ -78,14 +78,7 @@ class MailScreenshotsTest {
     }
 
     private static String html(MessageContent letter) throws Exception {
-        var settings = new MailSettings(
-                MailSettings.Server.parse("smtp://localhost"),
-                Optional.empty(),
-                "seats@uni.example",
-                Optional.empty(),
-                Optional.empty(),
-                1,
-                Optional.empty());
+        var settings = MailServers.settings(MailSettings.Server.parse("smtp://localhost"), 1);
         MimeMessage mail =
                 new MailWriter(Session.getInstance(new Properties()), settings).write(letter, "ann@uni.example");
         return ((Multipart) mail.getContent()).getBodyPart(1).getContent().toString();

@@ -70,6 +70,9 @@ class MailSenderTest {
                 Optional.empty(),
                 trusted,
                 perHour,
+                Optional.empty(),
+                new EhloName(Optional.empty(), Optional.empty()),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -2,6 +2,7 @@ package dlsms.feature.messages.mail;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Creates real mail servers on free loopback ports. */
@@ -16,6 +17,21 @@ public final class MailServers {
         return new GreenMail(Stream.of(protocols)
                 .map(protocol -> setup("127.0.0.1", protocol))
                 .toArray(ServerSetup[]::new));
+    }
+
+    /** Returns the settings of a node that sends from seats@uni.example, without signing in. */
+    public static MailSettings settings(MailSettings.Server server, int mailsPerHour) {
+        return new MailSettings(
+                server,
+                Optional.empty(),
+                "seats@uni.example",
+                Optional.empty(),
+                Optional.empty(),
+                mailsPerHour,
+                Optional.empty(),
+                new EhloName(Optional.empty(), Optional.empty()),
+                Optional.empty(),
+                Optional.empty());
     }
 
     public static ServerSetup setup(String host, String protocol) {

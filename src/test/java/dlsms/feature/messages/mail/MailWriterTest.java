@@ -47,6 +47,9 @@ class MailWriterTest {
                 Optional.of("Auskunft Süd <help@uni.example>"),
                 Optional.empty(),
                 100,
+                Optional.empty(),
+                new EhloName(Optional.empty(), Optional.empty()),
+                Optional.empty(),
                 Optional.empty()));
     }
 

@@ -27,14 +27,8 @@ final class MailedNode implements AutoCloseable {
     MailedNode(TestNode node, URI site, int mailsPerHour) {
         server.start();
         Gateway gateway = node.gateway;
-        var settings = new MailSettings(
-                MailSettings.Server.parse("smtp://127.0.0.1:" + server.getSmtp().getPort() + "?tls=off"),
-                Optional.empty(),
-                "seats@uni.example",
-                Optional.empty(),
-                Optional.empty(),
-                mailsPerHour,
-                Optional.empty());
+        var settings = MailServers.settings(
+                MailSettings.Server.parse("smtp://127.0.0.1:" + server.getSmtp().getPort() + "?tls=off"), mailsPerHour);
         sender = new MailSender(
                 settings, Optional.empty(), () -> gateway.now().toEpochMilli() * 1_000_000, Duration.ofSeconds(25));
         var dispatcher = new MessageDispatcher(

@@ -60,7 +60,9 @@ class PostfixFaultsTest {
                 Optional.of(ServerTrust.fromFile(folder.resolve("ca/ca.crt")).getSocketFactory()),
                 1_000,
                 Optional.empty(),
-                new EhloName(ehlo, Optional.empty()));
+                new EhloName(ehlo, Optional.empty()),
+                Optional.empty(),
+                Optional.empty());
         return new MailSender(settings, Optional.empty(), nanos::get, PATIENCE);
     }
 
