@@ -41,6 +41,10 @@ public record SeatFeature(String fieldName) implements VersionedField, Comparabl
 
     public static final String OWN_ID_FORMAT = OWN_PREFIX + " and 1 to 40 lower-case letters or digits";
 
+    /** Tells the caller of the API which ids are well-formed. */
+    public static final String VALID_IDS_TEXT =
+            String.join(", ", BUILT_IN_IDS) + ", or the library's own (" + OWN_ID_FORMAT + ")";
+
     /** Allows no punctuation, which imports ignore in column titles. */
     private static final Pattern OWN_ID = Pattern.compile(OWN_PREFIX + "[a-z0-9]{1,40}");
 

@@ -46,8 +46,7 @@ final class SeatPreferenceProtos {
         }
         List<String> ids = input.getFeaturesList();
         if (!ids.stream().allMatch(SeatFeature::isWellFormed)) {
-            return Convert.badValue(
-                    PREFERENCES_FIELD, "features must be among " + String.join(", ", SeatFeature.BUILT_IN_IDS));
+            return Convert.badValue(PREFERENCES_FIELD, "features must be among " + SeatFeature.VALID_IDS_TEXT);
         }
         List<String> features = Stream.concat(
                         Stream.of(Seat.POWER, Seat.MONITOR).filter(ids::contains),

@@ -268,7 +268,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         return Result.failed(Failure.Invalid.of(
                 Failure.InvalidReason.BAD_VALUE,
                 "features",
-                "no seat has '" + feature + "': features are " + String.join(", ", SeatFeature.BUILT_IN_IDS)));
+                "no seat has '" + feature + "': features are " + SeatFeature.VALID_IDS_TEXT));
     }
 
     @Override

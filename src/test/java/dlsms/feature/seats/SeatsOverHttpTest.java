@@ -83,7 +83,7 @@ class SeatsOverHttpTest extends SingleNodeTestBase {
         assertThat(quiet).contains("\"A-3\"").containsOnlyOnce("\"id\":");
         assertThat(node.send(node.by(ALICE, "/v1/branches/-/seats?features=sauna"))
                         .body())
-                .contains("sauna", "accessible");
+                .contains("sauna", "accessible", "own_");
         assertThat(change("{\"people\":0}").statusCode()).isEqualTo(400);
         assertThat(json(change("{\"note\":\"The socket is below the desk.\"}"))
                         .get("note")
