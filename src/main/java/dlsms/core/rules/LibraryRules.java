@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.hours.Calendar;
 import dlsms.core.model.Actor;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.OfferResult;
@@ -41,6 +42,7 @@ import dlsms.core.rules.administration.SeatChangeRules;
 import dlsms.core.rules.administration.SeatProblemRules;
 import dlsms.core.rules.administration.UserChangeRules;
 import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.draw.DailyDraw;
 import dlsms.core.rules.draw.DrawEntryRules;
@@ -72,6 +74,7 @@ import dlsms.core.rules.settings.TimeRules;
 import dlsms.core.rules.waitlist.OfferChecks;
 import dlsms.core.rules.waitlist.WaitlistRules;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -213,6 +216,11 @@ public final class LibraryRules {
             LibraryState state, Actor actor, Instant now, LibraryCommand.Reserve command) {
         Actor withRights = new StaffRights(id -> Optional.empty()).withRights(state, actor, now, command);
         return OfferChecks.whenAccepting(new RuleContext(state, withRights, now), command);
+    }
+
+    /** Returns the parts of the slot that lie within opening hours, in order. */
+    public static List<Slot> openParts(Calendar hours, Slot slot) {
+        return OpeningPeriods.openParts(hours, slot);
     }
 
     /**

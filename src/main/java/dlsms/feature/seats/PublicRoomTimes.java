@@ -6,6 +6,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.value.Slot;
+import dlsms.core.rules.LibraryRules;
 import dlsms.feature.seats.SharedRead.StateCopy;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -82,24 +82,11 @@ public final class PublicRoomTimes {
         if (room.seat().maintenance()) {
             return List.of();
         }
-        return openPeriods(state.calendars().at(room.seat()), shown).stream()
+        return LibraryRules.openParts(state.calendars().at(room.seat()), shown).stream()
                 .flatMap(open -> SeatTimes.freeParts(room, open).stream())
                 .map(PublicRoomTimes::wholeMinutes)
                 .filter(free -> free.length().compareTo(FREE_LENGTH_MIN) >= 0)
                 .toList();
-    }
-
-    private static List<Slot> openPeriods(Calendar calendar, Slot shown) {
-        var periods = new ArrayList<Slot>();
-        Instant from = shown.start();
-        while (from.isBefore(shown.end())) {
-            Instant until = calendar.openUntil(from, shown.end());
-            if (until.isAfter(from)) {
-                periods.add(new Slot(from, until));
-            }
-            from = calendar.nextOpening(until).orElse(shown.end());
-        }
-        return periods;
     }
 
     /** Shrinks a period to whole minutes. Seconds would show that somebody has sat down or left early. */
