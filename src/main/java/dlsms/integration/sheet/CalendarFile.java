@@ -121,7 +121,7 @@ public final class CalendarFile {
         person.setParticipationStatus(ParticipationStatus.ACCEPTED);
         person.setRsvp(false);
         component.addAttendee(person);
-        return writeSchedulingMessage("REQUEST", component, organizer);
+        return writeSchedulingMessage("REQUEST", List.of(component), organizer);
     }
 
     /**
@@ -132,14 +132,25 @@ public final class CalendarFile {
         VEvent component = toVEvent(event, now);
         component.setStatus(Status.cancelled());
         component.addAttendee(new Attendee(null, attendee));
-        return writeSchedulingMessage("CANCEL", component, organizer);
+        return writeSchedulingMessage("CANCEL", List.of(component), organizer);
     }
 
-    private static byte[] writeSchedulingMessage(String method, VEvent component, String organizer) {
+    /**
+     * Writes several events for the reader to import. An invitation can't hold them, because all its events must have
+     * the same UID (RFC 5546, 3.2.2).
+     */
+    public static byte[] publication(List<Event> events, Instant now, String organizer) {
+        return writeSchedulingMessage(
+                "PUBLISH", events.stream().map(event -> toVEvent(event, now)).toList(), organizer);
+    }
+
+    private static byte[] writeSchedulingMessage(String method, List<VEvent> components, String organizer) {
         var calendar = new ICalendar();
         calendar.setMethod(method);
-        component.setOrganizer(new Organizer(null, organizer));
-        calendar.addEvent(component);
+        for (VEvent component : components) {
+            component.setOrganizer(new Organizer(null, organizer));
+            calendar.addEvent(component);
+        }
         return serialize(calendar);
     }
 

@@ -55,26 +55,37 @@ final class MessageContentLoader {
     Optional<AddressedMessage> load(QueuedMessage message) {
         Optional<User> user = state.user(message.notice().user()).filter(recipient -> !recipient.isErased());
         if (message.channel() == MessageChannel.WEBHOOK) {
-            return user.map(recipient -> buildMessage(message, recipient, message.notice()));
+            return user.map(recipient -> buildMessage(message, recipient, message.notice(), List.of()));
         }
         if (user.isEmpty()
-                || !RecipientAddresses.targets(user.get(), message.channel()).contains(message.target())
-                || isSuperseded(message.notice())) {
+                || !RecipientAddresses.targets(user.get(), message.channel()).contains(message.target())) {
             return Optional.empty();
         }
         var factory = new MessageFactory(state, Set.of(message.channel()));
-        return factory.refreshForUser(message.notice()).map(notice -> buildMessage(message, user.get(), notice));
+        return factory.refreshForUser(message.notice())
+                .filter(notice -> !isSuperseded(notice))
+                .map(notice -> buildMessage(message, user.get(), notice, furtherDates(message, user.get())));
+    }
+
+    private List<MessageContent> furtherDates(QueuedMessage message, User user) {
+        if (!SeriesConfirmations.isConfirmation(state, message.notice())) {
+            return List.of();
+        }
+        return SeriesConfirmations.currentDates(state, message.notice()).stream()
+                .skip(1)
+                .map(date -> buildMessage(message, user, date, List.of()).content())
+                .toList();
     }
 
     /**
      * Returns whether the reservation was cancelled or changed after the notice was created, so that a confirmation
      * email would be misleading.
      *
-     * <p>Two kinds of notice are never superseded, because no later message would take their place: a request for the
-     * recipient's answer, and the final notice to a guest whose meeting was cancelled or who declined it.
+     * <p>The final notice to a guest whose meeting was cancelled or who declined it is never superseded, because no
+     * later message would take its place.
      */
     private boolean isSuperseded(PersonalNotice notice) {
-        if (OpenRequests.isRequest(notice) || isForFormerGuest(notice)) {
+        if (isForFormerGuest(notice)) {
             return false;
         }
         return notice.reservation()
@@ -90,7 +101,8 @@ final class MessageContentLoader {
                 || notice.kind() == PersonalNotice.Kind.OWN_DECLINED;
     }
 
-    private AddressedMessage buildMessage(QueuedMessage message, User user, PersonalNotice notice) {
+    private AddressedMessage buildMessage(
+            QueuedMessage message, User user, PersonalNotice notice, List<MessageContent> furtherDates) {
         String language = MessageFormatter.of(translations, user).language().tag();
         Optional<Seat> seat = notice.seat().flatMap(state::seat);
         Optional<LoanMessageData> loan =
@@ -112,7 +124,8 @@ final class MessageContentLoader {
                 library,
                 siteUrl.isEmpty() ? List.of() : linkFactory.apply(user, notice),
                 loan,
-                seat.map(room -> roomAnswer(message, user, room)).orElse(""));
+                seat.map(room -> roomAnswer(message, user, room)).orElse(""),
+                furtherDates);
         return new AddressedMessage(message, content, RecipientAddresses.addressFor(user, message));
     }
 

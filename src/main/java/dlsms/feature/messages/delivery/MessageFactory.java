@@ -96,7 +96,9 @@ public final class MessageFactory {
         if (user.isEmpty() && !notice.isForStaff()) {
             return Stream.empty();
         }
-        Stream<QueuedMessage> personal = refreshForUser(notice).stream()
+        Optional<PersonalNotice> forUser =
+                SeriesConfirmations.isFurtherDate(state, notice) ? Optional.empty() : refreshForUser(notice);
+        Stream<QueuedMessage> personal = forUser.stream()
                 .flatMap(current -> notice.isForStaff()
                         ? createStaffMessages(current, id)
                         : create(user.orElseThrow(), current, id));
@@ -165,7 +167,9 @@ public final class MessageFactory {
     }
 
     private Stream<QueuedMessage> create(User user, PersonalNotice notice, String id) {
-        Instant expiry = OpenRequests.lastEnd(state, notice).orElseGet(() -> expiresAt(notice));
+        Instant expiry = SeriesConfirmations.isConfirmation(state, notice)
+                ? expiresAt(SeriesConfirmations.currentDates(state, notice).getLast())
+                : OpenRequests.lastEnd(state, notice).orElseGet(() -> expiresAt(notice));
         return MessagePreferences.channelsFor(user, notice, state.messageDefaults()).stream()
                 .filter(channels::contains)
                 .flatMap(channel -> RecipientAddresses.targets(user, channel).stream()
@@ -193,31 +197,42 @@ public final class MessageFactory {
     }
 
     /**
-     * Like {@link #refresh}, but also updates an invitation or approval request to the current version of its
-     * reservation, and names the period that an offer gives. Used only for messages to people; webhooks get the
-     * reservation as it was at the time of the notice, and the period that the user asked for.
+     * Like {@link #refresh}, but also updates a request or the confirmation of a series to the current version of its
+     * reservation, names the period that an offer gives, and drops a lost draw that an offer has overtaken. Used only
+     * for messages to people; webhooks get the reservation as it was at the time of the notice, and the period that the
+     * user asked for.
      */
     Optional<PersonalNotice> refreshForUser(PersonalNotice notice) {
-        if (notice.kind() == PersonalNotice.Kind.SEAT_FREE) {
-            return refreshFreeSeat(
-                    notice,
-                    entry -> LibraryRules.offeredPeriod(state, entry, notice.time())
-                            .or(entry::requestedPeriod));
+        if (SeriesConfirmations.isConfirmation(state, notice)) {
+            return SeriesConfirmations.currentDates(state, notice).stream().findFirst();
         }
-        if (notice.kind() == PersonalNotice.Kind.CHECK_IN_SOON) {
-            return refresh(notice).map(this::adjustForCarriedCheckIn);
-        }
-        return OpenRequests.isRequest(notice) ? OpenRequests.refresh(state, notice) : refresh(notice);
+        return switch (notice.kind()) {
+            case SEAT_FREE ->
+                refreshFreeSeat(
+                        notice,
+                        entry -> LibraryRules.offeredPeriod(state, entry, notice.time())
+                                .or(entry::requestedPeriod));
+            case CHECK_IN_SOON -> refresh(notice).map(this::adjustForCarriedCheckIn);
+            case DRAW_LOST -> isStillWaiting(notice) ? Optional.of(notice) : Optional.empty();
+            default -> OpenRequests.isRequest(notice) ? OpenRequests.refresh(state, notice) : refresh(notice);
+        };
+    }
+
+    /** Returns whether the loser of a draw is still on the waitlist for that time, and has no offer. */
+    private boolean isStillWaiting(PersonalNotice loss) {
+        return state.waitlistOf(loss.user()).stream()
+                .filter(entry -> entry.notified().isEmpty())
+                .flatMap(entry -> entry.requestedPeriod().stream())
+                .anyMatch(loss.period().orElseThrow()::overlaps);
     }
 
     /** Keeps a reminder from asking for a check-in that will carry over from the user's current reservation. */
     private PersonalNotice adjustForCarriedCheckIn(PersonalNotice reminder) {
-        Reservation original = reminder.reservation().orElseThrow();
-        Reservation current = state.reservation(original.id()).orElseThrow();
+        Reservation current = reminder.reservation().orElseThrow();
         boolean isAutomatic =
                 current.details().noCheckIn() || LibraryRules.willCarryCheckInOver(state, current, reminder.time());
         return Reminders.withReservation(
-                reminder, original.with(original.details().withNoCheckIn(isAutomatic)));
+                reminder, current.with(current.details().withNoCheckIn(isAutomatic)));
     }
 
     /**
@@ -227,9 +242,8 @@ public final class MessageFactory {
     Optional<PersonalNotice> refresh(PersonalNotice notice) {
         return switch (notice.kind()) {
             case SEAT_FREE -> refreshFreeSeat(notice, WaitlistEntry::requestedPeriod);
-            case CHECK_IN_SOON, EARLY_REMINDER -> keepIfUnchanged(notice, Reservation.Status.CONFIRMED);
-            case ENDS_SOON, CLOSES_SOON ->
-                keepIfUnchanged(notice, Reservation.Status.CHECKED_IN).map(this::adjustForClosingTime);
+            case CHECK_IN_SOON, EARLY_REMINDER -> refreshReminderOfStart(notice);
+            case ENDS_SOON, CLOSES_SOON -> keepIfCheckedInAndUnchanged(notice).map(this::adjustForClosingTime);
             case INVITED ->
                 keepIfReservationMatches(
                                 notice,
@@ -290,10 +304,19 @@ public final class MessageFactory {
                 });
     }
 
-    private Optional<PersonalNotice> keepIfUnchanged(PersonalNotice notice, Reservation.Status status) {
+    /** A new end doesn't cause another reminder of the start, so this one is updated instead of dropped. */
+    private Optional<PersonalNotice> refreshReminderOfStart(PersonalNotice reminder) {
+        Reservation original = reminder.reservation().orElseThrow();
+        return state.reservation(original.id())
+                .filter(now -> now.status() == Reservation.Status.CONFIRMED
+                        && now.slot().start().equals(original.slot().start()))
+                .map(now -> Reminders.withReservation(reminder, now));
+    }
+
+    private Optional<PersonalNotice> keepIfCheckedInAndUnchanged(PersonalNotice notice) {
         return keepIfReservationMatches(
                 notice,
-                now -> now.status() == status
+                now -> now.status() == Reservation.Status.CHECKED_IN
                         && now.slot().equals(notice.reservation().orElseThrow().slot()));
     }
 

@@ -3,6 +3,7 @@ package dlsms.feature.messages.mail;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageText;
 import dlsms.feature.messages.text.SingleLine;
+import dlsms.integration.sheet.CalendarFile;
 import jakarta.activation.DataHandler;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
@@ -49,11 +50,10 @@ final class MailWriter {
         var parts = new MimeMultipart("alternative");
         parts.addBodyPart(textPart(plainText(text, content.links(), footer), "text/plain"));
         parts.addBodyPart(textPart(MailHtml.render(text, content.links(), footer), "text/html"));
-        Optional<CalendarUpdate> event = CalendarUpdate.of(content);
-        if (event.isPresent()) {
-            parts.addBodyPart(calendarPart(event.get(), target));
-        }
-        mail.setContent(parts);
+        mail.setContent(
+                content.furtherDates().isEmpty()
+                        ? withCalendarUpdate(parts, content, target)
+                        : withAttachedSeries(parts, content));
         mail.saveChanges();
         return mail;
     }
@@ -159,11 +159,33 @@ final class MailWriter {
         return part;
     }
 
-    private MimeBodyPart calendarPart(CalendarUpdate event, String target) throws MessagingException {
-        String type = "text/calendar; charset=UTF-8; method=" + event.method();
+    private MimeMultipart withCalendarUpdate(MimeMultipart alternatives, MessageContent content, String target)
+            throws MessagingException {
+        Optional<CalendarUpdate> update = CalendarUpdate.of(content);
+        if (update.isPresent()) {
+            alternatives.addBodyPart(
+                    calendarPart(update.get().method(), update.get().toCalendarFile(from.getAddress(), target)));
+        }
+        return alternatives;
+    }
+
+    private MimeMultipart withAttachedSeries(MimeMultipart alternatives, MessageContent content)
+            throws MessagingException {
+        List<CalendarFile.Event> events = Stream.concat(Stream.of(content), content.furtherDates().stream())
+                .map(date -> CalendarUpdate.of(date).orElseThrow().event())
+                .toList();
+        var body = new MimeBodyPart();
+        body.setContent(alternatives);
+        MimeBodyPart file = calendarPart(
+                "PUBLISH", CalendarFile.publication(events, content.notice().time(), from.getAddress()));
+        file.setFileName("reservations.ics");
+        return new MimeMultipart("mixed", body, file);
+    }
+
+    private static MimeBodyPart calendarPart(String method, byte[] file) throws MessagingException {
+        String type = "text/calendar; charset=UTF-8; method=" + method;
         var part = new MimeBodyPart();
-        part.setDataHandler(
-                new DataHandler(new ByteArrayDataSource(event.toCalendarFile(from.getAddress(), target), type)));
+        part.setDataHandler(new DataHandler(new ByteArrayDataSource(file, type)));
         part.setHeader("Content-Type", type);
         return part;
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param loan present if the notice is about a loan or an application
  * @param roomAnswer the host's answer to the library's question about room reservations; empty except in emails to
  *     approvers
+ * @param furtherDates the other dates of a new series that this message confirms
  */
 public record MessageContent(
         String id,
@@ -27,7 +28,8 @@ public record MessageContent(
         Library library,
         List<Link> links,
         Optional<LoanMessageData> loan,
-        String roomAnswer) {
+        String roomAnswer,
+        List<MessageContent> furtherDates) {
 
     public MessageContent(
             String id,
@@ -37,7 +39,7 @@ public record MessageContent(
             Library library,
             List<Link> links,
             Optional<LoanMessageData> loan) {
-        this(id, notice, recipient, location, library, links, loan, "");
+        this(id, notice, recipient, location, library, links, loan, "", List.of());
     }
 
     /** The display names of a seat and its location. A missing name is an empty string. */

@@ -46,7 +46,37 @@ public record MessageText(Language language, String subject, String advice, List
                 .map(key -> formatter.format(key, values).orElseThrow())
                 .orElse(text.advice());
         return new MessageText(
-                text.language(), text.subject(), advice, formatDetails(content, formatter, values, text.subject()));
+                        text.language(),
+                        text.subject(),
+                        advice,
+                        formatDetails(content, formatter, values, text.subject()))
+                .withFurtherDates(content, formatter);
+    }
+
+    /** Counts the further dates of a series in the subject, and lists them below the details. */
+    private MessageText withFurtherDates(MessageContent content, MessageFormatter formatter) {
+        if (content.furtherDates().isEmpty()) {
+            return this;
+        }
+        String count = Integer.toString(content.furtherDates().size());
+        Stream<String> dates = Stream.concat(Stream.of(content), content.furtherDates().stream())
+                .map(date -> formatDate(date, content.location()));
+        return new MessageText(
+                language,
+                formatter
+                        .format("further-dates", Map.of("first", subject, "count", count))
+                        .orElseThrow(),
+                advice,
+                Stream.concat(details.stream(), dates).toList());
+    }
+
+    /** Formats a date of a series, with its place if that differs from the first date's. */
+    private static String formatDate(MessageContent date, Optional<MessageContent.SeatLocation> firstPlace) {
+        MessageFormatter formatter = formatterFor(date);
+        Map<String, String> values = placeholderValues(date, formatter);
+        return date.location().equals(firstPlace)
+                ? values.get("when")
+                : values.get("when") + " · " + formatLocation(date.location().orElseThrow(), formatter, values);
     }
 
     /** Returns the text to use where the usual advice for the notice's kind would be wrong. */

@@ -4,13 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.PartyRequest;
 import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatPreference;
 import dlsms.core.model.Webhook;
+import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.value.Level;
@@ -19,10 +24,14 @@ import dlsms.core.model.value.UserId;
 import dlsms.feature.messages.SampleMessages;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the library's default channels and its early reminder, on a real node. */
 class MessageDefaultsTest extends MessageProducerFixture {
@@ -123,6 +132,78 @@ class MessageDefaultsTest extends MessageProducerFixture {
         assertThat(mail.letters).hasSize(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"EARLY_REMINDER, 120", "CHECK_IN_SOON, 14"})
+    void delayedReminderNamesTheNewEnd(Kind kind, int minutesBefore) {
+        switchOn();
+        setDefaults("", 2);
+        Reservation reservation = reservesOwn(ANN, 5);
+        mail.staysAway = true;
+        node.clock.advance(Duration.between(node.gateway.now(), inHours(5)).minusMinutes(minutesBefore));
+        awaitQueued(kind);
+
+        does(student(ANN), new LibraryCommand.ChangeEnd(reservation.id(), inHours(7)));
+        mail.staysAway = false;
+
+        awaitAllSent();
+        assertThat(letters()).containsExactly(ANN + " " + kind);
+        assertThat(mail.letters.getFirst().notice().reservation().map(Reservation::slot))
+                .contains(new Slot(inHours(5), inHours(7)));
+    }
+
+    @Test
+    void earlyReminderIsSentAgainAtItsNewTimeIfTheHoursAreLowered() {
+        switchOn();
+        setDefaults("", 4);
+        reservesOwn(ANN, 6);
+        advanceTo(inHours(2));
+
+        setDefaults("", 2);
+        advanceTo(inHours(4));
+
+        assertThat(letters()).containsExactly(ANN + " EARLY_REMINDER", ANN + " EARLY_REMINDER");
+    }
+
+    @Test
+    void newLeaderSendsTheEarlyReminderThatFellDueDuringTheElection() {
+        switchOn();
+        setDefaults("", 2);
+        reservesOwn(ANN, 5);
+        advanceTo(inHours(3).minusSeconds(60));
+
+        for (int minutes = 1; minutes <= 2; minutes++) {
+            courier.close();
+            courier = courier();
+            advanceTo(inHours(3).plus(Duration.ofMinutes(minutes)));
+        }
+
+        assertThat(letters()).containsExactly(ANN + " EARLY_REMINDER");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void delayedLossOfTheDrawIsSentUnlessAnOfferHasFollowed(boolean isOffered) {
+        var rules = Map.of(BookingRule.DAILY_DRAW, 1, BookingRule.AHEAD_DAYS_MAX, 2);
+        Instant start = inHours(0).truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(4 * 24 + 10));
+        var slot = new Slot(start, start.plus(Duration.ofHours(1)));
+        Reservation taken = reserve(BEN, start);
+        does(Actor.SYSTEM, new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(rules)));
+        var criteria = new SeatCriteria(ANN, slot, List.of(SeatPreference.of(SEAT)), PartyRequest.ALONE);
+        does(student(ANN), new DrawCommand.EnterDraw(criteria, List.of()));
+        switchOn();
+        mail.staysAway = true;
+        node.clock.advance(Duration.between(node.gateway.now(), start).minusDays(2));
+        awaitQueued(Kind.DRAW_LOST);
+
+        if (isOffered) {
+            does(student(BEN), new LibraryCommand.Cancel(taken.id()));
+        }
+        mail.staysAway = false;
+
+        awaitAllSent();
+        assertThat(letters()).containsExactly(ANN + (isOffered ? " SEAT_FREE" : " DRAW_LOST"));
+    }
+
     @Test
     void settingsNeedLevelFiveAndWebhooksMustAskForEarlyReminders() {
         var existing = new Webhook("sms", "https://sms.uni.example", "secret", Instant.EPOCH, "");
@@ -152,6 +233,14 @@ class MessageDefaultsTest extends MessageProducerFixture {
     private Reservation reservesOwn(UserId user, int hour) {
         var reserve = new LibraryCommand.Reserve(user, SEAT, new Slot(inHours(hour), inHours(hour + 1)));
         return ((Outcome.Reserved) does(student(user), reserve)).reservation();
+    }
+
+    private void awaitQueued(Kind kind) {
+        await().until(() -> {
+            courier.createAndSend();
+            return read(queue ->
+                    queue.all().stream().anyMatch(message -> message.notice().kind() == kind));
+        });
     }
 
     private void advanceTo(Instant time) {

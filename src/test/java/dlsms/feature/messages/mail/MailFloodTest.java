@@ -124,7 +124,8 @@ class MailFloodTest {
             assertThat(mail.received().size()).isLessThanOrEqualTo((hour + 1) * BULK_SHARE);
         }
         // The winner who cancelled gets a confirmation, and the result only if it was sent before.
-        assertThat(mail.received().size() - count(OFFER)).isBetween((long) PEOPLE, PEOPLE + 1L);
+        // Likewise, a loser gets no result after an offer.
+        assertThat(mail.received().size() - count(OFFER)).isBetween(PEOPLE - count(OFFER), PEOPLE + 1L);
         assertThat(queued()).isZero();
     }
 

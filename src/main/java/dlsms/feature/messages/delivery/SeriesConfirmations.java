@@ -1,0 +1,54 @@
+package dlsms.feature.messages.delivery;
+
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Confirms a new series to its holder in one message. The message is queued with the notice of the first reservation,
+ * and its dates are read from the state when it is sent. Pages and webhooks still get a notice for each date.
+ */
+final class SeriesConfirmations {
+
+    private SeriesConfirmations() {}
+
+    /** Returns whether the notice is about a date of a new series. Older nodes would send only that date. */
+    static boolean isConfirmation(LibraryState state, PersonalNotice notice) {
+        return (notice.kind() == PersonalNotice.Kind.RESERVED || notice.kind() == PersonalNotice.Kind.OWN_RESERVED)
+                && notice.reservation()
+                        .filter(SeriesConfirmations::isOriginalDate)
+                        .isPresent()
+                && state.has(Behaviour.MESSAGE_DEFAULTS);
+    }
+
+    /** Returns whether the notice needs no message, because that of the first reservation covers it. */
+    static boolean isFurtherDate(LibraryState state, PersonalNotice notice) {
+        return isConfirmation(state, notice)
+                && notice.reservation()
+                        .filter(date -> !date.details().series().orElseThrow().equals(date.id()))
+                        .isPresent();
+    }
+
+    /** Returns the confirmation for each date that is still reserved, earliest first. */
+    static List<PersonalNotice> currentDates(LibraryState state, PersonalNotice confirmation) {
+        Reservation original = confirmation.reservation().orElseThrow();
+        return state.reservationsOf(original.user()).stream()
+                .filter(date -> date.isInSeriesWith(original)
+                        && isOriginalDate(date)
+                        && date.status().isOpen())
+                .sorted(Comparator.comparing(date -> date.slot().start()))
+                .map(date -> PersonalNotice.of(
+                                confirmation.id(), confirmation.user(), confirmation.kind(), confirmation.time(), date)
+                        .withReason(confirmation.reason()))
+                .toList();
+    }
+
+    /** A date that is moved or restored gets a new id, and its own message. */
+    private static boolean isOriginalDate(Reservation reservation) {
+        return reservation.details().series().isPresent()
+                && reservation.stayId().equals(reservation.id());
+    }
+}
