@@ -48,12 +48,19 @@ public final class Holidays {
     /**
      * A day with an event in a calendar.
      *
+     * @param category the calendar's own name for this sort of day, which may be empty
      * @param kind the guessed kind of event, as named in the API
      * @param isLikelyHoliday whether libraries are usually closed on such a day
      * @param isClosedByDefault whether an import that lists no dates closes this day. True for a likely holiday, unless
      *     staff have set opening hours for that date
      */
-    public record Day(LocalDate date, String reason, String kind, boolean isLikelyHoliday, boolean isClosedByDefault) {
+    public record Day(
+            LocalDate date,
+            String reason,
+            String category,
+            String kind,
+            boolean isLikelyHoliday,
+            boolean isClosedByDefault) {
 
         private static final String KIND_EXPLICITLY_OPEN = "OPENED";
 
@@ -61,7 +68,7 @@ public final class Holidays {
             boolean isOpened = opened.contains(day.date());
             boolean looksClosed = day.guess().closes();
             String kind = isOpened ? KIND_EXPLICITLY_OPEN : day.guess().name();
-            return new Day(day.date(), day.reason(), kind, looksClosed, looksClosed && !isOpened);
+            return new Day(day.date(), day.reason(), day.category(), kind, looksClosed, looksClosed && !isOpened);
         }
     }
 
@@ -74,13 +81,17 @@ public final class Holidays {
     }
 
     /** @param explicitlyOpenDays the special days for which staff have set opening hours */
-    private record PlaceCalendar(String branch, Calendar calendar, Set<LocalDate> explicitlyOpenDays) {}
+    private record PlaceCalendar(
+            String branch, List<String> branches, Calendar calendar, Set<LocalDate> explicitlyOpenDays) {}
 
     private static Optional<PlaceCalendar> placeCalendar(LibraryState state, Scope input) {
+        List<String> branches =
+                state.seats().stream().map(Seat::branch).distinct().toList();
         return state.places()
                 .find(input)
                 .map(scope -> new PlaceCalendar(
-                        branchOf(state, scope),
+                        branchOf(branches, scope),
+                        branches,
                         state.calendars().at(scope),
                         state.calendars().get(scope).stream()
                                 .flatMap(set -> set.hours().special().entrySet().stream())
@@ -92,9 +103,7 @@ public final class Holidays {
     /**
      * Returns the place's branch. If the place is the whole library and there is only one branch, returns that branch.
      */
-    private static String branchOf(LibraryState state, Scope scope) {
-        List<String> branches =
-                state.seats().stream().map(Seat::branch).distinct().limit(2).toList();
+    private static String branchOf(List<String> branches, Scope scope) {
         return scope.branch().isEmpty() && branches.size() == 1 ? branches.getFirst() : scope.branch();
     }
 
@@ -107,8 +116,11 @@ public final class Holidays {
 
     private Result<HolidayList> read(PlaceCalendar place, byte[] calendar) {
         LocalDate today = place.calendar().day(gateway.now());
+        List<String> otherBranches = place.branches().stream()
+                .filter(each -> !each.equals(place.branch()))
+                .toList();
         var window = new HolidayFile.Window(
-                today, today.plusDays(LOOKAHEAD_DAYS), place.calendar().zone(), place.branch());
+                today, today.plusDays(LOOKAHEAD_DAYS), place.calendar().zone(), place.branch(), otherBranches);
         return switch (HolidayFile.read(calendar, window)) {
             case HolidayFile.Unreadable(String problem) -> invalid("file", problem);
             case HolidayFile.Found(List<HolidayFile.Day> days, int leftOut) ->

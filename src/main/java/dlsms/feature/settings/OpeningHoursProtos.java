@@ -143,6 +143,7 @@ public final class OpeningHoursProtos {
                 .forEach(day -> message.addHolidays(Holiday.newBuilder()
                         .setDate(day.date().toString())
                         .setReason(day.reason())
+                        .setCategory(day.category())
                         .setClosed(day.isClosedByDefault())
                         .setKind(Holiday.Kind.valueOf(day.kind()))));
         return message.build();

@@ -26,16 +26,11 @@ import java.util.stream.Stream;
 /** Reads holidays, which are events that cover whole days, from calendar files (.ics). */
 public final class HolidayFile {
 
-    /**
-     * The maximum length of an event's title. Longer titles are truncated, because the title is repeated for each day
-     * of the event.
-     */
-    private static final int TITLE_CHARS_MAX = 1_000;
-
     private final List<VEvent> events;
     // The dates of each recurring event's overridden occurrences, by UID.
     private final Map<String, Set<LocalDate>> overriddenDatesByUid = new HashMap<>();
     private final HolidayGuess.CalendarKind calendarKind;
+    private final boolean categoriesDiffer;
     private final Window window;
     private final ClosureTitles closureTitles;
     private final ReadBudget budget;
@@ -43,9 +38,12 @@ public final class HolidayFile {
     private HolidayFile(List<Event> allEvents, String name, Window window, ReadBudget budget) {
         this.budget = budget;
         this.window = window;
-        this.closureTitles = new ClosureTitles(window.branch());
+        this.closureTitles = new ClosureTitles(window);
         this.events = removeObsoleteEvents(allEvents);
-        this.calendarKind = HolidayGuess.CalendarKind.of(name, events);
+        List<EventTexts> texts = events.stream().map(EventTexts::of).toList();
+        this.calendarKind = HolidayGuess.CalendarKind.of(EventTexts.truncate(name), texts);
+        this.categoriesDiffer =
+                texts.stream().map(EventTexts::categories).distinct().count() > 1;
         allEvents.forEach(event -> valueOf(event.entry().getRecurrenceId())
                 .ifPresent(date -> overriddenDatesByUid
                         .computeIfAbsent(event.id(), id -> new TreeSet<>())
@@ -94,20 +92,22 @@ public final class HolidayFile {
      * One day of an event.
      *
      * @param reason the event's title, which may be empty
+     * @param category the calendar's own name for this sort of event, which may be empty
      */
-    public record Day(LocalDate date, String reason, HolidayGuess guess) {}
+    public record Day(LocalDate date, String reason, String category, HolidayGuess guess) {}
 
     /**
      * The range of days to read, and the branch that they apply to.
      *
      * @param zone the library's time zone
      * @param branch the name of the branch to be closed, or empty for the whole library
+     * @param otherBranches the names of the other branches, whose events don't close this place
      */
-    public record Window(LocalDate first, LocalDate last, ZoneOffsets zone, String branch) {
+    public record Window(LocalDate first, LocalDate last, ZoneOffsets zone, String branch, List<String> otherBranches) {
 
         /** Creates a window for the whole library. */
         public Window(LocalDate first, LocalDate last, ZoneOffsets zone) {
-            this(first, last, zone, "");
+            this(first, last, zone, "", List.of());
         }
     }
 
@@ -228,10 +228,9 @@ public final class HolidayFile {
     }
 
     private Stream<Day> expandToDays(VEvent event, WholeDays wholeDays) {
-        String title = valueOf(event.getSummary())
-                .map(text -> CellText.clean(text.substring(0, Math.min(text.length(), TITLE_CHARS_MAX))))
-                .orElse("");
-        HolidayGuess guess = HolidayGuess.of(event, title, wholeDays.count(), calendarKind, closureTitles);
+        var texts = EventTexts.of(event);
+        String category = texts.category(categoriesDiffer);
+        HolidayGuess guess = HolidayGuess.of(texts, wholeDays.count(), calendarKind, closureTitles);
         return findStartDates(event, wholeDays.first()).stream().flatMap(startDate -> {
             LocalDate from = startDate.isBefore(window.first()) ? window.first() : startDate;
             LocalDate until = startDate.plusDays(wholeDays.count());
@@ -240,7 +239,8 @@ public final class HolidayFile {
             Stream<LocalDate> dates = from.isBefore(end) ? from.datesUntil(end) : Stream.empty();
             return dates.map(date -> new Day(
                     date,
-                    title,
+                    texts.title(),
+                    category,
                     wholeDays.isPartial(ChronoUnit.DAYS.between(startDate, date)) ? HolidayGuess.PARTIAL : guess));
         });
     }

@@ -1,16 +1,12 @@
 package dlsms.integration.sheet;
 
-import biweekly.component.VEvent;
-import biweekly.property.RawProperty;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The likely type of a holiday calendar entry. Such calendars also list many days on which libraries stay open. */
 public enum HolidayGuess {
-    /** A public holiday, or an event whose title says that the place is closed. */
+    /** A public holiday or another closure. */
     HOLIDAY,
     /** A holiday only in some regions of the country. */
     REGIONAL,
@@ -28,42 +24,37 @@ public enum HolidayGuess {
     OTHER_HOURS,
     /** The event begins or ends during the day. */
     PARTIAL,
-    /** Nothing says that the event closes the library. */
+    /** The event is about another place or an activity, or is an unknown one in a mixed calendar. */
     UNCLEAR;
 
     private static final int LONG_EVENT_DAYS_MIN = 17;
 
-    /** Longer names and descriptions are cut off, which bounds the time for matching. */
-    private static final int TEXT_CHARS_MAX = 1_000;
+    /** A calendar with this many different observances, term dates and activities is not a list of closures. */
+    private static final int MIXED_CALENDAR_TITLES_MIN = 3;
 
-    /** The kind of calendar, which affects how its events are classified. */
+    /** The kind of calendar, which decides about the events of which nothing is known. */
     enum CalendarKind {
-        /** The calendar marks each holiday, as Apple's calendars do. Unmarked events are not holidays. */
+        /** The calendar marks each holiday, as Apple's Chinese one does. */
         MARKS_HOLIDAYS,
-        /** The calendar's name says that it lists holidays, and perhaps also closures. */
-        LISTS_HOLIDAYS,
-        /**
-         * The calendar lists a library's own closures or holidays. An event's title may consist of only the name of the
-         * place that is closed.
-         */
+        /** The calendar lists holidays or closures, by its name or because it lists hardly anything else. */
         LISTS_CLOSURES,
-        UNKNOWN;
+        /** The calendar also lists other things, as an academic calendar does. */
+        MIXED;
 
-        static CalendarKind of(String name, List<VEvent> events) {
-            if (events.stream().anyMatch(event -> readAppleMarker(event).isPresent())) {
+        static CalendarKind of(String name, List<EventTexts> events) {
+            if (events.stream().anyMatch(event -> !event.appleMarker().isEmpty())) {
                 return MARKS_HOLIDAYS;
             }
-            if (matchesAny(HolidayWords.HOLIDAY_CALENDAR, truncate(name))) {
-                return matchesAny(HolidayWords.LIBRARY_WORDS, truncate(name)) ? LISTS_CLOSURES : LISTS_HOLIDAYS;
-            }
-            return matchesAny(HolidayWords.CLOSURE_CALENDAR, truncate(name))
-                            && !matchesAny(HolidayWords.FACILITY_WORDS, truncate(name))
-                    ? LISTS_CLOSURES
-                    : UNKNOWN;
-        }
-
-        private boolean listsClosedDays() {
-            return this == LISTS_HOLIDAYS || this == LISTS_CLOSURES;
+            long otherTitleCount = events.stream()
+                    .map(EventTexts::title)
+                    .distinct()
+                    .filter(title -> Stream.of(
+                                    HolidayWords.OBSERVANCE_NAME, HolidayWords.TERM_DATE, HolidayWords.ACTIVITY)
+                            .anyMatch(words -> matches(words, title)))
+                    .count();
+            boolean isList =
+                    otherTitleCount < MIXED_CALENDAR_TITLES_MIN || matches(HolidayWords.HOLIDAY_CALENDAR, name);
+            return isList && !matches(HolidayWords.MIXED_CALENDAR, name) ? LISTS_CLOSURES : MIXED;
         }
     }
 
@@ -80,7 +71,7 @@ public enum HolidayGuess {
      * @param dayCount the length of the event in days
      */
     int precedence(String title, long dayCount) {
-        if (closes() && matchesAny(HolidayWords.CLOSED_WORDS, title)) {
+        if (closes() && matches(HolidayWords.CLOSURE, title)) {
             return dayCount == 1 ? 5 : 3;
         }
         if (this == OTHER_HOURS && dayCount == 1) {
@@ -90,151 +81,77 @@ public enum HolidayGuess {
     }
 
     /**
-     * Guesses the kind of an event. An event is classified as a holiday only if there is evidence for that, for example
-     * in its title or in the calendar's name.
+     * Guesses the kind of an event from what its title says about opening, then from the calendar's label for it, and
+     * then from its name.
      *
      * @param dayCount the length of the event in days
      */
-    static HolidayGuess of(
-            VEvent event, String title, long dayCount, CalendarKind calendarKind, ClosureTitles closureTitles) {
-        return classify(event, title, dayCount, calendarKind, closureTitles)
-                .adjustForPlace(closureTitles, title, calendarKind);
-    }
-
-    private static HolidayGuess classify(
-            VEvent event, String fullTitle, long dayCount, CalendarKind calendarKind, ClosureTitles closureTitles) {
-        String title = stripReopeningHours(fullTitle);
-        String appleMarker = readAppleMarker(event).orElse("");
-        String descriptionText = truncate(Optional.ofNullable(event.getDescription())
-                        .map(description -> description.getValue())
-                        .orElse(""))
-                .strip();
-        String categoryText = truncate(event.getCategories().stream()
-                .flatMap(categories -> categories.getValues().stream())
-                .collect(Collectors.joining(" ")));
-        if (appleMarker.equals("ALTERNATE-WORKDAY") || matchesAny(HolidayWords.WORKDAY_WORDS, title)) {
+    static HolidayGuess of(EventTexts event, long dayCount, CalendarKind calendar, ClosureTitles titles) {
+        String closure = HolidayWords.OTHER_DAYS.matcher(event.title()).replaceAll("");
+        boolean isClosure = matches(HolidayWords.CLOSURE, closure);
+        String title = isClosure ? closure : event.title();
+        if (event.appleMarker().equals("ALTERNATE-WORKDAY") || matches(HolidayWords.WORKDAY, title)) {
             return WORKDAY;
         }
-        if (matchesAny(HolidayWords.CANCELLED_PREFIX, title)) {
+        if (matches(HolidayWords.CALLED_OFF, title)) {
             return CALLED_OFF;
         }
-        // A time in the title suggests different opening hours only for a one-day event. For a longer event, it may be
-        // the time at which a closure begins or ends.
-        if (matchesAny(HolidayWords.OTHER_HOURS, title)
-                || dayCount == 1 && matchesAny(HolidayWords.TIMES_OF_DAY, title)) {
-            return dayCount >= LONG_EVENT_DAYS_MIN ? LONG : classifyHoursTitle(title);
+        // In the title of a longer event, a time may be that at which a closure begins or ends.
+        boolean hasTime = dayCount == 1 && matches(HolidayWords.TIME_OF_DAY, title);
+        if (matches(HolidayWords.OTHER_HOURS, title) || hasTime) {
+            boolean isOurs =
+                    (isClosure || matches(HolidayWords.OTHER_HOURS, title)) && !matches(HolidayWords.FACILITY, title);
+            return dayCount >= LONG_EVENT_DAYS_MIN ? LONG : isOurs ? OTHER_HOURS : UNCLEAR;
         }
-        if (appleMarker.equals("WORK-HOLIDAY") || matchesAny(HolidayWords.CLOSED_WORDS, title)) {
+        if (titles.namesOtherPlace(title)) {
+            return UNCLEAR;
+        }
+        if (event.appleMarker().equals("WORK-HOLIDAY")
+                || matches(HolidayWords.IS_CLOSED, title)
+                || isClosure && (calendar != CalendarKind.MIXED || titles.isPlainClosure(title))) {
             return HOLIDAY;
         }
-        if (calendarKind == CalendarKind.MARKS_HOLIDAYS
-                || matchesAny(HolidayWords.NOT_A_HOLIDAY_WORDS, title, descriptionText, categoryText)
-                || matchesAny(HolidayWords.OBSERVANCE_DESCRIPTION, descriptionText, categoryText)) {
+        return calendar == CalendarKind.MARKS_HOLIDAYS ? OBSERVANCE : ofLabels(event, dayCount, calendar, titles);
+    }
+
+    private static HolidayGuess ofLabels(EventTexts event, long dayCount, CalendarKind calendar, ClosureTitles titles) {
+        String[] texts = {event.title(), event.description(), EventTexts.truncate(String.join(", ", event.categories()))
+        };
+        if (matches(HolidayWords.NOT_A_HOLIDAY, texts)
+                || event.labels().anyMatch(label -> matches(HolidayWords.OBSERVANCE_LABEL, label))) {
             return OBSERVANCE;
         }
-        if (matchesAny(HolidayWords.REGIONAL_WORDS, title, descriptionText, categoryText)
-                || matchesAny(HolidayWords.REGION_LIST, descriptionText)
-                || calendarKind.listsClosedDays() && hasSeveralLocations(event)
-                || mentionsRegion(HolidayWords.REGION, descriptionText)) {
-            return REGIONAL;
-        }
-        HolidayGuess guess = matchesAny(HolidayWords.HOLIDAY_DESCRIPTION, descriptionText)
+        HolidayGuess guess = matches(HolidayWords.HOLIDAY_LABEL, event.label())
                 ? HOLIDAY
-                : classifyByTitle(
-                        title,
-                        dayCount,
-                        calendarKind.listsClosedDays() || matchesAny(HolidayWords.HOLIDAY_DESCRIPTION, categoryText),
-                        closureTitles);
-        return (guess == HOLIDAY || guess == UNCLEAR) && mentionsRegion(HolidayWords.REMARK, title) ? REGIONAL : guess;
+                : ofName(event, dayCount, calendar, titles);
+        boolean isRegional = matches(HolidayWords.REGIONAL, texts)
+                || matches(HolidayWords.PLACE_LIST, event.label(), event.location())
+                || (guess == HOLIDAY || guess == UNCLEAR) && titles.namesRegion(event.title())
+                || matches(HolidayWords.HOLIDAY_LABEL, event.label()) && titles.namesRegion(event.label());
+        return isRegional ? REGIONAL : guess;
     }
 
-    /** Changes a holiday to {@link #UNCLEAR} if the title may refer to the closure of a different place. */
-    private HolidayGuess adjustForPlace(ClosureTitles closureTitles, String title, CalendarKind calendarKind) {
-        boolean mayNameOtherPlace = calendarKind == CalendarKind.LISTS_CLOSURES
-                || matchesAny(HolidayWords.CLOSED_WORDS, title)
-                || matchesAny(HolidayWords.LIBRARY_WORDS, title)
-                || matchesAny(HolidayWords.FACILITY_WORDS, title);
-        return closes() && mayNameOtherPlace && !closureTitles.appliesToPlace(title) ? UNCLEAR : this;
-    }
-
-    /** Removes the reopening time from a closure's title, so that it isn't mistaken for hours on the closed day. */
-    private static String stripReopeningHours(String title) {
-        String closure = HolidayWords.REOPENING_CLAUSE
-                .matcher(title)
-                .replaceFirst(reopening -> matchesAny(HolidayWords.TIMES_OF_DAY, reopening.group())
-                                && !matchesAny(HolidayWords.DAY_REFERENCE, reopening.group())
-                        ? "$0"
-                        : "");
-        return matchesAny(HolidayWords.CLOSED_WORDS, closure)
-                ? HolidayWords.HOURS_HEADING.matcher(closure).replaceFirst("")
-                : title;
-    }
-
-    /** Distinguishes a change of opening hours from a title that merely contains a time or the word "open". */
-    private static HolidayGuess classifyHoursTitle(String title) {
-        boolean statesHours = Stream.of(
-                        HolidayWords.OTHER_HOURS, HolidayWords.CLOSED_WORDS, HolidayWords.OPENING_STATEMENT)
-                .anyMatch(words -> matchesAny(words, title));
-        boolean isFacility =
-                matchesAny(HolidayWords.FACILITY_WORDS, title) && !matchesAny(HolidayWords.LIBRARY_WORDS, title);
-        return statesHours && !isFacility ? OTHER_HOURS : UNCLEAR;
-    }
-
-    /** @param isListedAsHoliday whether the event is in a calendar or category of holidays */
-    private static HolidayGuess classifyByTitle(
-            String title, long dayCount, boolean isListedAsHoliday, ClosureTitles closureTitles) {
-        if (matchesAny(HolidayWords.OBSERVANCE_TITLES, title)) {
+    private static HolidayGuess ofName(EventTexts event, long dayCount, CalendarKind calendar, ClosureTitles titles) {
+        String title = event.title();
+        if (matches(HolidayWords.OBSERVANCE_NAME, title)) {
             return OBSERVANCE;
         }
         if (dayCount >= LONG_EVENT_DAYS_MIN) {
             return LONG;
         }
-        if (matchesAny(HolidayWords.ACADEMIC_EVENT_WORDS, title)) {
+        if (matches(HolidayWords.TERM_DATE, title)) {
             return TERM;
         }
-        if (matchesAny(HolidayWords.OPEN_WORDS, title)) {
-            return classifyHoursTitle(title);
-        }
-        if (matchesAny(HolidayWords.OPEN_DAY_TITLES, title)) {
-            return UNCLEAR;
-        }
-        String name = HolidayWords.REMARK.matcher(title).replaceAll("");
-        return isListedAsHoliday || title.isEmpty() || closureTitles.isHoliday(name) ? HOLIDAY : UNCLEAR;
+        // In "Public holiday – Diwali", the name need not be known.
+        String name = matches(HolidayWords.HOLIDAY_LABEL, title) ? title.split(" [-–] |:", 2)[0] : title;
+        boolean isHoliday = matches(HolidayWords.HOLIDAY_NAME, name) && titles.isPlain(name)
+                || event.labels().anyMatch(label -> matches(HolidayWords.HOLIDAY_LABEL, label));
+        boolean isListed = calendar == CalendarKind.LISTS_CLOSURES
+                && event.categories().stream().noneMatch(category -> matches(HolidayWords.ACTIVITY, category));
+        return (isHoliday || isListed) && !matches(HolidayWords.ACTIVITY, title) ? HOLIDAY : UNCLEAR;
     }
 
-    /**
-     * Returns whether the text has a remark that may name a region, such as "(Bavaria)". There is no list of all
-     * regions, so every match of {@code remarks} is taken for a region unless it is a country or a known non-regional
-     * phrase.
-     */
-    private static boolean mentionsRegion(Pattern remarks, String text) {
-        return remarks.matcher(text)
-                .results()
-                .map(match -> match.group(1).strip())
-                .anyMatch(remark ->
-                        !HolidayWords.NON_REGIONAL_REMARK.matcher(remark).matches()
-                                && !HolidayWords.COUNTRIES.matcher(remark).matches());
-    }
-
-    private static boolean hasSeveralLocations(VEvent event) {
-        return Optional.ofNullable(event.getLocation())
-                .map(location -> location.getValue())
-                .filter(places -> places.contains(",") && !matchesAny(HolidayWords.ADDRESS, places))
-                .isPresent();
-    }
-
-    private static boolean matchesAny(Pattern words, String... texts) {
+    private static boolean matches(Pattern words, String... texts) {
         return Stream.of(texts).anyMatch(text -> words.matcher(text).find());
-    }
-
-    private static String truncate(String text) {
-        return text.substring(0, Math.min(text.length(), TEXT_CHARS_MAX));
-    }
-
-    /** Returns the event's holiday or workday marker, as used in Apple's Chinese holiday calendars. */
-    private static Optional<String> readAppleMarker(VEvent event) {
-        return Optional.ofNullable(event.getExperimentalProperty("X-APPLE-SPECIAL-DAY"))
-                .map(RawProperty::getValue)
-                .filter(value -> value.endsWith("WORKDAY") || value.endsWith("HOLIDAY"));
     }
 }

@@ -214,4 +214,39 @@ class OpeningHoursOverHttpTest extends SingleNodeTestBase {
                         .getAsString())
                 .contains("no event on " + first.plusDays(2));
     }
+
+    /** Returns a request with a calendar whose events begin on consecutive days. */
+    private static String calendarRequest(LocalDate first, String... events) {
+        var text = new StringBuilder("BEGIN:VCALENDAR\n");
+        for (int i = 0; i < events.length; i++) {
+            text.append("BEGIN:VEVENT\nDTSTART;VALUE=DATE:%s\nSUMMARY:%s\nEND:VEVENT\n"
+                    .formatted(first.plusDays(i).toString().replace("-", ""), events[i]));
+        }
+        byte[] file = (text + "END:VCALENDAR\n").getBytes(StandardCharsets.UTF_8);
+        return "{\"branch\":\"Main Library\",\"file\":\"" + Base64.getEncoder().encodeToString(file) + "\"}";
+    }
+
+    @Test
+    void localObservanceStaysOpenAndASubstituteBankHolidayCloses() {
+        String request = calendarRequest(
+                LocalDate.ofInstant(node.testNode.clock.now(), TOKYO).plusDays(30),
+                "Miller's Day\nCATEGORIES:Holidays\nDESCRIPTION:Local Observance - People remember the miller.",
+                "Substitute Day\nCATEGORIES:Holidays\nDESCRIPTION:Bank Holiday - A day off only in some years.");
+
+        assertThat(set("findHolidays", request).getAsJsonArray("holidays"))
+                .map(day -> day.getAsJsonObject().get("category").getAsString() + ": "
+                        + day.getAsJsonObject().get("closed"))
+                .containsExactly("Local Observance: false", "Bank Holiday: true");
+    }
+
+    @Test
+    void importWithoutDatesClosesTheDaysOfTheLibrarysOwnCalendar() {
+        LocalDate first = LocalDate.ofInstant(node.testNode.clock.now(), TOKYO).plusDays(60);
+        String request = calendarRequest(first, "Book sale", "Inventory", "Between the years\nDURATION:P2D");
+
+        assertThat(set("importHolidays", request).getAsJsonArray("special_days"))
+                .map(day -> LocalDate.parse(day.getAsJsonObject().get("date").getAsString()))
+                .contains(first.plusDays(1), first.plusDays(2), first.plusDays(3))
+                .doesNotContain(first, first.plusDays(4));
+    }
 }

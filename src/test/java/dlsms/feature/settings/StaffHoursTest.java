@@ -239,4 +239,43 @@ class StaffHoursTest {
         assertThat(day(inDays(7))).contains("Founders");
         assertThat(day(inDays(8))).contains("open_periods\":[{");
     }
+
+    @Test
+    void boxOfACategorySelectsAllItsDays() throws IOException {
+        List<String> events = List.of(
+                "Spring Day\nDESCRIPTION:Bank Holiday - The first Monday of spring.",
+                "Harbour Day (Coast)\nDESCRIPTION:Local <b>Holiday</b> - Boats are blessed.",
+                "Charter Day\nDESCRIPTION:Bank Holiday - The charter was signed.",
+                "Herring Day (Coast)\nDESCRIPTION:Local <b>Holiday</b> - The fleet returns.",
+                "Valentine's Day");
+        var text = new StringBuilder("BEGIN:VCALENDAR\n");
+        for (int i = 0; i < events.size(); i++) {
+            text.append("BEGIN:VEVENT\nDTSTART;VALUE=DATE:%s\nSUMMARY:%s\nEND:VEVENT\n"
+                    .formatted(inDays(70 + i).toString().replace("-", ""), events.get(i)));
+        }
+        open();
+        browser.pressText("Holidays");
+        browser.find("#ics").upload(Files.writeString(folder.resolve("groups.ics"), text + "END:VCALENDAR\n"));
+        String national = ".holidays > :nth-child(1)";
+        String local = ".holidays > :nth-child(2)";
+        browser.await(national, "2 of 2 selected");
+        assertThat(browser.texts(".holidays .category b"))
+                .containsExactly("Bank Holiday", "Local <b>Holiday</b>", "Other days");
+        browser.await(local, "0 of 2 selected");
+
+        browser.press(local + " .category input");
+        browser.await(local, "2 of 2 selected");
+        browser.press(local + " li:last-child input");
+        browser.find(local + " .category input:indeterminate");
+        browser.picture(Librarian.PICTURES.resolve("staff-holidays-groups.png"));
+        assertThat(browser.barriers()).isEmpty();
+        browser.press(national + " .category input");
+        browser.await(national, "0 of 2 selected");
+        browser.pressText("Import");
+        browser.awaitNo("dialog");
+
+        assertThat(day(inDays(71))).contains("Harbour Day");
+        assertThat(List.of(70, 72, 73, 74))
+                .allSatisfy(ahead -> assertThat(day(inDays(ahead))).contains("open_periods\":[{"));
+    }
 }

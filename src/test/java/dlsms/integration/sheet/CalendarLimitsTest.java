@@ -53,6 +53,16 @@ class CalendarLimitsTest {
         assertRefused(FileLimit.CALENDAR_STEPS, event("UID:1", START).repeat(1_500));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"A\\, ", "A ", "(", "closed on ", "a"})
+    void longTextsAreMatchedWithoutOverflowingTheStack(String word) {
+        String text = word.repeat(2_000);
+        assertThat(days(event(
+                        START, "SUMMARY:" + text, "DESCRIPTION:" + text, "LOCATION:" + text, "CATEGORIES:" + text)))
+                .singleElement()
+                .satisfies(day -> assertThat(day.category()).isEmpty());
+    }
+
     @Test
     void ruleThatNeverMatchesEnds() {
         assertThat(days(event(START, "RRULE:FREQ=DAILY;BYMONTH=2;BYMONTHDAY=30")))

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -199,10 +200,6 @@ class HolidayFileTest {
                 "UNCLEAR | Café closed | TRANSP:TRANSPARENT",
                 "HOLIDAY | No classes: library closed | TRANSP:TRANSPARENT",
                 "TERM | Easter holidays | DURATION:P16D",
-                "UNCLEAR | Research Day | TRANSP:TRANSPARENT",
-                "UNCLEAR | Pancake Day | TRANSP:TRANSPARENT",
-                "UNCLEAR | Ann's birthday | TRANSP:TRANSPARENT",
-                "UNCLEAR | Ann on holiday | TRANSP:TRANSPARENT",
                 "HOLIDAY | Summer bank holiday | TRANSP:TRANSPARENT",
                 "HOLIDAY | Martin Luther King Jr. Day | TRANSP:TRANSPARENT",
                 "HOLIDAY | Christmas Day | TRANSP:TRANSPARENT",
@@ -217,6 +214,22 @@ class HolidayFileTest {
                 "OTHER_HOURS | Closed\\, reopens at 2pm | TRANSP:TRANSPARENT",
                 "OTHER_HOURS | Holiday hours: closed from 2pm | TRANSP:TRANSPARENT",
                 "OTHER_HOURS | Library reopens after closure | TRANSP:TRANSPARENT",
+                "OBSERVANCE | Miller's Day | DESCRIPTION:Local Observance - A public holiday in former times.",
+                "OBSERVANCE | Miller's Day | CATEGORIES:Holidays,United Nations observance",
+                "OBSERVANCE | Silvester | DESCRIPTION:Christlicher Feiertag. Nicht arbeitsfrei.",
+                "REGIONAL | Miller's Day | DESCRIPTION:Local Bank Holiday - People remember the miller.",
+                "REGIONAL | Civic Day (ON) | CATEGORIES:Holidays",
+                "REGIONAL | Civic Day | DESCRIPTION:Bank Holiday - Only in Scotland",
+                "HOLIDAY | Substitute Day | DESCRIPTION:Bank Holiday - A day off only in some years.",
+                "HOLIDAY | Substitute Day | DESCRIPTION:A day off only in some years.",
+                "HOLIDAY | Charter Day | DESCRIPTION:Federal Holiday - It began as a state holiday in Albany\\, NY.",
+                "HOLIDAY | Charter Day | DESCRIPTION:Observance of the charter's anniversary",
+                "HOLIDAY | Public holiday – National Day | TRANSP:TRANSPARENT",
+                "HOLIDAY | Public holiday – Diwali | TRANSP:TRANSPARENT",
+                "HOLIDAY | Feiertag - Fronleichnam | TRANSP:TRANSPARENT",
+                "HOLIDAY | Charter Day | DESCRIPTION:Public holiday – National Day",
+                "HOLIDAY | Non-working day | TRANSP:TRANSPARENT",
+                "UNCLEAR | Poetry slam | CATEGORIES:Events",
                 "LONG | Sommerferien | DURATION:P44D"
             })
     void holidayKindIsGuessedFromTheEvent(HolidayGuess guess, String title, String line) {
@@ -246,13 +259,68 @@ class HolidayFileTest {
         assertThat(closed("X-WR-CALNAME:" + name + "\r\n", event)).hasSize(days);
     }
 
-    @Test
-    void unknownTitlesAreHolidaysOnlyInACalendarOfHolidays() {
-        String event = event("DTSTART;VALUE=DATE:20270503", "SUMMARY:Święto Konstytucji");
+    /** Returns the days of a calendar whose events are on consecutive days. Each begins with its title. */
+    private static List<HolidayFile.Day> days(String name, String... events) {
+        var file = new StringBuilder("X-WR-CALNAME:" + name + "\r\n");
+        for (int i = 0; i < events.length; i++) {
+            file.append(event("DTSTART;VALUE=DATE:202705%02d".formatted(i + 1), "SUMMARY:" + events[i]));
+        }
+        return found(calendar(file.toString())).days();
+    }
 
-        assertThat(closed("X-WR-CALNAME:Holidays in Poland\r\n", event)).containsExactly("2027-05-03");
-        assertThat(closed("X-WR-CALNAME:School holidays\r\n", event)).isEmpty();
-        assertThat(closed(event)).isEmpty();
+    private static List<String> closedTitles(String name, String... events) {
+        return days(name, events).stream()
+                .filter(day -> day.guess().closes())
+                .map(HolidayFile.Day::reason)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Main Library", "Library closures", "Schließtermine der Hochschulbibliothek"})
+    void ownCalendarClosesAllButWhatIsClearlyNoClosure(String name) {
+        String[] closures = {
+            "Inventory",
+            "Between the years",
+            "Christmas Day",
+            "Staff training day",
+            "Winter break",
+            "Library move",
+            "Year-end closure",
+            "Umzug (Magazin)",
+            "Maintenance (all day)",
+            "Święto"
+        };
+        String[] others = {"Lectures begin", "Open day", "Reduced hours", "Cancelled: Strike", "Café closed"};
+
+        assertThat(closedTitles(
+                        name, Stream.of(closures, others).flatMap(Stream::of).toArray(String[]::new)))
+                .containsExactly(closures);
+    }
+
+    @Test
+    void mixedCalendarClosesOnlyOnHolidaysAndClosures() {
+        String[] titles = {"Homecoming", "Labor Day", "Library closed", "Classes begin", "Exams", "Halloween"};
+
+        assertThat(closedTitles("Registrar", titles)).containsExactly("Labor Day", "Library closed");
+        assertThat(closedTitles("Events", "Pancake Day", "Ann's birthday", "Ann on holiday", "Pool closure"))
+                .isEmpty();
+        assertThat(closedTitles("School holidays", "Święto Konstytucji")).isEmpty();
+        assertThat(closedTitles("Holidays in Poland", "Święto Konstytucji", "Halloween", "Earth Day", "Mother's Day"))
+                .containsExactly("Święto Konstytucji");
+    }
+
+    @Test
+    void daysAreGroupedByCategoryOrElseByTheFirstPhraseOfTheDescription() {
+        String first = "A\r\nCATEGORIES:Holidays\r\nDESCRIPTION:Bank Holiday - The first Monday of May.";
+        String second = "B\r\nCATEGORIES:Holidays\r\nDESCRIPTION:Observance\\nTo hide observances";
+        String prose = "C\r\nCATEGORIES:Holidays\r\nDESCRIPTION:" + "word ".repeat(20);
+
+        assertThat(days("", first, second, prose))
+                .extracting(HolidayFile.Day::category)
+                .containsExactly("Bank Holiday", "Observance", "Holidays");
+        assertThat(days("", first, "D\r\nCATEGORIES:Works\r\nDESCRIPTION:New carpets", "E"))
+                .extracting(HolidayFile.Day::category)
+                .containsExactly("Holidays", "Works", "");
     }
 
     @ParameterizedTest

@@ -1,4 +1,4 @@
-/** Imports closed days from a calendar file. The preview lists all days, with likely holidays preselected. */
+/** Imports closed days from a calendar file. The preview lists all days by category, likely holidays preselected. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
@@ -47,16 +47,32 @@ export function importHolidays(place, onImported) {
         selectedDates = new Set(days.filter((each) => each.closed).map((each) => each.date ?? ''));
       }
     });
-  const toggleDate = (/** @type {string} */ date) => {
-    selectedDates = selectedDates.has(date)
-      ? new Set([...selectedDates].filter((each) => each !== date))
-      : new Set([...selectedDates, date]);
+  const selectionHandler = (/** @type {Holiday[]} */ changed) => (/** @type {Event} */ event) => {
+    const { checked } = /** @type {HTMLInputElement} */ (event.target);
+    for (const { date } of changed) {
+      selectedDates[checked ? 'add' : 'delete'](date);
+    }
     show();
   };
-  const row = (/** @type {Holiday} */ { date, reason, kind }) => html`
-    <li><label class="box"><input type="checkbox" .checked=${selectedDates.has(date)} @change=${() => toggleDate(date)}>
-      <span>${formatShortDay(toInstant(date, '12:00'))} ${date.slice(0, 4)} <b>${reason}</b>
-        ${kindExplanations[kind] ? html`<small>${say(kindExplanations[kind])}</small>` : nothing}</span></label></li>`;
+  const row = (/** @type {Holiday} */ day) => html`
+    <li><label class="box"><input type="checkbox" .checked=${selectedDates.has(day.date)}
+        @change=${selectionHandler([day])}>
+      <span>${formatShortDay(toInstant(day.date, '12:00'))} ${day.date.slice(0, 4)} <b>${day.reason}</b>
+        ${kindExplanations[day.kind] ? html`<small>${say(kindExplanations[day.kind])}</small>` : nothing}</span>
+    </label></li>`;
+  const group = (/** @type {string} */ category) => {
+    const members = days.filter((day) => day.category === category);
+    const count = members.filter(({ date }) => selectedDates.has(date)).length;
+    const name = category || say(members.length < days.length ? 'staff.other-days' : 'staff.choose-all');
+    return html`<div role="group" aria-label=${name}>
+      <label class="box category"><input type="checkbox" .checked=${count === members.length}
+          .indeterminate=${count > 0 && count < members.length} @change=${selectionHandler(members)}>
+        <span><b>${name}</b>
+          <small>${say('staff.days-selected', { selected: count, all: members.length })}</small></span>
+      </label>
+      <ul>${members.map(row)}</ul></div>`;
+  };
+  const categories = () => [...new Set(days.map((day) => day.category))];
   const closedDays = () => days.filter(({ date }) => selectedDates.has(date)).map(({ date }) => ({ date }));
   showChangeDialog({
     title: say('staff.holidays'),
@@ -68,7 +84,7 @@ export function importHolidays(place, onImported) {
     ${
       days.length
         ? html`
-      <ul class="holidays" tabindex="0" aria-label=${say('staff.holidays')}>${days.map(row)}</ul>`
+      <div class="holidays">${categories().map(group)}</div>`
         : nothing
     }
     ${days.length && omittedCount ? html`<p class="small">${sayCount('staff.left-out', omittedCount)}</p>` : nothing}`,
