@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "holidays",
         description = {
-            "Closes the library on the days that a calendar file (.ics) clearly gives as holidays or closures.",
+            "Closes the library on the days that a calendar file (.ics) lists as holidays or closures.",
             "At a terminal, it lists the days and asks first. Use --date to select other days."
         })
 final class HolidaysCommand implements Callable<Integer> {
