@@ -79,6 +79,12 @@ final class TableFiles {
         private String encoding;
 
         @Option(
+                names = "--title-row",
+                paramLabel = "ROW",
+                description = "number of the row that has the column titles; detected by default")
+        private int titleRow;
+
+        @Option(
                 names = "--column",
                 paramLabel = "TITLE=NAME",
                 description = "read a column of the file as NAME, such as Desk=label; an empty NAME ignores it")
@@ -104,7 +110,7 @@ final class TableFiles {
 
         private void addTo(ImportRequest.Builder request) {
             skippedRowsFile.ifPresent(path -> request.setSkipInvalidRows(true).setSkippedRowsFormat(formatOf(path)));
-            request.setEncoding(encoding).putAllFixedValues(fixedValues);
+            request.setEncoding(encoding).setTitleRow(titleRow).putAllFixedValues(fixedValues);
             columns.forEach((title, name) ->
                     request.addColumns(TableColumn.newBuilder().setTitle(title).setName(name)));
             valueMappings.forEach((word, meaning) -> {
@@ -284,6 +290,15 @@ final class TableFiles {
                     .map(each -> each.getTitle() + "=" + each.getName())
                     .collect(Collectors.joining(
                             ", ", "Columns: ", ". To map the file, use --column, --set and --word.")));
+            if (report.getTitleRowChoicesCount() > 1) {
+                output.printNote(
+                        "The titles are from row " + report.getTitleRow() + ". To choose another, use --title-row.");
+            }
+        }
+        if (!report.getDone() && report.getProposedColumnsCount() > 0) {
+            output.printNote(report.getProposedColumnsList().stream()
+                    .map(each -> " --column '" + each.getTitle().replace("'", "'\\''") + "=" + each.getName() + "'")
+                    .collect(Collectors.joining("", "To read further columns, add:", "")));
         }
         return report.getProblemCount() == 0 ? ExitCode.OK.number() : ExitCode.PROBLEMS_FOUND.number();
     }

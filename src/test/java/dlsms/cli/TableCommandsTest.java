@@ -25,6 +25,21 @@ class TableCommandsTest {
         }
     }
 
+    @Test
+    void titleRowCanBeChosenAndThePreviewProposesColumns(@TempDir Path folder) throws IOException {
+        try (var node = new CliTestNode(folder, Map.of())) {
+            String file = Files.writeString(folder.resolve("in.csv"), "id,name,group\nid,Who,Active\nn1,Ann,false")
+                    .toString();
+            String codes = folder.resolve("codes.csv").toString();
+            assertThat(node.type("user", "import", file, "--codes", codes, "--title-row", "2")
+                            .text())
+                    .contains("1 new", "--column 'Active=status'");
+            assertThat(node.type("user", "import", file, "--codes", codes, "--title-row", "3")
+                            .text())
+                    .contains("The titles are from row 3", "--title-row");
+        }
+    }
+
     private static String importAndExport(CliTestNode node, Path folder, String noun, String table, String column)
             throws IOException {
         Path in = Files.writeString(folder.resolve("in.csv"), table);

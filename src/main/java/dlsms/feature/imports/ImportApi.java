@@ -167,7 +167,10 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .map(each -> new Mapping.Word(each.getColumn(), each.getWord(), each.getMeaning()))
                 .toList();
         var mapping = new Mapping(
-                toColumnMapping(request.getColumnsList()), new LinkedHashMap<>(request.getFixedValuesMap()), words);
+                toColumnMapping(request.getColumnsList()),
+                new LinkedHashMap<>(request.getFixedValuesMap()),
+                words,
+                request.getTitleRow());
         var skipMode = request.getSkippedRowsFormat() == ExportRequest.Format.CSV
                 ? Upload.InvalidRows.SKIP_TO_CSV
                 : Upload.InvalidRows.SKIP_TO_XLSX;
@@ -318,6 +321,17 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                         .setColumn(each.column())
                         .setWord(each.word())
                         .setMeaning(each.meaning())));
-        return message.addAllKnownColumns(report.columns().known()).build();
+        report.columns()
+                .proposals()
+                .forEach((title, name) ->
+                        message.addProposedColumnsBuilder().setTitle(title).setName(name));
+        report.columns()
+                .titleRow()
+                .choices()
+                .forEach((row, text) ->
+                        message.addTitleRowChoicesBuilder().setRow(row).setText(text));
+        return message.setTitleRow(report.columns().titleRow().number())
+                .addAllKnownColumns(report.columns().known())
+                .build();
     }
 }

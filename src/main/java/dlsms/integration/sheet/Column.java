@@ -13,10 +13,16 @@ import java.util.stream.Stream;
  * @param name the column's name in import reports
  * @param titles the accepted titles, ignoring case, whitespace and punctuation
  * @param fallbackTitles fallback titles that apply only if none of {@code titles} is present
+ * @param proposedTitles titles that are only proposed to the user, because imports that run unattended ignore them
  * @param isIgnoredIfAmbiguous whether the column is ignored if several titles match it, instead of refusing the table
  */
 public record Column(
-        String name, Set<String> titles, Set<String> fallbackTitles, boolean isIgnoredIfAmbiguous, Content content) {
+        String name,
+        Set<String> titles,
+        Set<String> fallbackTitles,
+        Set<String> proposedTitles,
+        boolean isIgnoredIfAmbiguous,
+        Content content) {
 
     /** The kind of data in the cells, which determines how they are read. */
     public enum Content {
@@ -38,6 +44,7 @@ public record Column(
                 name,
                 normalizeTitles(Stream.concat(Stream.of(name), Stream.of(otherTitles))),
                 Set.of(),
+                Set.of(),
                 false,
                 Content.OTHER);
     }
@@ -47,12 +54,19 @@ public record Column(
      * name as the title of unrelated columns.
      */
     public static Column withTitlesOnly(String name, String... titles) {
-        return new Column(name, normalizeTitles(Stream.of(titles)), Set.of(), false, Content.OTHER);
+        return new Column(name, normalizeTitles(Stream.of(titles)), Set.of(), Set.of(), false, Content.OTHER);
     }
 
     /** Returns a copy with fallback titles, which apply only if none of the regular titles is present. */
     public Column withFallbackTitles(String... otherTitles) {
-        return new Column(name, titles, normalizeTitles(Stream.of(otherTitles)), isIgnoredIfAmbiguous, content);
+        return new Column(
+                name, titles, normalizeTitles(Stream.of(otherTitles)), proposedTitles, isIgnoredIfAmbiguous, content);
+    }
+
+    /** Returns a copy with titles that a preview proposes for this column. They are read only once they are mapped. */
+    public Column withProposedTitles(String... otherTitles) {
+        return new Column(
+                name, titles, fallbackTitles, normalizeTitles(Stream.of(otherTitles)), isIgnoredIfAmbiguous, content);
     }
 
     /**
@@ -60,17 +74,17 @@ public record Column(
      * newly supported columns, so that files that earlier releases accepted can still be imported.
      */
     public Column ignoredIfAmbiguous() {
-        return new Column(name, titles, fallbackTitles, true, content);
+        return new Column(name, titles, fallbackTitles, proposedTitles, true, content);
     }
 
     /** Returns a copy whose cells are read {@link Content#AS_SHOWN}. */
     public Column asDisplayedText() {
-        return new Column(name, titles, fallbackTitles, isIgnoredIfAmbiguous, Content.AS_SHOWN);
+        return new Column(name, titles, fallbackTitles, proposedTitles, isIgnoredIfAmbiguous, Content.AS_SHOWN);
     }
 
     /** Returns a copy whose cells hold {@link Content#DATES}. */
     public Column asDates() {
-        return new Column(name, titles, fallbackTitles, isIgnoredIfAmbiguous, Content.DATES);
+        return new Column(name, titles, fallbackTitles, proposedTitles, isIgnoredIfAmbiguous, Content.DATES);
     }
 
     private static Set<String> normalizeTitles(Stream<String> titles) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -21,8 +22,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Parses a table's date-time cells, either as originally exported or as re-saved by a spreadsheet. Seconds are stored
- * separately, because spreadsheets drop them. Not thread-safe.
+ * Reads the dates and times of every kind of table, either as originally exported or as re-saved by a spreadsheet. It
+ * owns the table's order of day and month. Seconds are stored separately, because spreadsheets drop them. Not
+ * thread-safe.
  */
 public final class DateTimeCells {
 
@@ -70,23 +72,52 @@ public final class DateTimeCells {
     private static final Pattern SERIAL_DATE_TIME = Pattern.compile("([3-7][0-9]{4})[.,]([0-9]+)");
 
     private static final Pattern TIME_PART = Pattern.compile("(?:^|[ T,]+)[0-9]{1,2}:.*");
+    private static final Pattern CLOCK_TIME = Pattern.compile("(?:^|[ T,]+)[0-9]{1,2}:[0-9:.]*");
+    private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+
+    /** Matches a midnight that is meant as a moment. Programs append other forms of 00:00 to plain dates. */
+    private static final Pattern EXACT_MIDNIGHT =
+            Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}[ T]00:00[:.0]*|[0-9]{5}\\.0+");
+
+    /** A serial date with fewer decimals is too coarse to have seconds. */
+    private static final int SECONDS_DECIMALS_MIN = 5;
 
     /** The maximum number of distinct dates that are examined or cached. This covers more than fifty years. */
     private static final int DISTINCT_DATES_MAX = 20_000;
 
     private final DateCells.Order order;
+    private final boolean isOrderCertain;
     private final Map<String, Optional<LocalDate>> dateCache = new HashMap<>(); // cache: the same dates recur often
 
-    /** @param cells all date cells, used to infer the day/month order */
-    public DateTimeCells(Stream<String> cells) {
-        this(DateCells.inferOrder(cells.map(DateTimeCells::datePart)
-                .distinct()
-                .limit(DISTINCT_DATES_MAX)
-                .toList()));
+    /** Creates a reader that refuses dates whose order of day and month is unclear. */
+    public DateTimeCells() {
+        this(DateCells.Order.UNKNOWN, false);
     }
 
-    private DateTimeCells(DateCells.Order order) {
+    private DateTimeCells(DateCells.Order order, boolean isOrderCertain) {
         this.order = order;
+        this.isOrderCertain = isOrderCertain;
+    }
+
+    /**
+     * Creates the reader for a table's date columns. The order of day and month is the one that these columns show, or
+     * else the one that the file's other columns show.
+     */
+    public static DateTimeCells of(SheetFile.Table table, Column... columns) {
+        List<Column> present = Stream.of(columns)
+                .filter(column -> table.columns().contains(column.name()))
+                .toList();
+        List<String> dates = table.lines().stream()
+                .limit(present.isEmpty() ? 0 : Long.MAX_VALUE)
+                .flatMap(line -> present.stream().map(line::cell))
+                .map(cell -> CLOCK_TIME.matcher(cell).replaceAll(" "))
+                .distinct()
+                .limit(DISTINCT_DATES_MAX)
+                .toList();
+        DateCells.Order order = DateCells.inferOrder(dates);
+        return dates.stream().allMatch(date -> DateCells.inferOrder(List.of(date)) == DateCells.Order.UNKNOWN)
+                ? new DateTimeCells(table.dateOrder(), false)
+                : new DateTimeCells(order, order != DateCells.Order.UNKNOWN);
     }
 
     private static String datePart(String cell) {
@@ -94,15 +125,15 @@ public final class DateTimeCells {
     }
 
     /**
-     * Chooses the day/month order if it is still unknown. Applies {@code isPlausible} to a day-first and a month-first
-     * copy of this parser.
+     * Chooses the day/month order if the date columns don't show it. Applies {@code isPlausible} to a day-first and a
+     * month-first copy of this parser.
      *
      * @return the copy that passes the test; this parser if both or neither pass, or if the order was already known
      */
     public DateTimeCells withOrderMatching(Predicate<DateTimeCells> isPlausible) {
         List<DateTimeCells> matchingParsers = Stream.of(DateCells.Order.DAY_FIRST, DateCells.Order.MONTH_FIRST)
-                .map(DateTimeCells::new)
-                .filter(each -> order == DateCells.Order.UNKNOWN && isPlausible.test(each))
+                .map(each -> new DateTimeCells(each, true))
+                .filter(each -> !isOrderCertain && isPlausible.test(each))
                 .toList();
         return matchingParsers.size() == 1 ? matchingParsers.getFirst() : this;
     }
@@ -197,6 +228,30 @@ public final class DateTimeCells {
         return parseCommonFormat(text).or(() -> parseWithTimeAnywhere(text));
     }
 
+    /**
+     * Parses a cell that must have a date.
+     *
+     * @param localZone converts a time that has no offset
+     * @param isEnd whether a date without a time means the end of that day instead of its start
+     */
+    public Optional<Instant> parseInstant(String cell, Function<LocalDateTime, Instant> localZone, boolean isEnd) {
+        return parseDate(cell)
+                .map(day -> day.plusDays(isEnd && !EXACT_MIDNIGHT.matcher(cell).matches() ? 1 : 0))
+                .map(day -> localZone.apply(day.atStartOfDay()))
+                .or(() -> parse(cell)
+                        .flatMap(parsed -> parsed.date()
+                                .map(day -> day.atStartOfDay()
+                                        .plusMinutes(parsed.minutes())
+                                        .plus(parsed.seconds()))
+                                .map(time ->
+                                        parsed.offset().map(time::toInstant).orElseGet(() -> localZone.apply(time)))));
+    }
+
+    /** Parses a single day or a range of days. Returns empty if the cell is neither, or is ambiguous in this table. */
+    public Optional<DateCells.Period> parsePeriod(String cell) {
+        return DateCells.parsePeriod(cell, order);
+    }
+
     private Optional<ParsedDateTime> parseCommonFormat(String text) {
         Matcher parts = DATE_TIME.matcher(text);
         if (parts.matches()) {
@@ -204,16 +259,29 @@ public final class DateTimeCells {
         }
         Matcher serial = SERIAL_DATE_TIME.matcher(text);
         if (serial.matches()) {
-            int minutes = (int) Math.round(Double.parseDouble("0." + serial.group(2)) * SECONDS_PER_DAY) / 60;
+            double seconds = Double.parseDouble("0." + serial.group(2)) * SECONDS_PER_DAY;
+            int minutes = (int)
+                    (serial.group(2).length() < SECONDS_DECIMALS_MIN
+                            ? Math.round(seconds / 60)
+                            : Math.round(seconds) / 60);
             return parseDate(serial.group(1)).map(date -> localDateTime(Optional.of(date), minutes));
         }
         return parseDate(text)
                 .map(date -> localDateTime(Optional.of(date), 0))
                 .or(() -> parseTimeOfDay(text))
-                .or(() -> TimeCells.parseDateTime(text, false)
-                        .map(time -> localDateTime(
-                                Optional.of(time.toLocalDate()),
-                                time.toLocalTime().toSecondOfDay() / 60)));
+                .or(() -> parseDateThenTime(text));
+    }
+
+    /** Parses a date that is followed by any form of a time of day, as in "24.12.2026, 8 Uhr". */
+    private Optional<ParsedDateTime> parseDateThenTime(String text) {
+        return WHITESPACE
+                .matcher(text.length() > SEARCHED_CHARS_MAX ? "" : text)
+                .results()
+                .flatMap(blank -> parseDate(text.substring(0, blank.start()).replaceAll(",$", ""))
+                        .flatMap(date -> TimeCells.parseTime(text.substring(blank.end()))
+                                .map(time -> localDateTime(Optional.of(date), time)))
+                        .stream())
+                .findFirst();
     }
 
     private Optional<ParsedDateTime> parseDateTime(Matcher parts) {

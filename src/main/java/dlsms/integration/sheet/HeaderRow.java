@@ -30,8 +30,15 @@ final class HeaderRow {
     private final Set<Integer> mappedPositions = new HashSet<>();
     private final Set<String> ignoredTitles = new HashSet<>();
     private final List<String> missingTitles;
+    private final boolean hasKey;
 
-    HeaderRow(List<String> titles, List<Column> knownColumns, Mapping mapping, List<ProductMapping> products) {
+    /** @param keyColumns a table must have at least one of these columns */
+    HeaderRow(
+            List<String> titles,
+            List<Column> knownColumns,
+            List<Column> keyColumns,
+            Mapping mapping,
+            List<ProductMapping> products) {
         this.titles = titles;
         this.normalizedTitles = titles.stream().map(Column::key).toList();
         this.product =
@@ -53,7 +60,7 @@ final class HeaderRow {
         recognizeColumns(knownColumns, Column::titles);
         recognizeColumns(knownColumns, Column::fallbackTitles);
         if (knownColumns.containsAll(WeekdayColumns.ALL)) {
-            recognizeWeekdays();
+            recognizeWeekdays(knownColumns);
         }
         knownColumns.stream()
                 .filter(Column::isIgnoredIfAmbiguous)
@@ -68,6 +75,13 @@ final class HeaderRow {
                 ignoredTitles.add(titles.get(position));
             }
         }
+        this.hasKey = product.isPresent()
+                || WeekdayColumns.isGrid(columns.values())
+                || !columns.isEmpty()
+                        && keyColumns.stream()
+                                .map(Column::name)
+                                .anyMatch(name -> columns.containsValue(name)
+                                        || mapping.fixedValues().containsKey(name));
     }
 
     /** Applies a mapping from titles to column names. Returns the mapping's titles that are missing from this row. */
@@ -115,13 +129,17 @@ final class HeaderRow {
                         .ifPresent(column -> columns.putIfAbsent(position, column.name())));
     }
 
-    private void recognizeWeekdays() {
+    private void recognizeWeekdays(List<Column> knownColumns) {
         Set<String> assignedNames = Set.copyOf(columns.values());
-        WeekdayColumns.detect(titles).forEach((position, name) -> {
-            if (!mappedPositions.contains(position) && !assignedNames.contains(name)) {
-                columns.putIfAbsent(position, name);
-            }
-        });
+        WeekdayColumns.detect(titles, knownColumns)
+                .forEach((name, positions) -> positions.all().stream()
+                        .filter(position -> !mappedPositions.contains(position) && !assignedNames.contains(name))
+                        .forEach(position -> {
+                            columns.putIfAbsent(position, name);
+                            if (positions.isPair()) {
+                                mappedPositions.add(position); // allows the cells to be joined
+                            }
+                        }));
     }
 
     private void ignoreIfAmbiguous(String name) {
@@ -129,6 +147,16 @@ final class HeaderRow {
             columns.entrySet()
                     .removeIf(each -> each.getValue().equals(name) && !mappedPositions.contains(each.getKey()));
         }
+    }
+
+    /** Returns whether the row names a column that the table needs, so that the rows below it can be read. */
+    boolean hasKey() {
+        return hasKey;
+    }
+
+    /** Returns how many of the titles in the user's mapping the row lacks. */
+    int missingTitleCount() {
+        return missingTitles.size();
     }
 
     List<String> titles() {

@@ -17,8 +17,9 @@ import java.util.stream.Stream;
  *
  * @param columns maps titles in the file to column names; an empty name means that the column is ignored
  * @param fixedValues the values for all rows, by column name
+ * @param titleRow the number of the row that has the titles, or 0 to detect it
  */
-public record Mapping(Map<String, String> columns, Map<String, String> fixedValues, List<Word> words) {
+public record Mapping(Map<String, String> columns, Map<String, String> fixedValues, List<Word> words, int titleRow) {
 
     public static final Mapping NONE = new Mapping(Map.of(), Map.of(), List.of());
 
@@ -30,6 +31,10 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
 
     /** A substitution: cells of {@code column} that equal {@code word} are read as {@code meaning}. */
     public record Word(String column, String word, String meaning) {}
+
+    public Mapping(Map<String, String> columns, Map<String, String> fixedValues, List<Word> words) {
+        this(columns, fixedValues, words, 0);
+    }
 
     /** Returns the refusal if the mapping exceeds a limit. */
     public Optional<String> exceededLimit() {

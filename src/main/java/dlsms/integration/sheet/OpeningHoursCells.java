@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Parses the opening times in a row. They are either a start and an end in two cells, or one cell such as "8-12, 14-18
@@ -48,6 +49,14 @@ public final class OpeningHoursCells {
             "24小时开放",
             "全天开放");
 
+    /** Matches the shorter ways to write "open 24 hours". */
+    private static final Pattern ALL_DAY_SHORTHAND =
+            Pattern.compile("(?:open )?24[ -]?(?:h|hrs?|hours?|std|stunden|/7|h/24)\\.?(?: open| geöffnet)?");
+
+    /** Matches two times that share one "pm", as in "1-5pm". */
+    private static final Pattern SHARED_PM =
+            Pattern.compile("[1-9][0-9]?(?:[:.][0-9]{2})? - [0-9]{1,2}(?:[:.][0-9]{2})? ?p\\.?m\\.?");
+
     private static final Pattern SPAN_SEPARATOR = Pattern.compile(
             "\\s*(?:[,;/&、，；]|(?<=\\s)(?:and|und|u\\.)(?=\\s)|和)\\s*"
                     + "|(?<=[ap]m)\\s+(?=[0-9])"
@@ -70,6 +79,13 @@ public final class OpeningHoursCells {
 
     private static final int LIKELY_CLOSING_MINUTE_MIN =
             ClockTime.parseMinutes("10:00").orElseThrow();
+
+    /** From this time on, a start such as that of "8-10pm" can be in the morning as well as in the evening. */
+    private static final int MORNING_OR_EVENING_MINUTE_MIN =
+            ClockTime.parseMinutes("7:00").orElseThrow();
+
+    /** The length up to which a cell can be two joined times. */
+    private static final int JOINED_CHARS_MAX = 60;
 
     private static final int NOON_MINUTES = ClockTime.parseMinutes("12:00").orElseThrow();
     private static final int ONE_PM_MINUTES = ClockTime.parseMinutes("13:00").orElseThrow();
@@ -100,22 +116,56 @@ public final class OpeningHoursCells {
      * @param closingTime the cell with the end time, which may be empty
      */
     public static ParseResult parse(String openingTime, String closingTime) {
+        return parse(openingTime, closingTime, true);
+    }
+
+    /**
+     * Returns whether a cell of an unknown column clearly holds opening times. Shorthand such as "24 hrs" doesn't count,
+     * because notes use it too.
+     */
+    public static boolean isOpeningTimes(String cell) {
+        return parse(cell, "", false) instanceof Parsed;
+    }
+
+    /**
+     * Splits a grid's cell into its opening and closing time if it was joined from two columns, as "9:00 AM 5:00 PM" and
+     * "closed closed" are. Any other cell is returned with an empty closing time.
+     */
+    public static List<String> split(String cell) {
+        return IntStream.range(0, cell.length() > JOINED_CHARS_MAX ? 0 : cell.length())
+                .filter(index -> cell.charAt(index) == ' ')
+                .mapToObj(index -> List.of(cell.substring(0, index), cell.substring(index + 1)))
+                .filter(halves -> halves.stream()
+                        .map(OpeningHoursCells::normalize)
+                        .allMatch(half -> isClosed(half)
+                                || isAllDay(half)
+                                || TimeCells.parseTime(half).isPresent()))
+                .findFirst()
+                .orElse(List.of(cell, ""));
+    }
+
+    private static ParseResult parse(String openingTime, String closingTime, boolean allowsShorthand) {
         String first = normalize(openingTime);
         String second = normalize(closingTime);
         if (isClosed(first) && isClosed(second)) {
             return new Parsed(List.of(), !first.isEmpty() || !second.isEmpty());
         }
+        if (ALL_DAY_WORDS.contains(first) && second.isEmpty()
+                || allowsShorthand && isAllDay(first) && (second.isEmpty() || isAllDay(second))) {
+            return new Parsed(List.of(OpenSpan.of(0, 0)), true);
+        }
         if (!second.isEmpty()) {
             return parseSpan(openingTime, closingTime);
-        }
-        if (ALL_DAY_WORDS.contains(first)) {
-            return new Parsed(List.of(OpenSpan.of(0, 0)), true);
         }
         List<OpenSpan> spans = new ArrayList<>();
         for (String part : SPAN_SEPARATOR.split(first, -1)) {
             Matcher range = SPAN.matcher(part);
             ParseResult result = range.matches()
-                    ? parseSpan(normalizeTime(range.group(1)), normalizeTime(range.group(2)))
+                    ? parseSpan(
+                            allowsShorthand && sharesPm(range.group(1), range.group(2), spans)
+                                    ? range.group(1) + "pm"
+                                    : normalizeTime(range.group(1)),
+                            normalizeTime(range.group(2)))
                     : new Invalid(
                             TimeCells.parseTime(part).isPresent(),
                             TimeCells.parseTime(part).isPresent()
@@ -129,6 +179,23 @@ public final class OpeningHoursCells {
             spans.addAll(parsedHours.spans());
         }
         return new Parsed(List.copyOf(spans), true);
+    }
+
+    /**
+     * Returns whether the end's "pm" also applies to the start. It does if the start is then before the end, and is
+     * unlikely in the morning, or the cell has earlier opening times.
+     */
+    private static boolean sharesPm(String from, String until, List<OpenSpan> earlierSpans) {
+        if (!SHARED_PM.matcher(from + " - " + until).matches()) {
+            return false;
+        }
+        Optional<TimeCells.TimeOfDay> end = TimeCells.parseTime(until);
+        return TimeCells.parseTime(normalizeTime(from))
+                .filter(start -> start.mayBePm()
+                        && end.isPresent()
+                        && start.pmMinutes() < end.get().minutes())
+                .filter(start -> start.minutes() < MORNING_OR_EVENING_MINUTE_MIN || !earlierSpans.isEmpty())
+                .isPresent();
     }
 
     /**
@@ -153,11 +220,15 @@ public final class OpeningHoursCells {
     }
 
     /**
-     * Rewrites "noon" as "12pm", and a plain hour such as "8" as "8:00". A plain number could otherwise be mistaken for
-     * a spreadsheet time, which is a fraction of a day.
+     * Rewrites a plain hour such as "8" as "8:00". A plain number could otherwise be mistaken for a spreadsheet time,
+     * which is a fraction of a day.
      */
     private static String normalizeTime(String input) {
-        return input.equals("noon") ? "12pm" : HOUR.matcher(input).matches() ? input + ":00" : input;
+        return HOUR.matcher(input).matches() ? input + ":00" : input;
+    }
+
+    private static boolean isAllDay(String cell) {
+        return ALL_DAY_WORDS.contains(cell) || ALL_DAY_SHORTHAND.matcher(cell).matches();
     }
 
     private static boolean isClosed(String cell) {

@@ -3,6 +3,7 @@ package dlsms.integration.sheet;
 import dlsms.integration.language.AbbreviatedList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -38,6 +40,21 @@ public sealed interface SheetFile {
     }
 
     /**
+     * Where a file's titles are, and where else they could be.
+     *
+     * @param number the number of the row that was read as the titles, or 0 if there is none
+     * @param choices the beginning of each row near the top, by row number
+     */
+    record TitleRow(int number, SortedMap<Integer, String> choices) {
+
+        public static final TitleRow NONE = new TitleRow(0, Collections.emptySortedMap());
+
+        public TitleRow withoutChoices() {
+            return new TitleRow(number, NONE.choices());
+        }
+    }
+
+    /**
      * A table that was read successfully.
      *
      * @param format a description of the format and encoding, which helps users diagnose garbled characters
@@ -47,6 +64,7 @@ public sealed interface SheetFile {
      * @param lines the non-empty rows. They are stored compactly and each access builds a new line, so avoid
      *     collecting them.
      * @param shiftedRows the numbers of the rows whose cells are not below their titles; see {@link ExtraCellDetector}
+     * @param dateOrder the order of day and month that the dates in all of the file's columns show
      */
     record Table(
             String format,
@@ -54,7 +72,9 @@ public sealed interface SheetFile {
             SequencedMap<String, String> titles,
             Optional<ProductMapping> product,
             List<Line> lines,
-            Set<Integer> shiftedRows)
+            Set<Integer> shiftedRows,
+            TitleRow titleRow,
+            DateCells.Order dateOrder)
             implements SheetFile {
 
         /** Returns the titles of the columns that are not used. */
@@ -66,12 +86,20 @@ public sealed interface SheetFile {
 
         /** Returns the table with a remark added to the description of its format. */
         public Table withRemark(String remark) {
-            return new Table(format + ", " + remark, columns, titles, product, lines, shiftedRows);
+            return new Table(format + ", " + remark, columns, titles, product, lines, shiftedRows, titleRow, dateOrder);
         }
 
         /** Returns the table with this product mapping, unless a product was already recognized from the titles. */
         public Table withDefaultProduct(ProductMapping fallback) {
-            return new Table(format, columns, titles, product.or(() -> Optional.of(fallback)), lines, shiftedRows);
+            return new Table(
+                    format,
+                    columns,
+                    titles,
+                    product.or(() -> Optional.of(fallback)),
+                    lines,
+                    shiftedRows,
+                    titleRow,
+                    dateOrder);
         }
 
         /** Returns the table with a function applied to each line whenever it is read. */
@@ -82,7 +110,9 @@ public sealed interface SheetFile {
                     titles,
                     product,
                     new LineView(lines.size(), index -> change.apply(lines.get(index))),
-                    shiftedRows);
+                    shiftedRows,
+                    titleRow,
+                    dateOrder);
         }
 
         /** Returns the table with the column renamed. If {@code name} is empty, the column is ignored instead. */
@@ -119,7 +149,9 @@ public sealed interface SheetFile {
                         others.remove(first);
                         return new Line(line.row(), cells, others);
                     }),
-                    shiftedRows);
+                    shiftedRows,
+                    titleRow,
+                    dateOrder);
         }
 
         /** @param edit changes a copy of a line's cells whenever the line is read */
@@ -136,7 +168,9 @@ public sealed interface SheetFile {
                         edit.accept(cells);
                         return new Line(line.row(), cells, line.unknownCells());
                     }),
-                    shiftedRows);
+                    shiftedRows,
+                    titleRow,
+                    dateOrder);
         }
 
         /**
@@ -173,7 +207,9 @@ public sealed interface SheetFile {
                     titles,
                     product,
                     new LineView(keptIndexes.length, index -> lines.get(keptIndexes[index])),
-                    shiftedRows);
+                    shiftedRows,
+                    titleRow,
+                    dateOrder);
         }
     }
 
@@ -183,10 +219,10 @@ public sealed interface SheetFile {
      * @param message the error message for the user
      * @param titles the probable column titles, each with the recognized column's name or an empty string
      */
-    record Unreadable(String message, SequencedMap<String, String> titles) implements SheetFile {
+    record Unreadable(String message, SequencedMap<String, String> titles, TitleRow titleRow) implements SheetFile {
 
         public Unreadable(String message) {
-            this(message, new LinkedHashMap<>());
+            this(message, new LinkedHashMap<>(), TitleRow.NONE);
         }
     }
 

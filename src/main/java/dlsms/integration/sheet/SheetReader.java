@@ -4,17 +4,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Reads tables from Excel files, or from text files in any encoding and with any separator. Titles and notes may
@@ -24,6 +24,9 @@ public final class SheetReader {
 
     /** The number of rows at the top of a file that are searched for the header row. */
     private static final int HEADER_SEARCH_ROWS = 20;
+
+    /** The length to which a row is shortened when it is offered as the header row. */
+    private static final int CHOICE_CHARS_MAX = 60;
 
     /**
      * The unsupported workbook formats that are also ZIP archives. Each key is the name of a ZIP entry that identifies
@@ -66,17 +69,44 @@ public final class SheetReader {
     }
 
     /**
+     * Proposes a column for the titles that the import ignores, unless the user has mapped the title or the table
+     * already has that column.
+     *
+     * @param titles maps a file's titles to the names of their columns
+     */
+    public SequencedMap<String, String> proposeColumns(Map<String, String> titles) {
+        Set<String> mappedTitles =
+                mapping.columns().keySet().stream().map(Column::key).collect(Collectors.toSet());
+        var proposals = new LinkedHashMap<String, String>();
+        titles.forEach((title, name) -> {
+            String key = Column.key(title);
+            knownColumns.stream()
+                    .filter(column ->
+                            name.isEmpty() && column.proposedTitles().contains(key) && !mappedTitles.contains(key))
+                    .map(Column::name)
+                    .filter(column -> !titles.containsValue(column)
+                            && !proposals.containsValue(column)
+                            && !mapping.fixedValues().containsKey(column))
+                    .forEach(column -> proposals.put(title, column));
+        });
+        return proposals;
+    }
+
+    /**
      * A candidate header row.
      *
      * @param formattedPositions the positions of the columns that are read as their number formats show them
      */
     private record Header(
-            RawRows rows, int rowIndex, RawRows.Row titleCells, HeaderRow headerRow, List<Integer> formattedPositions) {
+            RawRows rows,
+            SheetFile.TitleRow titleRow,
+            RawRows.Row titleCells,
+            HeaderRow headerRow,
+            List<Integer> formattedPositions) {
 
         /** Reads the rows below the header, except empty rows and the headers that reports repeat on each page. */
         Optional<RawRows.Failure> readData(Predicate<RawRows.Row> visitor) throws IOException {
-            var position = new AtomicInteger();
-            return rows.read(row -> position.getAndIncrement() <= rowIndex
+            return rows.read(row -> row.number() <= titleCells.number()
                     || row.cells().isEmpty()
                     || row.cells().equals(headerRow.titles())
                     || visitor.test(row.withFormatsApplied(formattedPositions)));
@@ -203,30 +233,41 @@ public final class SheetReader {
     }
 
     /**
-     * Returns the error for a file without a recognizable header row. The error lists the probable column titles, which
-     * are taken from the row near the top that has the most non-empty cells.
+     * Returns the error for a file whose header row lacks the necessary columns. The error lists the titles of the
+     * candidate that has the most, so that the user can map them.
      */
     private SheetFile missingHeaderError(List<RawRows> candidates) throws IOException {
-        List<String> fullestRow = List.of();
+        SequencedMap<String, String> titles = new LinkedHashMap<>();
+        SheetFile.TitleRow titleRow = SheetFile.TitleRow.NONE;
+        boolean hasKeyElsewhere = false;
         for (RawRows rows : candidates) {
             List<RawRows.Row> top = new ArrayList<>();
             Optional<RawRows.Failure> failure = readFirstRows(rows, top);
             if (failure.filter(RawRows.Failure::isLimitExceeded).isPresent()) {
                 return new SheetFile.Unreadable(failure.get().message());
             }
-            fullestRow = top.stream()
-                    .map(row -> row.cells().stream()
-                            .filter(cell -> !cell.isEmpty())
-                            .distinct()
-                            .toList())
-                    .reduce(fullestRow, (most, next) -> next.size() > most.size() ? next : most);
+            Optional<Header> header = chooseHeader(rows, top);
+            if (header.isPresent() && header.get().headerRow().namesByTitle().size() > titles.size()) {
+                titles = header.get().headerRow().namesByTitle();
+                titleRow = header.get().titleRow();
+                hasKeyElsewhere = top.stream()
+                        .anyMatch(row -> parseHeaderRow(row.cells(), mapping).hasKey());
+            }
+        }
+        if (titles.isEmpty() && mapping.titleRow() > 0) {
+            return new SheetFile.Unreadable("row " + mapping.titleRow()
+                    + " can't have the titles: it is empty, or not among the first " + HEADER_SEARCH_ROWS + " rows");
         }
         String name = keyColumns.getFirst().name();
         return new SheetFile.Unreadable(
-                "none of the first " + HEADER_SEARCH_ROWS + " rows has the title of a column"
+                (hasKeyElsewhere
+                                ? "row " + titleRow.number() + " is read as the titles, and lacks"
+                                : "none of the first " + HEADER_SEARCH_ROWS + " rows has")
+                        + " the title of a column"
                         + (mapping.fixedValues().containsKey(name) ? "" : " '" + name + "'") + ". Titles are "
                         + String.join(", ", columnNames()),
-                parseHeaderRow(fullestRow).namesByTitle());
+                titles,
+                titleRow);
     }
 
     private static Optional<RawRows.Failure> readFirstRows(RawRows rows, List<RawRows.Row> top) throws IOException {
@@ -240,28 +281,32 @@ public final class SheetReader {
     private Optional<Header> findHeader(RawRows rows) throws IOException {
         List<RawRows.Row> top = new ArrayList<>();
         readFirstRows(rows, top); // a failure is reported only if this candidate is chosen
-        return IntStream.range(0, top.size())
-                .mapToObj(index -> {
-                    HeaderRow titles = parseHeaderRow(top.get(index).cells());
-                    return new Header(
-                            rows, index, top.get(index), titles, positionsOf(Column.Content.AS_SHOWN, titles));
-                })
-                .filter(header -> isHeader(header.headerRow()))
-                .max(Comparator.comparing(header -> header.headerRow().columns().size()));
+        return chooseHeader(rows, top).filter(header -> header.headerRow().hasKey());
     }
 
-    private HeaderRow parseHeaderRow(List<String> titles) {
-        return new HeaderRow(titles, knownColumns, mapping, products);
+    private Optional<Header> chooseHeader(RawRows rows, List<RawRows.Row> top) {
+        var choices = new TreeMap<Integer, String>();
+        top.stream().filter(row -> !row.cells().isEmpty()).forEach(row -> choices.put(row.number(), beginningOf(row)));
+        return new TitleRowFinder(top, this::parseHeaderRow).find(mapping).map(row -> {
+            HeaderRow titles = parseHeaderRow(row.cells(), mapping);
+            return new Header(
+                    rows,
+                    new SheetFile.TitleRow(row.number(), choices),
+                    row,
+                    titles,
+                    positionsOf(Column.Content.AS_SHOWN, titles));
+        });
     }
 
-    private boolean isHeader(HeaderRow row) {
-        return row.product().isPresent()
-                || WeekdayColumns.isGrid(row.columns().values())
-                || !row.columns().isEmpty()
-                        && keyColumns.stream()
-                                .map(Column::name)
-                                .anyMatch(name -> row.columns().containsValue(name)
-                                        || mapping.fixedValues().containsKey(name));
+    private static String beginningOf(RawRows.Row row) {
+        String text = row.cells().stream().filter(cell -> !cell.isEmpty()).collect(Collectors.joining(", "));
+        return text.codePointCount(0, text.length()) <= CHOICE_CHARS_MAX
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, CHOICE_CHARS_MAX)) + "…";
+    }
+
+    private HeaderRow parseHeaderRow(List<String> titles, Mapping chosen) {
+        return new HeaderRow(titles, knownColumns, keyColumns, chosen, products);
     }
 
     private SheetFile readTable(RawRows rows, String remark, ReadBudget budget) throws IOException {
@@ -270,11 +315,13 @@ public final class SheetReader {
         var lines = new PackedLines(top.titles(), top.columns(), top.ignoredTitles(), budget);
         List<Integer> datePositions = positionsOf(Column.Content.DATES, top);
         var swapDetector = new SwappedDateDetector();
+        var orderDetector = new DateOrderDetector();
         List<Integer> hiddenRows = new ArrayList<>();
         var extraCells = new ExtraCellDetector(header.titleCells());
         Optional<RawRows.Failure> failure = header.readData(row -> {
             lines.add(row);
             datePositions.forEach(position -> swapDetector.add(row.cell(position), row.number()));
+            orderDetector.add(row.cells());
             if (row.isHidden()) {
                 hiddenRows.add(row.number());
             }
@@ -289,14 +336,16 @@ public final class SheetReader {
                 + swapDetector.yearFirstWarning();
         return top.checkDuplicates()
                 .or(swapDetector::findSwapError)
-                .<SheetFile>map(message -> new SheetFile.Unreadable(message, top.namesByTitle()))
+                .<SheetFile>map(message -> new SheetFile.Unreadable(message, top.namesByTitle(), header.titleRow()))
                 .orElseGet(() -> new SheetFile.Table(
                         rows.format() + remark + rowRemarks + top.describeMapping(),
                         top.columns().values().stream().distinct().toList(),
                         top.namesByTitle(),
                         top.product(),
                         lines.lines(),
-                        extraCells.shiftedRows()));
+                        extraCells.shiftedRows(),
+                        header.titleRow(),
+                        orderDetector.order()));
     }
 
     private static String formatRowsRemark(String remark, List<Integer> rows) {

@@ -2,9 +2,7 @@ package dlsms.integration.sheet;
 
 import dlsms.core.hours.ClockTime;
 import java.text.Normalizer;
-import java.time.DateTimeException;
 import java.time.DayOfWeek;
-import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -16,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Parses weekdays, times of day and date-times in the formats that people and spreadsheets use. */
+/** Parses weekdays and times of day in the formats that people and spreadsheets use. */
 public final class TimeCells {
 
     private static final int MINUTES_PER_DAY = 1_440;
@@ -31,11 +29,6 @@ public final class TimeCells {
     private static final Set<String> DAILY_WORDS = Set.of("daily", "every day", "all days", "täglich", "每天", "每日");
     private static final Set<String> WORKING_DAY_WORDS = Set.of("weekdays", "工作日");
     private static final Set<String> WEEKEND_WORDS = Set.of("weekend", "weekends", "wochenende", "周末");
-
-    private static final Pattern WHITESPACE = Pattern.compile("\\s+");
-
-    /** Matches a serial date: the days since {@link DateCells#SERIAL_EPOCH}, with the time as a fraction of a day. */
-    private static final Pattern SERIAL_TIME = Pattern.compile("([3-7][0-9]{4})(\\.[0-9]+)");
 
     /**
      * Matches a time written as a fraction of a day. Excludes values with trailing zeros such as 0.30, which must have
@@ -52,40 +45,9 @@ public final class TimeCells {
             Pattern.compile("([012][0-9])([0-5][0-9])\\s*(?:h|hrs|uhr)?", Pattern.CASE_INSENSITIVE);
 
     private static final Set<String> MIDNIGHT_WORDS = Set.of("midnight", "12 midnight", "mitternacht", "午夜", "零点");
+    private static final Set<String> NOON_WORDS = Set.of("noon", "12 noon");
 
     private TimeCells() {}
-
-    /**
-     * Parses a local date-time such as 2026-12-24 08:00.
-     *
-     * @param isEnd whether a date without a time means the end of that day instead of its start
-     */
-    public static Optional<LocalDateTime> parseDateTime(String cell, boolean isEnd) {
-        try {
-            return Optional.of(LocalDateTime.parse(cell.replace(' ', 'T')));
-        } catch (DateTimeException e) {
-            Matcher serial = SERIAL_TIME.matcher(cell);
-            if (serial.matches()) {
-                long minutes = Math.round(Double.parseDouble(serial.group(2)) * MINUTES_PER_DAY);
-                return DateCells.parseDate(serial.group(1))
-                        .map(date -> date.atStartOfDay().plusMinutes(minutes));
-            }
-            return DateCells.parseDate(cell)
-                    .map(date -> date.plusDays(isEnd ? 1 : 0).atStartOfDay())
-                    .or(() -> WHITESPACE
-                            .matcher(cell)
-                            .results()
-                            .flatMap(blank ->
-                                    parseDateTime(cell.substring(0, blank.start()), cell.substring(blank.end())))
-                            .findFirst());
-        }
-    }
-
-    private static Stream<LocalDateTime> parseDateTime(String day, String time) {
-        return DateCells.parseDate(day.replaceAll(",$", "")).stream()
-                .flatMap(date -> parseMinutes(time).stream()
-                        .mapToObj(minutes -> date.atStartOfDay().plusMinutes(minutes)));
-    }
 
     /**
      * Parses one or more weekdays, such as "Mo-Fr" or "Tue, Thu". Returns an empty list if the cell contains anything
@@ -149,6 +111,9 @@ public final class TimeCells {
         String text = Normalizer.normalize(cell, Normalizer.Form.NFKC).strip().toLowerCase(Locale.ROOT);
         if (MIDNIGHT_WORDS.contains(text)) {
             return Optional.of(new TimeOfDay(0, false, false));
+        }
+        if (NOON_WORDS.contains(text)) {
+            return parseTime("12pm");
         }
         if (DAY_FRACTION.matcher(text).matches()) {
             return Optional.of(

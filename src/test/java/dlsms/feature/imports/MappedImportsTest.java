@@ -443,6 +443,190 @@ class MappedImportsTest {
                 .endsWith("unknown statuses, which are read as groups and block no account: 'Bachelor', 'n/a'");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            loans | 1 | No.,Type,Floor/1,Locker,Basement/2,Locker,Basement/C1,Carrel,Third
+            seats | 1 | Floor,Desk ID,Type,Noise,Equipment/First,101,Desk,Quiet,Monitor/First,102,Desk,Quiet,
+            seats | 1 | Building,Name,Type,Noise/Library,Oak,Desk,Quiet/Library,Elm,Desk,Talking
+            seats | 1 | Building,Name,Type,Noise/Library,Oak,Desk,Quiet
+            seats | 1 | Library,Floor,Name,Type,Noise/Library,First,A1,Desk,Quiet/Annex,Second,B1,Sofa,Loud
+            seats | 1 | Gebäude,Etage,Name,Farbe/Bibliothek,EG,Eiche,rot/Mensa,OG,Ulme,blau
+            seats | 3 | Our desks//Haus,Nr,Art/Bibliothek,1,Platz/Bibliothek,2,Platz
+            seats | 3 | Library,Oak//Library,Area,Seat,Colour/Oak,Hall,1,red
+            seats | 2 | Library,Oak/Area,Seat/Hall,1
+            seats | 3 | Report,Seats/Library,Oak/Library,Area,Remarks/Oak,Hall,x
+            users | 2 | Exported,2026-01-01,by,admin/ID,Faculty,Term/n1,Law,3
+            users | 2 | f_one,f_two,f_three/ID,Name,Faculty/n1,Ann,Law
+            users | 2 | Students, winter/ID,Faculty/n1,Law
+            users | 1 | ID/n1,left in May
+            """)
+    void firstPlausibleRowHasTheTitlesWhateverIsMapped(String kind, int row, String lines) {
+        String table = lines.replace('/', '\n');
+        String title = table.lines().toList().get(row - 1).split(",")[0];
+        String name = kind.equals("users") ? "student_id" : "label";
+        String fixed = "'fixed_values':{'%s':'Oak'}".formatted(kind.equals("users") ? "group" : "branch");
+        for (String mapping : List.of(
+                "",
+                fixed,
+                "'columns':[{'title':'%s'}]".formatted(title),
+                fixed + ",'columns':[{'title':'%s','name':'%s'}]".formatted(title, name))) {
+            JsonObject report = preview(kind, table, mapping);
+            assertThat(report.get("title_row").getAsInt()).as(mapping).isEqualTo(row);
+            assertThat(report.get("columns").toString()).startsWith("[{\"title\":\"" + title + "\"");
+        }
+    }
+
+    @Test
+    void desksWithTitlesOfTheirOwnAreImportedWithAMapping() {
+        String desks = "Floor,Desk ID,Type,Noise level\nFirst,101,Desk,Quiet\nFirst,102,Desk,Quiet";
+        String mapping = """
+                'fixed_values':{'branch':'Oak'},
+                'columns':[{'title':'Floor','name':'area'},{'title':'Desk ID','name':'label'}]""";
+        for (String heading : List.of("", "Library,Oak,Printed,today,by,me\n")) {
+            assertThat(rows(preview("seats", heading + desks, mapping)))
+                    .map(row -> row.split(";")[0])
+                    .containsExactly("Oak, First, 101", "Oak, First, 102");
+        }
+    }
+
+    @Test
+    void chosenTitleRowAppliesButNotToItsSkippedRows() {
+        String table = "id,name,group\n\nid,name,blocked\nn1,Ann,no\nn2,Ben,perhaps";
+        assertThat(preview("users", table, "").get("title_row_choices").toString())
+                .startsWith("[{\"row\":1,\"text\":\"id, name, group\"},{\"row\":3,");
+        JsonObject report =
+                preview("users", table, "'title_row':3,'skip_invalid_rows':true,'skipped_rows_format':'CSV'");
+        assertThat(rows(report)).containsExactly("n1; student_id: n1, name: Ann, blocked: no");
+        String skipped = new String(
+                Base64.getDecoder().decode(report.get("skipped_rows_file").getAsString()), StandardCharsets.UTF_8);
+        assertThat(rows(preview("users", skipped.replace("perhaps", "yes"), "'title_row':3")))
+                .singleElement()
+                .asString()
+                .startsWith("n2;");
+        assertThat(problems(preview("users", table, "'title_row':2"))).contains("row 2 can't have the titles");
+        assertThat(problems(preview("users", table, "'title_row':4"))).contains("row 4 is read as the titles");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Active,true,false",
+        "Active,TRUE,False",
+        "Active,1,0",
+        "Active,t,f",
+        "Active,yes,no",
+        "Aktiv,WAHR,FALSCH",
+        "user_active,true,false",
+        "Inactive,false,true"
+    })
+    void statusCanBeTrueOrFalse(String title, String open, String blocked) {
+        String table = "User name,%s,Patron group\nn1,%s,graduate\nn2,%s,graduate".formatted(title, open, blocked);
+        assertThat(rows(preview("users", table, "'columns':[{'title':'%s','name':'status'}]".formatted(title))))
+                .map(row -> row.endsWith("blocked: yes"))
+                .containsExactly(false, true);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            User name,Active,Expiration date,personal.email       | true,2020-10-07 04:00:00.000Z      | 3
+            username,active,expirationDate,personal.email         | true,2020-10-07T23:59:59.000+00:00 | 3
+            Primary Identifier,Status,Expiry Date,Preferred Email | Active,10/27/2020 12:00:00 AM      | 2
+            """)
+    void columnsOfFolioAndAlmaAreProposedButNotRead(String titles, String cells, int proposalCount) {
+        String table = titles + "\nn1," + cells + ",n1@uni.example";
+        JsonObject report = preview("users", table, "");
+        assertThat(rows(report).getFirst()).contains("blocked: no").doesNotContain("@");
+        assertThat(report.getAsJsonArray("proposed_columns")).hasSize(proposalCount);
+
+        JsonObject accepted = preview("users", table, "'columns':" + report.get("proposed_columns"));
+        assertThat(rows(accepted).getFirst()).contains("blocked: yes", "n1@uni.example");
+        assertThat(accepted.getAsJsonArray("proposed_columns")).isEmpty();
+        assertThat(preview("users", table, "'columns':[{'title':'%s'}]".formatted(titles.split(",")[2]))
+                        .getAsJsonArray("proposed_columns"))
+                .hasSize(proposalCount - 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            users        | id,dateexpiry               | n1,03/04/2020                          | blocked: yes
+            seats        | branch,area,label,closed_from,closed_until | Oak,A,1,03/04/2099 8:00,05/04/2099 | 2099-04-03
+            loans        | branch,area,label,id,first_day,last_day | Oak,A,L,alind,03/04/2020,05/04/2020 | ''
+            bookingRules | rule,value,first_day,last_day | minutes_max,60,03/04/2099,05/04/2099 | 2099-04-03
+            openingHours | branch,date,opens           | Oak,03/04/2099,closed                  | 2099-04-03
+            reservations | label,start,end             | Room 201,03/04/2025 09:00,11:00        | 2025-04-03
+            """)
+    void anyColumnOfTheFileCanShowTheOrderOfDayAndMonth(String kind, String titles, String cells, String result) {
+        String ignored = kind.equals("bookingRules") ? "'columns':[{'title':'Updated'},{'title':'Seen'}]" : "";
+        JsonObject report = preview(kind, titles + ",Updated\n" + cells + ",24/12/2024 10:15", ignored);
+        assertThat(String.join("", rows(report))).contains(result);
+        for (String others : List.of("12/11/2024,", "24/12/2024,12/24/2024", "24-12-24,39/12/2024")) {
+            assertThat(problems(preview(kind, titles + ",Updated,Seen\n" + cells + "," + others, ignored)))
+                    .contains("03/04/");
+        }
+    }
+
+    @Test
+    void ownColumnsAndWeekdaysDecideTheOrderOfDayAndMonthFirst() {
+        assertThat(rows(preview(
+                                "reservations",
+                                "label,start,end,created,Note\nRoom 201,03/04/2025 09:00,11:00,02/28/2025,24/12/2024",
+                                ""))
+                        .getFirst())
+                .contains("2025-03-04");
+        assertThat(rows(preview("openingHours", "branch,date,weekday,opens\nOak,03/04/2099,Friday,closed", ""))
+                        .getFirst())
+                .contains("2099-04-03");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Friday,Saturday,Sunday                                      | 24 hrs,Closed,1-5pm
+            Fri open,Fri close,Sat open,Sat close,Sun open,Sun close    | 00:00,24:00,Closed,Closed,1:00 PM,5:00 PM
+            Friday_Opening_Time,Friday_Closing_Time,SundayOpen,SundayClose | 24 hours,,13:00,17:00
+            Fr von,Fr bis,Sa von,Sa bis,So von,So bis                   | 24h,24h,,,13,17 Uhr
+            Opens (Fri),Opens (Sun),Closes (Fri),Closes (Sun)           | 0:00,1pm,24:00,5pm
+            周五开馆,周五闭馆,周日                                          | 0:00,24:00,13:00-17:00
+            """)
+    void gridHasOneOrTwoColumnsForEachWeekday(String titles, String cells) {
+        assertThat(rows(preview("openingHours", "Library," + titles + "\nOak," + cells, ""))
+                        .getFirst())
+                .contains("Fri 00:00-24:00, Sat closed, Sun 13:00-17:00");
+    }
+
+    @Test
+    void unclearPairsOfColumnsAreRefusedOrMapped() {
+        String titles = "Library,Mo-Fr open,Mo-Fr close,Weekend open,Weekend close";
+        assertThat(problems(preview("openingHours", titles + "\nOak,9:00,5:00,,", "")))
+                .contains("morning or afternoon");
+        assertThat(problems(preview("openingHours", titles + "\nOak,9:00,,,", "")))
+                .contains("has no end");
+        assertThat(problems(preview("openingHours", titles + ",Reopens\nOak,9:00,12:00,,,14:00", "")))
+                .contains("'Reopens' may hold");
+        assertThat(rows(preview(
+                                "openingHours",
+                                "Library,Début,Fin,Mardi\nOak,9h,17h30,closed",
+                                "'columns':[{'title':'Début','name':'monday'},{'title':'Fin','name':'monday'},{'title':'Mardi','name':'tuesday'}]"))
+                        .getFirst())
+                .contains("Mon 09:00-17:30");
+        assertThat(rows(preview("openingHours", "Library,Mo-Fr,Weekend,Book drop\nOak,8-20,closed,24 hrs", "")))
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MAR 12,true",
+        "DEC-01,true",
+        "12 SEP,true",
+        "Mar 12,true",
+        "Mar-12,false",
+        "12-Mar,false",
+        "Mrz 12,false"
+    })
+    void labelIsRefusedOnlyIfASpreadsheetWritesDatesSo(String label, boolean isAccepted) {
+        assertThat(problems(preview("seats", "branch,area,label\nOak,Hall," + label, ""))
+                        .contains("is a date"))
+                .isNotEqualTo(isAccepted);
+    }
+
     @Test
     void peopleOfOtherProductsAreRecognised() {
         assertThat(List.of(

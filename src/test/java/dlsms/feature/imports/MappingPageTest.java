@@ -50,6 +50,30 @@ class MappingPageTest {
         assertThat(seats(node)).contains("Main Library,Attic,R1,yes,no,yes");
     }
 
+    @Test
+    void staffChooseTheTitleRowAndAcceptTheProposedColumns(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("patrons.csv"), """
+                ID,Name,Group,Card
+                User name,Who,Active,Expiration date
+                broy,Ben Roy,false,2099-01-01 04:00:00.000Z
+                """);
+        browser.open(node.uri("/staff#people"));
+        browser.pressText("Import");
+        browser.find("#table").upload(file);
+        browser.await("dialog .columns", "Match columns");
+        browser.press("dialog .columns summary");
+        browser.set("[name=title-row]", "2");
+        browser.set("[name=column-Who]", "name");
+        browser.await("dialog .preview", "Name: Ben Roy");
+        browser.await("dialog .proposal", "Active → Status");
+        browser.picture(Librarian.PICTURES.resolve("staff-title-row.png"));
+        assertThat(browser.barriers()).isEmpty();
+
+        browser.press("[name=accept-proposal]");
+        browser.await("dialog .preview", "Blocked: Yes");
+        browser.awaitNo("dialog .proposal");
+    }
+
     private static String seats(WebNode node) {
         return node.send(node.byStaff("/v1/seats:export?format=CSV")).body();
     }

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +25,7 @@ class DateTranslatorTest {
     private static final String MRBS = "ca cs da de el en es eu fi fr gl he hu id it ja ko ms nb nl nn"
             + " pl pt ro ru sk sl sr-Latn sv th tr zh zh-Hant";
 
-    private final DateTimeCells moments = new DateTimeCells(Stream.empty());
+    private final DateTimeCells moments = new DateTimeCells();
 
     private Optional<Instant> read(String cell) {
         return moments.parse(CellText.clean(cell)).map(moment -> moment.toInstant(LocalDate.EPOCH, ZoneOffset.UTC));

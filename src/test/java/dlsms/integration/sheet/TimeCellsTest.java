@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.hours.ClockTime;
 import java.time.DayOfWeek;
 import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +33,7 @@ class TimeCellsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"25:00", "8:75", "noon", "13 pm", ""})
+    @ValueSource(strings = {"25:00", "8:75", "soon", "13 pm", ""})
     void invalidTimesOfDayAreRejected(String cell) {
         assertThat(TimeCells.parseMinutes(cell)).isEmpty();
     }
@@ -62,17 +64,27 @@ class TimeCellsTest {
                 "24.12.2026 8:30",
                 "24.12.2026, 8.30 Uhr",
                 "12/24/2026 8:30 am",
+                "2026-12-24T09:30+01:00",
+                "46380.3541",
                 "46380.354166667"
             })
     void dateWithATimeIsParsed(String cell) {
-        assertThat(TimeCells.parseDateTime(cell, false)).contains(LocalDateTime.of(2026, 12, 24, 8, 30));
+        assertThat(parseDateTime(cell, false)).contains(LocalDateTime.of(2026, 12, 24, 8, 30));
     }
 
     @Test
     void dateWithoutATimeCoversTheWholeDay() {
-        assertThat(TimeCells.parseDateTime("24.12.2026", false)).contains(LocalDateTime.of(2026, 12, 24, 0, 0));
-        assertThat(TimeCells.parseDateTime("24.12.2026", true)).contains(LocalDateTime.of(2026, 12, 25, 0, 0));
-        assertThat(TimeCells.parseDateTime("tomorrow 8:30", false)).isEmpty();
-        assertThat(TimeCells.parseDateTime("24.12.2026 noon", false)).isEmpty();
+        assertThat(parseDateTime("24.12.2026", false)).contains(LocalDateTime.of(2026, 12, 24, 0, 0));
+        assertThat(parseDateTime("24.12.2026", true)).contains(LocalDateTime.of(2026, 12, 25, 0, 0));
+        assertThat(parseDateTime("tomorrow 8:30", false)).isEmpty();
+        assertThat(parseDateTime("8:30", false)).isEmpty();
+        assertThat(parseDateTime("2026-12-24 00:00", true)).contains(LocalDateTime.of(2026, 12, 24, 0, 0));
+        assertThat(parseDateTime("2026-12-24T08:30:15", true)).contains(LocalDateTime.of(2026, 12, 24, 8, 30, 15));
+    }
+
+    private static Optional<LocalDateTime> parseDateTime(String cell, boolean isEnd) {
+        return new DateTimeCells()
+                .parseInstant(cell, time -> time.toInstant(ZoneOffset.UTC), isEnd)
+                .map(instant -> LocalDateTime.ofInstant(instant, ZoneOffset.UTC));
     }
 }

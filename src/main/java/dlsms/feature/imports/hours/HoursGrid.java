@@ -11,16 +11,18 @@ import dlsms.feature.imports.table.ImportJob;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.OpeningHoursCells;
 import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.TimeCells;
 import dlsms.integration.sheet.WeekdayColumns;
 import java.time.DayOfWeek;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A spreadsheet of weekly opening hours, with a row for each place and a column for each weekday. */
+/** A spreadsheet of weekly opening hours, with a row for each place and one or two columns for each weekday. */
 final class HoursGrid {
 
     private static final int ROWS_MAX = 5_000;
@@ -62,7 +64,7 @@ final class HoursGrid {
                 ? List.of()
                 : table.lines().stream()
                         .filter(line -> !cells.isSkipped(line))
-                        .flatMap(line -> readPlace(line, days, cells).stream())
+                        .flatMap(line -> readPlace(table, line, days, cells).stream())
                         .toList();
     }
 
@@ -94,17 +96,29 @@ final class HoursGrid {
      * column ({@code isComplete} is false), any unrecognized column is an error, because it may be the missing column.
      */
     private static Optional<String> checkUnknownColumns(SheetFile.Table table, boolean isComplete) {
+        boolean hasPairs = dayColumns(table.columns()).stream().anyMatch(day -> hasTwoColumns(table, day));
         return table.lines().stream()
                 .flatMap(line -> line.unknownCells().entrySet().stream())
                 .filter(unknownCell -> !isComplete
-                        || OpeningHoursCells.parse(unknownCell.getValue(), "") instanceof OpeningHoursCells.Parsed)
+                        || OpeningHoursCells.isOpeningTimes(unknownCell.getValue())
+                        || hasPairs && isClockTime(unknownCell.getValue()))
                 .findFirst()
                 .map(unknownCell ->
                         "'" + unknownCell.getKey() + "' may hold places or opening hours: map it, delete it, or use a"
                                 + " column for each weekday");
     }
 
-    private static Optional<PlaceHours> readPlace(SheetFile.Line line, List<Column> days, CellReader cells) {
+    private static boolean hasTwoColumns(SheetFile.Table table, Column day) {
+        return Collections.frequency(table.titles().values(), day.name()) == 2;
+    }
+
+    /** Returns whether the cell is a time of day that can't be a plain number. */
+    private static boolean isClockTime(String cell) {
+        return !cell.matches("[0-9.]+") && TimeCells.parseMinutes(cell).isPresent();
+    }
+
+    private static Optional<PlaceHours> readPlace(
+            SheetFile.Table table, SheetFile.Line line, List<Column> days, CellReader cells) {
         ImportJob.checkCancelled();
         int problemsBefore = cells.problemCount();
         String area = cells.readText(line, AREA, TextRule.AREA).orElse("");
@@ -114,7 +128,7 @@ final class HoursGrid {
         var week = new TreeMap<DayOfWeek, DayRows>();
         for (Column column : days) {
             var rows = new DayRows();
-            rows.add(new DayRows.Row(line.row(), 1, readSpans(line, column, cells), true, ""));
+            rows.add(new DayRows.Row(line.row(), 1, readSpans(table, line, column, cells), true, ""));
             WeekdayColumns.days(column.name()).forEach(day -> week.put(day, rows));
         }
         return cells.problemCount() > problemsBefore
@@ -122,12 +136,15 @@ final class HoursGrid {
                 : Optional.of(new PlaceHours(line.row(), new Scope(branch, area), week, new TreeMap<>()));
     }
 
-    private static List<OpenSpan> readSpans(SheetFile.Line line, Column column, CellReader cells) {
-        OpeningHoursCells.ParseResult parseResult = OpeningHoursCells.parse(line.cell(column), "");
-        if (parseResult instanceof OpeningHoursCells.Parsed open && open.isExplicit()) {
+    private static List<OpenSpan> readSpans(
+            SheetFile.Table table, SheetFile.Line line, Column column, CellReader cells) {
+        List<String> times = OpeningHoursCells.split(line.cell(column));
+        OpeningHoursCells.ParseResult parseResult = OpeningHoursCells.parse(times.getFirst(), times.getLast());
+        if (parseResult instanceof OpeningHoursCells.Parsed open
+                && (open.isExplicit() || hasTwoColumns(table, column))) {
             return open.spans();
         }
-        // An empty cell doesn't close the day, because it may be part of a merged cell.
+        // A single empty cell doesn't close the day, because it may be part of a merged cell.
         cells.reportProblem(
                 line,
                 column,

@@ -74,7 +74,9 @@ public final class HoursImports {
                 .filter(line -> OpeningHoursCells.mayEndInAfternoon(
                                 line.cell(HoursColumns.OPENS), line.cell(HoursColumns.CLOSES))
                         || WeekdayColumns.ALL.stream()
-                                .anyMatch(day -> OpeningHoursCells.mayEndInAfternoon(line.cell(day), "")))
+                                .map(day -> OpeningHoursCells.split(line.cell(day)))
+                                .anyMatch(times ->
+                                        OpeningHoursCells.mayEndInAfternoon(times.getFirst(), times.getLast())))
                 .map(SheetFile.Line::row)
                 .toList();
         return rows.isEmpty()

@@ -20,6 +20,7 @@ import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.PlaceRowGroups;
 import dlsms.feature.imports.table.SeatTable;
 import dlsms.integration.sheet.DateCells;
+import dlsms.integration.sheet.DateTimeCells;
 import dlsms.integration.sheet.OpeningHoursCells;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
@@ -80,7 +81,7 @@ final class HoursTable {
     private final SheetFile.Table table;
     private final CellReader cells;
     private final PlaceRowGroups groups;
-    private final DateCells.Order dateOrder;
+    private final DateTimeCells dateParser;
     private final SortedMap<Scope, PlaceHours> places = new TreeMap<>();
     private final Map<Integer, PlaceHours> precedingPlaces =
             new HashMap<>(); // preceding place, keyed by first row number
@@ -91,9 +92,18 @@ final class HoursTable {
         this.groups = new PlaceRowGroups(job);
         this.table = table;
         this.cells = cells;
-        this.dateOrder = DateCells.inferOrder(table.lines().stream()
-                .flatMap(line -> Stream.of(DATE, DAY, WEEKDAY, LAST_DAY).map(line::cell))
-                .toList());
+        this.dateParser = DateTimeCells.of(table, DATE, DAY, WEEKDAY, LAST_DAY)
+                .withOrderMatching(parser -> table.lines().stream().allMatch(line -> fitsWeekday(line, parser)));
+    }
+
+    /** Returns false if the row has one weekday and one date, and the date doesn't fall on that weekday. */
+    private static boolean fitsWeekday(SheetFile.Line line, DateTimeCells parser) {
+        Set<DayOfWeek> weekdays = readWeekdays(line);
+        return weekdays.size() != 1
+                || !line.cell(LAST_DAY).isEmpty()
+                || dateCells(line).stream()
+                        .flatMap(cell -> parser.parseDate(cell).stream())
+                        .allMatch(date -> weekdays.contains(date.getDayOfWeek()));
     }
 
     /** Returns the opening hours of each place in the table. Problems are reported to {@code cells}. */
@@ -295,11 +305,10 @@ final class HoursTable {
         }
         String last = line.cell(LAST_DAY);
         String text = last.isEmpty() ? texts.getFirst() : texts.getFirst() + " - " + last;
-        Optional<DateCells.Period> period =
-                texts.size() > 1 ? Optional.empty() : DateCells.parsePeriod(text, dateOrder);
+        Optional<DateCells.Period> period = texts.size() > 1 ? Optional.empty() : dateParser.parsePeriod(text);
         if (period.isEmpty()) {
             String invalid = texts.stream()
-                    .filter(cell -> DateCells.parsePeriod(cell, dateOrder).isEmpty())
+                    .filter(cell -> dateParser.parsePeriod(cell).isEmpty())
                     .findFirst()
                     .orElse(text);
             cells.reportProblem(line, DAY, DateCells.errorMessage(invalid));

@@ -45,7 +45,7 @@ final class ImpliedOpeningCheck {
 
     private static boolean isTime(String cell) {
         return TIME.matcher(cell).find()
-                && (OpeningHoursCells.parse(cell, "") instanceof OpeningHoursCells.Parsed
+                && (OpeningHoursCells.isOpeningTimes(cell)
                         || TimeCells.parseMinutes(cell).isPresent());
     }
 

@@ -5,16 +5,15 @@ import static dlsms.feature.imports.table.PeopleColumns.VALID_UNTIL;
 
 import dlsms.feature.imports.table.CellReader;
 import dlsms.integration.sheet.Column;
-import dlsms.integration.sheet.DateCells;
+import dlsms.integration.sheet.DateTimeCells;
 import dlsms.integration.sheet.SheetFile;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Decides from a library system's dates whether an account is expired or restricted on the day of an import. */
-record AccountDates(LocalDate today, DateCells.Order order) {
+record AccountDates(LocalDate today, DateTimeCells dateParser) {
 
     /** How database exports write a missing date. */
     private static final Set<String> MISSING_DATE_VALUES = Set.of("", "NULL", "\\N", "0000-00-00");
@@ -27,11 +26,7 @@ record AccountDates(LocalDate today, DateCells.Order order) {
         if (Stream.of(VALID_UNTIL, BLOCKED_UNTIL).map(Column::name).noneMatch(file.columns()::contains)) {
             return Optional.empty();
         }
-        List<String> dates = file.lines().stream()
-                .flatMap(line -> Stream.of(line.cell(VALID_UNTIL), line.cell(BLOCKED_UNTIL)))
-                .distinct()
-                .toList();
-        return Optional.of(new AccountDates(today, DateCells.inferOrder(dates)));
+        return Optional.of(new AccountDates(today, DateTimeCells.of(file, VALID_UNTIL, BLOCKED_UNTIL)));
     }
 
     /**
@@ -48,13 +43,15 @@ record AccountDates(LocalDate today, DateCells.Order order) {
         return isExpired || isRestricted;
     }
 
+    /** Reads a date as it is written. A time of day after it, as in FOLIO's exports, is ignored. */
     private Optional<LocalDate> readDate(SheetFile.Line line, Column column, CellReader reader) {
         String cell = line.cell(column);
         if (MISSING_DATE_VALUES.contains(cell)) {
             return Optional.empty();
         }
-        Optional<LocalDate> date =
-                cell.equals(MAX_DATE_SERIAL) ? Optional.of(LocalDate.MAX) : DateCells.parseDate(cell, order);
+        Optional<LocalDate> date = cell.equals(MAX_DATE_SERIAL)
+                ? Optional.of(LocalDate.MAX)
+                : dateParser.parse(cell).flatMap(DateTimeCells.ParsedDateTime::date);
         if (date.isEmpty()) {
             reader.reportProblem(line, column, "'" + cell + "' is not a clear date: write it like 2026-12-24");
         }

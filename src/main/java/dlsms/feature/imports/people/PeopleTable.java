@@ -88,7 +88,22 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
 
     @Override
     public TableSource source() {
-        return new TableSource("PEOPLE", READER, this::isRemarkLine, PeopleTable::addUnknownStatusRemark);
+        return new TableSource(
+                "PEOPLE", READER, this::isRemarkLine, table -> addUnknownStatusRemark(withAnswersAsStatus(table)));
+    }
+
+    /** Reads yes and no as answers to the status column's title, if that is itself a status, such as "Active". */
+    private static SheetFile.Table withAnswersAsStatus(SheetFile.Table table) {
+        List<String> titles = table.titles().keySet().stream()
+                .filter(title -> table.titles().get(title).equals(STATUS.name()))
+                .toList();
+        Optional<StudentStatus> question =
+                titles.size() == 1 ? StudentStatus.parse(titles.getFirst()) : Optional.empty();
+        return question.map(status -> table.map(line -> CellReader.parseBoolean(line.cell(STATUS))
+                        .map(isYes ->
+                                line.with(STATUS, isYes == (status == StudentStatus.HERE) ? "active" : "inactive"))
+                        .orElse(line)))
+                .orElse(table);
     }
 
     /** Adds a remark that lists the unknown status values, because one of them may mean that a person has left. */

@@ -8,12 +8,14 @@ import java.util.Optional;
 enum StudentStatus {
     HERE("""
             active, enrolled, registered, current, eligible, on leave, leave of absence, continuing, yes, y,
+            true, wahr, vrai, verdadero, verdadeiro, vero, waar,
             aktiv, immatrikuliert, eingeschrieben, rückgemeldet, beurlaubt, gültig, ja, j,
             在读, 在籍, 在校, 在学, 正常, 有效, 注册, 已注册, 休学, 有学籍,
             inscrit, inscrite, oui, matriculado, matriculada, alta, sí, iscritto, iscritta, ingeschreven, 在学中, 재학"""),
     LEFT("""
             inactive, withdrawn, withdrew, graduated, completed, dismissed, discontinued, expired, left, terminated,
             cancelled, canceled, deceased, closed, deleted, suspended, blocked, not enrolled, not registered, no, n,
+            false, falsch, faux, falso, onwaar,
             inaktiv, exmatrikuliert, ausgeschieden, abgemeldet, abgelaufen, beendet, gelöscht, verstorben, gesperrt,
             ungültig, nein, 退学, 已退学, 毕业, 已毕业, 结业, 肄业, 离校, 注销, 已注销, 失效, 无效, 开除, 冻结, 停用, 无学籍,
             disabled, locked, expelled, unenrolled, deregistered, departed, archived,

@@ -81,7 +81,8 @@ final class AmbiguousTitles {
         }
         return new SheetFile.Unreadable(
                 "'" + title + "' can hold the labels of seats or their internal numbers: map it to 'label' or 'number'",
-                table.withColumnRenamed(NUMBER, "").titles());
+                table.withColumnRenamed(NUMBER, "").titles(),
+                table.titleRow());
     }
 
     private static Set<Match> findMatches(SheetFile.Table table, List<Seat> seats) {

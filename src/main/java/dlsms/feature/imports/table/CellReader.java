@@ -10,7 +10,6 @@ import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.ErrorValues;
 import dlsms.integration.sheet.ExtraCellDetector;
 import dlsms.integration.sheet.SheetFile;
-import dlsms.integration.sheet.TimeCells;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -222,21 +221,6 @@ public final class CellReader {
         return YES_WORDS.contains(answer) || NO_WORDS.contains(answer)
                 ? Optional.of(YES_WORDS.contains(answer))
                 : Optional.empty();
-    }
-
-    /**
-     * Parses a local date and time.
-     *
-     * @param isEnd whether a date without a time means the end of that day rather than its start
-     */
-    Optional<Instant> readInstant(
-            SheetFile.Line line, Column column, Function<LocalDateTime, Instant> zone, boolean isEnd) {
-        String cell = line.cell(column);
-        Optional<Instant> moment = TimeCells.parseDateTime(cell, isEnd).map(zone);
-        if (moment.isEmpty() && !cell.isEmpty()) {
-            reportProblem(line, column, "'" + cell + "' is no time, such as 2026-12-24 08:00");
-        }
-        return moment;
     }
 
     /**

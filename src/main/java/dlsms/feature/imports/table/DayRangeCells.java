@@ -6,7 +6,6 @@ import dlsms.integration.sheet.DateTimeCells;
 import dlsms.integration.sheet.SheetFile;
 import java.time.LocalDate;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Reads the first and last days of loans and rules. Not thread-safe. */
 public final class DayRangeCells {
@@ -46,8 +45,7 @@ public final class DayRangeCells {
     private final CellReader cells;
 
     public DayRangeCells(SheetFile.Table table, CellReader cells) {
-        this.dateParser = new DateTimeCells(table.lines().stream()
-                .flatMap(line -> Stream.of(FIRST_DAY, LAST_DAY).map(line::cell)));
+        this.dateParser = DateTimeCells.of(table, FIRST_DAY, LAST_DAY);
         this.cells = cells;
     }
 

@@ -2,6 +2,7 @@ package dlsms.feature.imports.table;
 
 import com.google.protobuf.ByteString;
 import dlsms.integration.sheet.Mapping;
+import dlsms.integration.sheet.SheetFile;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -102,10 +103,17 @@ public record ImportReport(
      * @param titles maps each title to the name of the column that it was recognized as, or to an empty string
      * @param known the names of all columns that this kind of table can have
      * @param words the distinct values of each column that has only a few
+     * @param proposals maps ignored titles to the columns that they probably are
      */
-    public record Columns(SequencedMap<String, String> titles, List<String> known, List<Mapping.Word> words) {
+    public record Columns(
+            SequencedMap<String, String> titles,
+            List<String> known,
+            List<Mapping.Word> words,
+            SheetFile.TitleRow titleRow,
+            SequencedMap<String, String> proposals) {
 
-        static final Columns NONE = new Columns(new LinkedHashMap<>(), List.of(), List.of());
+        static final Columns NONE = new Columns(
+                new LinkedHashMap<>(), List.of(), List.of(), SheetFile.TitleRow.NONE, new LinkedHashMap<>());
     }
 
     /** The maximum number of changes or problems listed in a report. */

@@ -44,6 +44,12 @@ public final class MangledNumbers {
                     + "|(?:jan|feb|mar|mär|mrz|apr|may|mai|jun|jul|aug|sep|oct|okt|nov|dec|dez)[-. ]{1,2}[0-9]{2}",
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
 
+    /**
+     * Matches labels that no spreadsheet has written: months are never in capitals, and only German ones are followed by
+     * a space.
+     */
+    private static final Pattern TYPED_LABEL = Pattern.compile(".*\\p{Lu}{3}.*|(?i:mar|may|oct|dec) [0-9]+");
+
     private static final String ROUNDED_ERROR =
             "was rounded by a spreadsheet: make the column a text there, and fill it once more";
 
@@ -139,7 +145,7 @@ public final class MangledNumbers {
         if (ROUNDED_NUMBER.matcher(id).matches()) {
             return Optional.of(ROUNDED_ERROR);
         }
-        if (DATE.matcher(id).matches()) {
+        if (DATE.matcher(id).matches() && !TYPED_LABEL.matcher(id).matches()) {
             return Optional.of(
                     "is a date, which a spreadsheet makes of texts such as 1-2: make the column a text there,"
                             + " and fill it once more");

@@ -53,7 +53,7 @@ public final class PeopleColumns {
                     Student status, Enrolment status, Enrollment status, Registration status, Academic status,
                     User status, Patron status, Account status,
                     Immatrikulationsstatus, Studierendenstatus, Studienstatus, Benutzerstatus,
-                    状态, 学籍状态, 在校状态, 读者状态, 学生状态"""));
+                    状态, 学籍状态, 在校状态, 读者状态, 学生状态""")).withProposedTitles("Active");
 
     private static final String[] BARCODE_TITLES = splitTitles("Barcode, Patron barcode, 读者条码, 条码, 条码号");
 
@@ -66,9 +66,10 @@ public final class PeopleColumns {
             .withFallbackTitles(BARCODE_TITLES)
             .asDisplayedText();
 
-    public static final Column EMAIL = Column.of("email", splitTitles("""
+    public static final Column EMAIL =
+            Column.of("email", splitTitles("""
                     E-mail, Mail, Email address, E-mail address, Mail address, Student email, University email,
-                    E-Mail-Adresse, Mailadresse, 邮箱, 电子邮箱, 电子邮件, 邮件地址"""));
+                    E-Mail-Adresse, Mailadresse, 邮箱, 电子邮箱, 电子邮件, 邮件地址""")).withProposedTitles("Preferred email", "personal.email");
 
     static final Column LANGUAGE = Column.of("language", splitTitles("""
                     Preferred language, Correspondence language, Korrespondenzsprache, Bevorzugte Sprache,
@@ -78,8 +79,9 @@ public final class PeopleColumns {
 
     static final Column BLOCKED = Column.of("blocked", "Is blocked", "Gesperrt", "Sperre", "停用", "已停用");
 
-    public static final Column VALID_UNTIL =
-            Column.withTitlesOnly("valid_until", "dateexpiry").asDates();
+    public static final Column VALID_UNTIL = Column.withTitlesOnly("valid_until", "dateexpiry")
+            .withProposedTitles("Expiration date", "Expiry date")
+            .asDates();
 
     public static final Column BLOCKED_UNTIL =
             Column.withTitlesOnly("blocked_until", "debarred").asDates();

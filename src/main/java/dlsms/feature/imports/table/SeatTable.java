@@ -18,10 +18,12 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
 import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.DateTimeCells;
 import dlsms.integration.sheet.RemarkLines;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -140,16 +142,25 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     private static final Pattern MERGED_TITLE =
             Pattern.compile("Maximum Concurrent Reservations .+", Pattern.CASE_INSENSITIVE);
 
-    private final SortedMap<SeatFeature, Column> ownColumns = new TreeMap<>();
+    private final SortedMap<SeatFeature, Column> ownColumns;
+    private final DateTimeCells dateParser;
 
     /** Creates a table with only the built-in columns. */
-    public SeatTable() {}
+    public SeatTable() {
+        this(new TreeMap<>(), new DateTimeCells());
+    }
+
+    private SeatTable(SortedMap<SeatFeature, Column> ownColumns, DateTimeCells dateParser) {
+        this.ownColumns = ownColumns;
+        this.dateParser = dateParser;
+    }
 
     /**
      * Adds a column for each of the library's own features. Its title is the feature's id, or one of its names that no
      * other column has.
      */
     private SeatTable(OwnFeatures features) {
+        this();
         var candidates = new TreeMap<SeatFeature, Column>();
         features.all()
                 .forEach((feature, names) -> candidates.put(
@@ -171,6 +182,11 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     @Override
     public SeatTable forLibrary(LibraryState state) {
         return new SeatTable(state.ownFeatures());
+    }
+
+    @Override
+    public SeatTable forFile(SheetFile.Table file, LocalDate today) {
+        return new SeatTable(ownColumns, DateTimeCells.of(file, CLOSED_FROM, CLOSED_UNTIL));
     }
 
     @Override
@@ -320,12 +336,12 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
         return x.flatMap(left -> y.map(top -> new SeatDetails.Position(left, top)));
     }
 
-    private static Optional<SeatDetails.Closure> readClosure(SheetFile.Line line, Scope place, CellReader reader) {
+    private Optional<SeatDetails.Closure> readClosure(SheetFile.Line line, Scope place, CellReader reader) {
         // Exported closure times name their time zone. A new cluster imports its seats before its time zones, so the
         // place's own zone may not be set yet.
         Function<LocalDateTime, Instant> zone = reader.readZone(line, CLOSED_ZONE, place);
-        Optional<Instant> from = reader.readInstant(line, CLOSED_FROM, zone, false);
-        Optional<Instant> until = reader.readInstant(line, CLOSED_UNTIL, zone, true);
+        Optional<Instant> from = readInstant(line, CLOSED_FROM, zone, reader);
+        Optional<Instant> until = readInstant(line, CLOSED_UNTIL, zone, reader);
         Optional<String> reason = reader.readText(line, CLOSED_REASON, TextRule.REASON);
         if (line.cell(CLOSED_FROM).isEmpty() != line.cell(CLOSED_UNTIL).isEmpty()) {
             reader.reportProblem(
@@ -338,6 +354,19 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
             reader.reportProblem(line, CLOSED_UNTIL, "'" + line.cell(CLOSED_UNTIL) + "' is not after the begin");
         }
         return slot.map(closed -> new SeatDetails.Closure(closed, reason.orElse("")));
+    }
+
+    private Optional<Instant> readInstant(
+            SheetFile.Line line, Column column, Function<LocalDateTime, Instant> zone, CellReader reader) {
+        String cell = line.cell(column);
+        if (cell.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Instant> moment = dateParser.parseInstant(cell, zone, column.equals(CLOSED_UNTIL));
+        if (moment.isEmpty()) {
+            reader.reportProblem(line, column, "'" + cell + "' is no time, such as 2026-12-24 08:00");
+        }
+        return moment;
     }
 
     private static Optional<Integer> readPositiveInt(SheetFile.Line line, Column column, int max, CellReader reader) {

@@ -10,6 +10,7 @@ import dlsms.service.Failure;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -44,22 +45,42 @@ public record TableSource(
         return switch (file instanceof SheetFile.Table rawTable ? AmbiguousTitles.resolve(rawTable, job) : file) {
             case SheetFile.Unreadable unreadable ->
                 ImportReport.ofUnreadableFile(unreadable.message())
-                        .with(new ImportReport.Columns(unreadable.titles(), reader.columnNames(), List.of()));
+                        .with(describeColumns(unreadable.titles(), List.of(), unreadable.titleRow(), mapping));
             case SheetFile.Table table -> {
                 ImportReport report = importValidRows(job, table, work);
                 if (report.done() && (table.product().isPresent() || !mapping.equals(Mapping.NONE))) {
                     LOG.info(
-                            "event=import-mapped kind={} product={} columns={} fixed={} words={}",
+                            "event=import-mapped kind={} product={} columns={} fixed={} words={} title_row={}",
                             kind,
                             table.product().map(ProductMapping::name).orElse(ProductMappings.UNKNOWN_PRODUCT),
                             mapping.columns().size(),
                             mapping.fixedValues().size(),
-                            mapping.words().size());
+                            mapping.words().size(),
+                            table.titleRow().number());
                 }
-                yield report.with(new ImportReport.Columns(
-                        table.titles(), reader.columnNames(), report.done() ? List.of() : mapping.wordsIn(table)));
+                yield report.with(
+                        report.done()
+                                ? describeColumns(
+                                        table.titles(),
+                                        List.of(),
+                                        table.titleRow().withoutChoices(),
+                                        mapping)
+                                : describeColumns(table.titles(), mapping.wordsIn(table), table.titleRow(), mapping));
             }
         };
+    }
+
+    private ImportReport.Columns describeColumns(
+            SequencedMap<String, String> titles,
+            List<Mapping.Word> words,
+            SheetFile.TitleRow titleRow,
+            Mapping mapping) {
+        return new ImportReport.Columns(
+                titles,
+                reader.columnNames(),
+                words,
+                titleRow,
+                readerWith(mapping).proposeColumns(titles));
     }
 
     /**

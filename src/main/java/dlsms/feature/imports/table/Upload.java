@@ -45,12 +45,16 @@ public record Upload(ByteString file, String encoding, Mapping mapping, InvalidR
         return file.size() <= SMALL_FILE_BYTES_MAX && !file.startsWith(ByteString.copyFromUtf8("PK"));
     }
 
-    /** Returns a failure if the file or the mapping is too large, or the encoding is unknown. */
+    /** Returns a failure if the file or the mapping is too large, or the encoding or the title row is invalid. */
     Optional<Failure> validate() {
         if (file.size() > FILE_BYTES_MAX) {
             String text = "the file has more than " + FILE_BYTES_MAX + " bytes";
             return Optional.of(new Failure.Invalid(
                     Failure.InvalidReason.BAD_VALUE, "file", text, OptionalLong.of(FILE_BYTES_MAX)));
+        }
+        if (mapping.titleRow() < 0) {
+            return Optional.of(
+                    Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "title_row", "rows are numbered from 1"));
         }
         try {
             charset();

@@ -13,7 +13,7 @@ import { weekdayName, weekdays } from '../weekdays.js';
 /** @typedef {{column: string, word: string, meaning: string}} Word */
 /**
  * The mapping that staff have chosen. Each change creates a new object.
- * @typedef {{columns: Record<string, string>, fixed: Record<string, string>, words: Word[]}} Mapping
+ * @typedef {{columns: Record<string, string>, fixed: Record<string, string>, words: Word[], titleRow?: number}} Mapping
  */
 /** @typedef {(edit: (mapping: Mapping) => Partial<Mapping>) => unknown} Change */
 
@@ -171,7 +171,8 @@ const filterEntries = (all, predicate) =>
  * Returns the mapping as fields of an import request.
  * @param {Mapping} mapping
  */
-export const mappingFields = ({ columns, fixed, words }) => ({
+export const mappingFields = ({ columns, fixed, words, titleRow }) => ({
+  title_row: titleRow,
   columns: Object.entries(columns).map(([title, name]) => ({ title, name })),
   fixed_values: filterEntries(fixed, (column, text) => Boolean(column && text)),
   words,
@@ -213,11 +214,43 @@ export const mappingChoices = (kind, report, mapping, change) =>
     ? html`
   <details class="columns" ?open=${mapping !== noMapping || needsMapping(kind, report)}>
     <summary>${say('staff.which-column')}</summary>
+    ${titleRowChoice(report, mapping, change)}
     <div class="mapping">${fixedValues(kind, report, mapping, change)}</div>
     <div class="mapping">${columnChoices(report, mapping, change)}</div>
     <div class="mapping">${valueMappingControls(kind, report, mapping, change)}</div>
-  </details>`
+  </details>
+  ${proposal(report, change)}`
     : nothing;
+
+/**
+ * Lets staff say which row has the titles. The columns that were matched belong to the previous row, and are dropped.
+ * @param {ImportReport} report @param {Mapping} mapping @param {Change} change
+ */
+const titleRowChoice = ({ title_row: titleRow, title_row_choices: rows = [] }, mapping, change) =>
+  rows.length > 1
+    ? selectField(
+        say('mapping.title-row'),
+        'title-row',
+        rows.map(({ row = 0, text }) => ({ id: String(row), text: `${say('staff.row', { row })} ${text}` })),
+        String(mapping.titleRow ?? titleRow),
+        (row) => change(() => ({ titleRow: Number(row), columns: {} })),
+      )
+    : nothing;
+
+/**
+ * Offers to read the ignored columns whose meaning is likely.
+ * @param {ImportReport} report @param {Change} change
+ */
+function proposal({ proposed_columns: proposed = [] }, change) {
+  const pairs = proposed.map(({ title = '', name = '' }) => [title, name]);
+  const accept = () => change(({ columns }) => ({ columns: { ...columns, ...Object.fromEntries(pairs) } }));
+  const list = pairs.map(([title, name]) => `${title} → ${columnTitle(name)}`).join(', ');
+  return pairs.length
+    ? html`
+  <div class="warning row review proposal"><span class="grow">${say('mapping.proposal', { columns: list })}</span>
+    <button type="button" name="accept-proposal" @click=${accept}>${say('mapping.accept-proposal')}</button></div>`
+    : nothing;
+}
 
 /** @param {string} kind @param {ImportReport} report */
 const needsMapping = (kind, { columns = [], problems = [] }) =>
