@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -14,8 +15,8 @@ import java.util.stream.IntStream;
  */
 final class TitleRowFinder {
 
-    /** So many known titles are convincing even if most of a row's titles are unknown. */
-    private static final int CONVINCING_TITLES_MIN = 3;
+    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
+    private static final Pattern WORD = Pattern.compile("\\p{L}{4}");
 
     private final List<RawRows.Row> rows;
     private final BiFunction<List<String>, Mapping, HeaderRow> parser;
@@ -60,9 +61,13 @@ final class TitleRowFinder {
         return new Candidate(
                 index,
                 row,
-                row.cells().stream().filter(cell -> !cell.isEmpty()).count(),
+                countFilled(row),
                 Set.copyOf(titles.columns().values()).size(),
                 titles.hasKey());
+    }
+
+    private static long countFilled(RawRows.Row row) {
+        return row.cells().stream().filter(cell -> !cell.isEmpty()).count();
     }
 
     /** Returns whether the earlier row is a heading or a note, and the later row is more likely to have the titles. */
@@ -72,43 +77,36 @@ final class TitleRowFinder {
         if (isBetterKnown && (isAllKnown || later.filledCount() >= 2 * earlier.filledCount())) {
             return true;
         }
-        if (resemblesRowsBelow(later)) {
+        if (isLikeData(later, earlier)) {
             return false;
         }
         if (later.filledCount() > earlier.filledCount()) {
             return isBetterKnown || later.knownCount() == earlier.knownCount() && !earlier.hasKey();
         }
-        boolean isConvincing = later.knownCount() >= CONVINCING_TITLES_MIN
-                || 2L * later.knownCount() >= later.filledCount()
-                || isSetApart(earlier);
-        return isBetterKnown && isConvincing && (later.hasKey() || !earlier.hasKey());
+        return isBetterKnown && (later.hasKey() || !earlier.hasKey() && 2L * later.knownCount() >= later.filledCount());
     }
 
-    /** Returns whether the row is like data: it is the last, or shares a value or digits with a cell further down. */
-    private boolean resemblesRowsBelow(Candidate candidate) {
+    /**
+     * Returns whether a row is the last, or resembles another row below the presumed titles. Shorter rows above it don't
+     * count, because they may be headings.
+     */
+    private boolean isLikeData(Candidate candidate, Candidate titles) {
         List<String> cells = candidate.row().cells();
-        List<RawRows.Row> below = rows.stream()
-                .skip(candidate.index() + 1L)
-                .filter(row -> !row.cells().equals(cells)) // reports repeat their titles on each page
-                .toList();
-        return below.isEmpty()
-                || below.stream()
+        return candidate.index() == rows.size() - 1
+                || rows.stream()
+                        .skip(titles.index() + 1L)
+                        .filter(row -> row.number() > candidate.row().number() || countFilled(row) >= candidate.filledCount())
+                        .filter(row -> !row.cells().equals(cells)) // reports repeat their titles on each page
                         .anyMatch(row -> IntStream.range(0, cells.size())
                                 .anyMatch(position -> areAlike(cells.get(position), row.cell(position))));
     }
 
+    /** Returns whether two cells differ at most in their numbers, or the first is a code such as C1 beside a number. */
     private static boolean areAlike(String cell, String other) {
-        return !cell.isEmpty() && cell.equals(other) || hasDigit(cell) && hasDigit(other);
-    }
-
-    /** Returns whether the row has a number or a date, or is followed by an empty row. */
-    private boolean isSetApart(Candidate candidate) {
-        return candidate.row().cells().stream().anyMatch(TitleRowFinder::hasDigit)
-                || rows.get(candidate.index() + 1).number() > candidate.row().number() + 1;
-    }
-
-    private static boolean hasDigit(String cell) {
-        return cell.chars().anyMatch(Character::isDigit);
+        boolean isCode = DIGITS.matcher(cell).find() && !WORD.matcher(cell).find();
+        return isCode
+                ? DIGITS.matcher(other).find()
+                : !cell.isEmpty() && DIGITS.matcher(cell).replaceAll("0").equals(DIGITS.matcher(other).replaceAll("0"));
     }
 
     /** Returns the detected row, unless the mapping names titles that it lacks and that another row has. */

@@ -450,7 +450,7 @@ class MappedImportsTest {
             seats | 1 | Building,Name,Type,Noise/Library,Oak,Desk,Quiet/Library,Elm,Desk,Talking
             seats | 1 | Building,Name,Type,Noise/Library,Oak,Desk,Quiet
             seats | 1 | Library,Floor,Name,Type,Noise/Library,First,A1,Desk,Quiet/Annex,Second,B1,Sofa,Loud
-            seats | 1 | Gebäude,Etage,Name,Farbe/Bibliothek,EG,Eiche,rot/Mensa,OG,Ulme,blau
+            seats | 1 | Gebäude,Etage,Name/Bibliothek,EG,Eiche/Bibliothek,OG,Ulme/Mensa,UG,Esche
             seats | 3 | Our desks//Haus,Nr,Art/Bibliothek,1,Platz/Bibliothek,2,Platz
             seats | 3 | Library,Oak//Library,Area,Seat,Colour/Oak,Hall,1,red
             seats | 2 | Library,Oak/Area,Seat/Hall,1
@@ -458,6 +458,9 @@ class MappedImportsTest {
             users | 2 | Exported,2026-01-01,by,admin/ID,Faculty,Term/n1,Law,3
             users | 2 | f_one,f_two,f_three/ID,Name,Faculty/n1,Ann,Law
             users | 2 | Students, winter/ID,Faculty/n1,Law
+            users | 2 | Students, staff, and guests/ID,Faculty,Term/n1,Law,3
+            users | 2 | Students, winter/ID,Name,Address 1/n1,Ann,5 Elm St
+            loans | 1 | No.,Type,Floor/C1,Carrel,Third/5,Locker,Basement
             users | 1 | ID/n1,left in May
             """)
     void firstPlausibleRowHasTheTitlesWhateverIsMapped(String kind, int row, String lines) {
