@@ -120,16 +120,16 @@ public final class OpeningHoursCells {
     }
 
     /**
-     * Returns whether a cell of an unknown column clearly holds opening times. Shorthand such as "24 hrs" doesn't count,
-     * because notes use it too.
+     * Returns whether a cell of an unknown column clearly holds opening times. Shorthand such as "24 hrs" doesn't
+     * count, because notes use it too.
      */
     public static boolean isOpeningTimes(String cell) {
         return parse(cell, "", false) instanceof Parsed;
     }
 
     /**
-     * Splits a grid's cell into its opening and closing time if it was joined from two columns, as "9:00 AM 5:00 PM" and
-     * "closed closed" are. Any other cell is returned with an empty closing time.
+     * Splits a grid's cell into its opening and closing time if it was joined from two columns, as "9:00 AM 5:00 PM"
+     * and "closed closed" are. Any other cell is returned with an empty closing time.
      */
     public static List<String> split(String cell) {
         return IntStream.range(0, cell.length() > JOINED_CHARS_MAX ? 0 : cell.length())

@@ -87,15 +87,16 @@ final class TitleRowFinder {
     }
 
     /**
-     * Returns whether a row is the last, or resembles another row below the presumed titles. Shorter rows above it don't
-     * count, because they may be headings.
+     * Returns whether a row is the last, or resembles another row below the presumed titles. Shorter rows above it
+     * don't count, because they may be headings.
      */
     private boolean isLikeData(Candidate candidate, Candidate titles) {
         List<String> cells = candidate.row().cells();
         return candidate.index() == rows.size() - 1
                 || rows.stream()
                         .skip(titles.index() + 1L)
-                        .filter(row -> row.number() > candidate.row().number() || countFilled(row) >= candidate.filledCount())
+                        .filter(row ->
+                                row.number() > candidate.row().number() || countFilled(row) >= candidate.filledCount())
                         .filter(row -> !row.cells().equals(cells)) // reports repeat their titles on each page
                         .anyMatch(row -> IntStream.range(0, cells.size())
                                 .anyMatch(position -> areAlike(cells.get(position), row.cell(position))));
@@ -106,7 +107,10 @@ final class TitleRowFinder {
         boolean isCode = DIGITS.matcher(cell).find() && !WORD.matcher(cell).find();
         return isCode
                 ? DIGITS.matcher(other).find()
-                : !cell.isEmpty() && DIGITS.matcher(cell).replaceAll("0").equals(DIGITS.matcher(other).replaceAll("0"));
+                : !cell.isEmpty()
+                        && DIGITS.matcher(cell)
+                                .replaceAll("0")
+                                .equals(DIGITS.matcher(other).replaceAll("0"));
     }
 
     /** Returns the detected row, unless the mapping names titles that it lacks and that another row has. */

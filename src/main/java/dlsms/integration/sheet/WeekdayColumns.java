@@ -118,7 +118,7 @@ public final class WeekdayColumns {
         return positionsByName;
     }
 
-    /** Removes a word from the end or the start of a title. The word and the key are normalized by {@link Column#key}. */
+    /** Removes a word from the end or the start of a title. The word is normalized by {@link Column#key}. */
     private static Optional<String> withoutWord(String title, String key, String word) {
         if (!key.endsWith(word) && !key.startsWith(word)) {
             return Optional.empty();

@@ -607,7 +607,8 @@ class MappedImportsTest {
         assertThat(rows(preview(
                                 "openingHours",
                                 "Library,Début,Fin,Mardi\nOak,9h,17h30,closed",
-                                "'columns':[{'title':'Début','name':'monday'},{'title':'Fin','name':'monday'},{'title':'Mardi','name':'tuesday'}]"))
+                                "'columns':[{'title':'Début','name':'monday'},{'title':'Fin','name':'monday'},"
+                                        + "{'title':'Mardi','name':'tuesday'}]"))
                         .getFirst())
                 .contains("Mon 09:00-17:30");
         assertThat(rows(preview("openingHours", "Library,Mo-Fr,Weekend,Book drop\nOak,8-20,closed,24 hrs", "")))

@@ -45,8 +45,8 @@ public final class MangledNumbers {
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
 
     /**
-     * Matches labels that no spreadsheet has written: months are never in capitals, and only German ones are followed by
-     * a space.
+     * Matches labels that no spreadsheet has written: months are never in capitals, and only German ones are followed
+     * by a space.
      */
     private static final Pattern TYPED_LABEL = Pattern.compile(".*\\p{Lu}{3}.*|(?i:mar|may|oct|dec) [0-9]+");
 

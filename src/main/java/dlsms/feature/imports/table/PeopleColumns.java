@@ -69,7 +69,8 @@ public final class PeopleColumns {
     public static final Column EMAIL =
             Column.of("email", splitTitles("""
                     E-mail, Mail, Email address, E-mail address, Mail address, Student email, University email,
-                    E-Mail-Adresse, Mailadresse, 邮箱, 电子邮箱, 电子邮件, 邮件地址""")).withProposedTitles("Preferred email", "personal.email");
+                    E-Mail-Adresse, Mailadresse,
+                    邮箱, 电子邮箱, 电子邮件, 邮件地址""")).withProposedTitles("Preferred email", "personal.email");
 
     static final Column LANGUAGE = Column.of("language", splitTitles("""
                     Preferred language, Correspondence language, Korrespondenzsprache, Bevorzugte Sprache,
