@@ -23,7 +23,7 @@ class TermTest {
     private static final int SEEDS_MAX = 40;
 
     /** Seeds of each style of rules that together use everything. If a change makes them miss, more are tried. */
-    private static final List<Integer> COVERING_SEEDS = List.of(2, 11, 13, 14, 18, 25, 32, 33, 38);
+    private static final List<Integer> COVERING_SEEDS = List.of(1, 2, 6, 8, 13, 33, 42, 46, 54);
 
     private static final int COVERAGE_SEEDS_MAX = 150;
 
