@@ -209,10 +209,10 @@ final class WasteCheck {
 
     /**
      * Returns what the user can have once the seat's last user has left and the turnover has passed. A turnover doesn't
-     * hide a closure, whose end is checked like any other.
+     * hide a closure or a report, whose end is checked like any other.
      */
     private Slot afterTurnover(WaitlistEntry entry, SeatId seat, Slot wanted, Slot freed) {
-        if (observations.seat(seat).isClosed(wanted)) {
+        if (observations.seat(seat).isClosed(wanted) || observations.isReported(observations.seat(seat), wanted)) {
             return wanted;
         }
         Slot rest = observations.turnovers.afterFinished(entry.user(), seat, wanted);
