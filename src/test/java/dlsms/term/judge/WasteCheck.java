@@ -209,10 +209,12 @@ final class WasteCheck {
 
     /**
      * Returns what the user can have once the seat's last user has left and the turnover has passed. A turnover doesn't
-     * hide a closure or a report, whose end is checked like any other.
+     * hide a closure, a report or another user's offer, whose end leads to the offer.
      */
     private Slot afterTurnover(WaitlistEntry entry, SeatId seat, Slot wanted, Slot freed) {
-        if (observations.seat(seat).isClosed(wanted) || observations.isReported(observations.seat(seat), wanted)) {
+        if (observations.seat(seat).isClosed(wanted)
+                || observations.isReported(observations.seat(seat), wanted)
+                || observations.notifications.isSomebodysTurn(seat, wanted)) {
             return wanted;
         }
         Slot rest = observations.turnovers.afterFinished(entry.user(), seat, wanted);

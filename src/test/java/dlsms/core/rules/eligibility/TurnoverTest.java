@@ -121,6 +121,22 @@ class TurnoverTest {
     }
 
     @Test
+    void offerWaitsForAnotherUsersOfferInsideTheTurnover() {
+        campus.sets("{offer_minutes: 0}");
+        Reservation first = accepted(ann.sitsDown(ROOM, campus.at("09:00")));
+        ann.waitsFor(ROOM, campus.from("09:00", "09:05"));
+        ben.waitsFor(ROOM, campus.from("08:30", "12:00"));
+
+        campus.waitsUntil("09:00");
+        assertThat(campus.status(first)).isEqualTo(Reservation.Status.COMPLETED);
+        assertThat(offerTo(ann)).isPresent();
+        assertThat(offerTo(ben)).isEmpty();
+
+        campus.waitsUntil("09:05");
+        assertThat(offerTo(ben)).contains(campus.from("09:15", "12:00"));
+    }
+
+    @Test
     void ownReservationsAndOtherAreasNeedNoneAndNoQuotaCountsIt() {
         campus.sets("{day_minutes_max: 120, open_minutes_max: 120}");
         has(ann, ROOM, "10:00", "11:00");
