@@ -34,8 +34,9 @@ final class ClosureTitles {
             + "|bleib(?:t|en)|an|und|de|la?|exceptionnelle|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?"
             + "|sun|to)(?:day)?|day|\\w*tag|mittwoch|heute|ganztägig|(?:jan|feb|m[aä]r|apr|ma[iy]|ju[nl]|aug"
             + "|sep|o[ck]t|nov|de[cz])(?:\\w*ber|r?uary?|ch|il|ust|[eiytz])?|(?<!library )\\d+(?:st|nd|rd|th"
-            + "|am|pm)?|first|second|erster|zweiter|early|late|spring|summer|autumn|fall|winter|annual|break"
-            + "|recess|holidays?|weekend|(?:new year.?s|christmas) eve|heiligabend|silvester|fronleichnam"
+            + "|am|pm)?|(?:first|second)(?= christmas| easter)|erster|zweiter|early|late|spring|summer|autumn|fall"
+            + "|winter|annual|break|recess"
+            + "|holidays?|weekend|(?:new year.?s|christmas) eve|heiligabend|silvester|fronleichnam"
             + "|allerheiligen|observed|observance|substitute|lieu|off|gesetzlicher|bundesweit|nation(?:al"
             + "|wide)|international|indigenous|martin luther|dr|st|christi|lundi|jeudi|jour|día|after"
             + "|jahreswechsel)\\b|图书馆|全馆|[寒暑]假|假期|期间|通知|调休|上班|休|[第共]?[\\d一两三五七]+[年月日天]");
@@ -82,7 +83,20 @@ final class ClosureTitles {
                 .anyMatch(clause -> HolidayWords.CLOSURE.matcher(clause).find() && isPlain(withoutReason(clause)));
     }
 
-    /** Returns whether the text has only neutral words, unlike "Christmas crafts". */
+    /** Returns whether the title is a holiday or an inventory, unlike "Library Christmas" or "Christmas break". */
+    boolean isHoliday(String title) {
+        // A break that is named after a holiday counts as a school break.
+        var name = HolidayWords.HOLIDAY_NAME.matcher(title);
+        return name.find()
+                && !HolidayWords.TERM_DATE.matcher(name.replaceAll("school")).find()
+                && isPlain(title)
+                && CLAUSE_END
+                        .splitAsStream(branch.matcher(title).replaceAll(" "))
+                        .filter(SUBJECT.asPredicate().and(HolidayWords.HOLIDAY_NAME.asPredicate()))
+                        .allMatch(WORKS.asPredicate());
+    }
+
+    /** Returns whether the text has only neutral words. */
     boolean isPlain(String text) {
         String words = unknownWords(branch.matcher(text).replaceAll(" "));
         return words.isEmpty() || COUNTRIES.contains(words);

@@ -41,7 +41,11 @@ public final class HolidayFile {
         this.closureTitles = new ClosureTitles(window);
         this.events = removeObsoleteEvents(allEvents);
         List<EventTexts> texts = events.stream().map(EventTexts::of).toList();
-        this.calendarKind = HolidayGuess.CalendarKind.of(EventTexts.truncate(name), texts);
+        List<EventTexts> timedTexts = events.stream()
+                .filter(event -> WholeDays.of(event, window.zone()).isEmpty())
+                .map(EventTexts::of)
+                .toList();
+        this.calendarKind = HolidayGuess.CalendarKind.of(EventTexts.truncate(name), texts, timedTexts);
         this.categoriesDiffer =
                 texts.stream().map(EventTexts::categories).distinct().count() > 1;
         allEvents.forEach(event -> valueOf(event.entry().getRecurrenceId())

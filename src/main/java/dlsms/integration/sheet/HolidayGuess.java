@@ -29,32 +29,43 @@ public enum HolidayGuess {
 
     private static final int LONG_EVENT_DAYS_MIN = 17;
 
-    /** A calendar with this many different observances, term dates and activities is not a list of closures. */
+    /** A calendar with this many different observances, term dates and activities lists more than closures. */
     private static final int MIXED_CALENDAR_TITLES_MIN = 3;
 
     /** The kind of calendar, which decides about the events of which nothing is known. */
     enum CalendarKind {
         /** The calendar marks each holiday, as Apple's Chinese one does. */
         MARKS_HOLIDAYS,
-        /** The calendar lists holidays or closures, by its name or because it lists hardly anything else. */
+        /** The calendar's name says that it lists holidays. */
+        LISTS_HOLIDAYS,
+        /** The calendar's name says that it lists closures, so "Spring break" is one. */
         LISTS_CLOSURES,
+        /** The calendar lists hardly anything that is known to be no closure. */
+        PLAIN_LIST,
         /** The calendar also lists other things, as an academic calendar does. */
         MIXED;
 
-        static CalendarKind of(String name, List<EventTexts> events) {
+        /** @param timedEvents the events that cover no whole day, which count as activities unless they are closures */
+        static CalendarKind of(String name, List<EventTexts> events, List<EventTexts> timedEvents) {
             if (events.stream().anyMatch(event -> !event.appleMarker().isEmpty())) {
                 return MARKS_HOLIDAYS;
             }
-            long otherTitleCount = events.stream()
+            if (matches(HolidayWords.MIXED_CALENDAR, name)) {
+                return MIXED;
+            }
+            if (matches(HolidayWords.HOLIDAY_CALENDAR, name)) {
+                return matches(HolidayWords.CLOSURE, name) ? LISTS_CLOSURES : LISTS_HOLIDAYS;
+            }
+            Stream<String> others = events.stream()
                     .map(EventTexts::title)
-                    .distinct()
                     .filter(title -> Stream.of(
                                     HolidayWords.OBSERVANCE_NAME, HolidayWords.TERM_DATE, HolidayWords.ACTIVITY)
-                            .anyMatch(words -> matches(words, title)))
-                    .count();
-            boolean isList =
-                    otherTitleCount < MIXED_CALENDAR_TITLES_MIN || matches(HolidayWords.HOLIDAY_CALENDAR, name);
-            return isList && !matches(HolidayWords.MIXED_CALENDAR, name) ? LISTS_CLOSURES : MIXED;
+                            .anyMatch(words -> matches(words, title)));
+            Stream<String> timed = timedEvents.stream()
+                    .map(EventTexts::title)
+                    .filter(title ->
+                            !matches(HolidayWords.CLOSURE, title) && !matches(HolidayWords.OTHER_HOURS, title));
+            return Stream.concat(others, timed).distinct().count() < MIXED_CALENDAR_TITLES_MIN ? PLAIN_LIST : MIXED;
         }
     }
 
@@ -124,8 +135,12 @@ public enum HolidayGuess {
         HolidayGuess guess = matches(HolidayWords.HOLIDAY_LABEL, event.label())
                 ? HOLIDAY
                 : ofName(event, dayCount, calendar, titles);
+        // Only a calendar of holidays names regions as a holiday's location. In others, "Oxford, England" is a venue.
+        boolean mayListRegions = calendar == CalendarKind.LISTS_HOLIDAYS || !titles.isHoliday(event.title());
         boolean isRegional = matches(HolidayWords.REGIONAL, texts)
-                || matches(HolidayWords.PLACE_LIST, event.label(), event.location())
+                || mayListRegions && matches(HolidayWords.PLACE_LIST, event.location())
+                || (mayListRegions || event.description().startsWith(event.label() + "."))
+                        && matches(HolidayWords.PLACE_LIST, event.label())
                 || (guess == HOLIDAY || guess == UNCLEAR) && titles.namesRegion(event.title())
                 || matches(HolidayWords.HOLIDAY_LABEL, event.label()) && titles.namesRegion(event.label());
         return isRegional ? REGIONAL : guess;
@@ -139,14 +154,15 @@ public enum HolidayGuess {
         if (dayCount >= LONG_EVENT_DAYS_MIN) {
             return LONG;
         }
-        if (matches(HolidayWords.TERM_DATE, title)) {
+        if (matches(HolidayWords.TERM_DATE, title)
+                && !(calendar == CalendarKind.LISTS_CLOSURES && titles.isPlain(title))) {
             return TERM;
         }
         // In "Public holiday – Diwali", the name need not be known.
         String name = matches(HolidayWords.HOLIDAY_LABEL, title) ? title.split(" [-–] |:", 2)[0] : title;
-        boolean isHoliday = matches(HolidayWords.HOLIDAY_NAME, name) && titles.isPlain(name)
-                || event.labels().anyMatch(label -> matches(HolidayWords.HOLIDAY_LABEL, label));
-        boolean isListed = calendar == CalendarKind.LISTS_CLOSURES
+        boolean isHoliday =
+                titles.isHoliday(name) || event.labels().anyMatch(label -> matches(HolidayWords.HOLIDAY_LABEL, label));
+        boolean isListed = calendar != CalendarKind.MIXED
                 && event.categories().stream().noneMatch(category -> matches(HolidayWords.ACTIVITY, category));
         return (isHoliday || isListed) && !matches(HolidayWords.ACTIVITY, title) ? HOLIDAY : UNCLEAR;
     }

@@ -79,7 +79,7 @@ final class HolidayWords {
             + "|neujahr(?:stag)?|karfreitag|(?:oster|pfingst)(?:sonn|mon)tag|ostern|pfingsten|(?<!mariä )himmelfahrt"
             + "|tag der (?:arbeit|deutschen einheit)|(?:1\\.|erster) mai|weihnacht(?:en|stag)|\\w*feiertag|stephanstag"
             + "|jour de l.an|pâques|pentecôte|assomption|toussaint|noël|fête (?:du travail|nationale)|año nuevo"
-            + "|viernes santo|navidad|invent(?:ory|ur|aire)|stocktak(?:e|ing))\\b(?!['’]| eve)"
+            + "|viernes santo|navidad|invent(?:ory|ur|aire)|stocktak(?:e|ing))\\b(?!['’]| eve| in (?!lieu))"
             + "|元旦|除夕|春节|清明节?|劳动节|端午节?|中秋节?|国庆节?");
 
     static final Pattern OBSERVANCE_NAME =

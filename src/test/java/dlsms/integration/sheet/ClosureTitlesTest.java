@@ -192,9 +192,17 @@ class ClosureTitlesTest {
         "Christi Himmelfahrt, true",
         "Lundi de Pâques, true",
         "Law Library: Christmas Day, true",
+        "Library Thanksgiving, false",
+        "Library inventory, true",
+        "Christmas in July, false",
+        "Christmas in the Library, false",
+        "Boxing Day in lieu, true",
+        "Christmas break, false",
+        "Christmas holidays, false",
         "Staff Christmas, false",
         "Film: Independence Day, false",
         "Christmas/New Year book sale, false",
+        "The First Thanksgiving, false",
         "喜迎国庆, false",
         "Basteln für Ostern, false"
     })
@@ -203,7 +211,14 @@ class ClosureTitlesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Christmas Eve, true", "Inventur, true", "Law Library, true", "Oak Hall, false"})
+    @CsvSource({
+        "Christmas Eve, true",
+        "Inventur, true",
+        "Thanksgiving break, true",
+        "Spring Break, true",
+        "Law Library, true",
+        "Oak Hall, false"
+    })
     void everyTitleInACalendarOfClosuresIsReadAsAClosure(String title, boolean closes) {
         assertThat(closes("Library closures", title, "Law Library")).isEqualTo(closes);
     }

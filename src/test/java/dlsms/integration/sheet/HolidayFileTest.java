@@ -228,6 +228,8 @@ class HolidayFileTest {
                 "HOLIDAY | Public holiday – Diwali | TRANSP:TRANSPARENT",
                 "HOLIDAY | Feiertag - Fronleichnam | TRANSP:TRANSPARENT",
                 "HOLIDAY | Charter Day | DESCRIPTION:Public holiday – National Day",
+                "HOLIDAY | Christmas Day | LOCATION:Oxford\\, England",
+                "HOLIDAY | Christmas Day | DESCRIPTION:Merry Christmas\\, Everyone",
                 "HOLIDAY | Non-working day | TRANSP:TRANSPARENT",
                 "UNCLEAR | Poetry slam | CATEGORIES:Events",
                 "LONG | Sommerferien | DURATION:P44D"
@@ -307,6 +309,18 @@ class HolidayFileTest {
         assertThat(closedTitles("School holidays", "Święto Konstytucji")).isEmpty();
         assertThat(closedTitles("Holidays in Poland", "Święto Konstytucji", "Halloween", "Earth Day", "Mother's Day"))
                 .containsExactly("Święto Konstytucji");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Story time/Poetry slam/Yoga, 1", "Closed/Reduced hours/Closing early/Yoga, 2"})
+    void calendarWithSeveralTimedActivitiesIsMixed(String timedTitles, int closedCount) {
+        var file = new StringBuilder(event("DTSTART;VALUE=DATE:20270501", "SUMMARY:Library closed"))
+                .append(event("DTSTART;VALUE=DATE:20270502", "SUMMARY:Jigsaw swap"));
+        for (String title : timedTitles.split("/")) {
+            file.append(event("DTSTART:20270503T100000Z", "DURATION:PT1H", "SUMMARY:" + title));
+        }
+
+        assertThat(closed(file.toString())).hasSize(closedCount);
     }
 
     @Test
