@@ -18,6 +18,9 @@ final class TitleRowFinder {
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
     private static final Pattern WORD = Pattern.compile("\\p{L}{4}");
 
+    /** The number of rows below a candidate that show what its columns hold. */
+    private static final int SAMPLED_ROWS = 2;
+
     private final List<RawRows.Row> rows;
     private final BiFunction<List<String>, Mapping, HeaderRow> parser;
 
@@ -25,8 +28,10 @@ final class TitleRowFinder {
      * @param filledCount the number of cells that are not empty
      * @param knownCount the number of different columns that the cells name
      * @param hasKey whether the cells name a column that the table needs
+     * @param isAboveCodes whether a cell that names a column is above codes, as "Seat" is above 1 and 2
      */
-    private record Candidate(int index, RawRows.Row row, long filledCount, int knownCount, boolean hasKey) {}
+    private record Candidate(
+            int index, RawRows.Row row, long filledCount, int knownCount, boolean hasKey, boolean isAboveCodes) {}
 
     /** @param parser interprets a row's cells as titles */
     TitleRowFinder(List<RawRows.Row> top, BiFunction<List<String>, Mapping, HeaderRow> parser) {
@@ -58,12 +63,16 @@ final class TitleRowFinder {
     private Candidate toCandidate(int index) {
         RawRows.Row row = rows.get(index);
         HeaderRow titles = parser.apply(row.cells(), Mapping.NONE);
+        List<RawRows.Row> below = rows.subList(index + 1, Math.min(index + 1 + SAMPLED_ROWS, rows.size()));
         return new Candidate(
                 index,
                 row,
                 countFilled(row),
                 Set.copyOf(titles.columns().values()).size(),
-                titles.hasKey());
+                titles.hasKey(),
+                !below.isEmpty()
+                        && titles.columns().keySet().stream()
+                                .anyMatch(position -> below.stream().allMatch(each -> isCode(each.cell(position)))));
     }
 
     private static long countFilled(RawRows.Row row) {
@@ -79,6 +88,12 @@ final class TitleRowFinder {
         }
         if (isLikeData(later, earlier)) {
             return false;
+        }
+        if (later.isAboveCodes()
+                && !earlier.isAboveCodes()
+                && later.knownCount() >= earlier.knownCount()
+                && !later.row().cells().equals(earlier.row().cells())) {
+            return true;
         }
         if (later.filledCount() > earlier.filledCount()) {
             return isBetterKnown || later.knownCount() == earlier.knownCount() && !earlier.hasKey();
@@ -99,18 +114,29 @@ final class TitleRowFinder {
                                 row.number() > candidate.row().number() || countFilled(row) >= candidate.filledCount())
                         .filter(row -> !row.cells().equals(cells)) // reports repeat their titles on each page
                         .anyMatch(row -> IntStream.range(0, cells.size())
-                                .anyMatch(position -> areAlike(cells.get(position), row.cell(position))));
+                                .anyMatch(position ->
+                                        areAlike(cells.get(position), row.cell(position), candidate.isAboveCodes())));
     }
 
-    /** Returns whether two cells differ at most in their numbers, or the first is a code such as C1 beside a number. */
-    private static boolean areAlike(String cell, String other) {
-        boolean isCode = DIGITS.matcher(cell).find() && !WORD.matcher(cell).find();
-        return isCode
+    /**
+     * Returns whether two cells differ at most in their numbers, or the first is a code such as C1 beside a number.
+     *
+     * @param mayBeTitle whether a code may be a title such as "Q1" or "2027", and so must have the other cell's form
+     */
+    private static boolean areAlike(String cell, String other, boolean mayBeTitle) {
+        if (mayBeTitle && isCode(cell)) {
+            return cell.replaceAll("[0-9]", "0").equals(other.replaceAll("[0-9]", "0"));
+        }
+        return isCode(cell)
                 ? DIGITS.matcher(other).find()
                 : !cell.isEmpty()
                         && DIGITS.matcher(cell)
                                 .replaceAll("0")
                                 .equals(DIGITS.matcher(other).replaceAll("0"));
+    }
+
+    private static boolean isCode(String cell) {
+        return DIGITS.matcher(cell).find() && !WORD.matcher(cell).find();
     }
 
     /** Returns the detected row, unless the mapping names titles that it lacks and that another row has. */
@@ -123,8 +149,10 @@ final class TitleRowFinder {
         return rows.stream()
                 .map(row -> new Match(row, parser.apply(row.cells(), mapping)))
                 .filter(other -> other.titles().missingTitleCount() < titles.missingTitleCount()
-                        && other.titles().columns().size() >= titles.columns().size()
-                        && (other.titles().hasKey() || !titles.hasKey()))
+                        && (other.titles().hasKey() == titles.hasKey()
+                                ? other.titles().columns().size()
+                                        >= titles.columns().size()
+                                : other.titles().hasKey()))
                 .max(Comparator.comparing(other -> other.titles().columns().size()))
                 .map(Match::row)
                 .orElse(detected);

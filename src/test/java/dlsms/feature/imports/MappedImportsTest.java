@@ -462,6 +462,13 @@ class MappedImportsTest {
             users | 2 | Students, winter/ID,Name,Address 1/n1,Ann,5 Elm St
             loans | 1 | No.,Type,Floor/C1,Carrel,Third/5,Locker,Basement
             users | 1 | ID/n1,left in May
+            users | 2 | Personal,,Fees,,Other/ID,Name,2026,2027/n1,Ann,3,4/n2,Ben,5,6
+            users | 3 | ID,4711/Name,Winter list/Student ID,Faculty/n1,Law/n2,Law
+            users | 1 | ID,Name/ann,Ann/ID,Name/n1,Ben/n2,Cy
+            seats | 2 | Total,2/Area,Seat,PC1/Hall,1,x1/Hall,2,x2
+            seats | 2 | Library,Oak/Seat,Colour/1,red/2,red
+            seats | 1 | Building,Name,Type/Library,Oak,Desk/B2,Elm,Desk/B3,Ash,Sofa
+            seats | 1 | Building,Name,Type/Library,A1,Desk/B12,A2,PC1/B13,A3,PC2
             """)
     void firstPlausibleRowHasTheTitlesWhateverIsMapped(String kind, int row, String lines) {
         String table = lines.replace('/', '\n');
@@ -490,6 +497,24 @@ class MappedImportsTest {
                     .map(row -> row.split(";")[0])
                     .containsExactly("Oak, First, 101", "Oak, First, 102");
         }
+    }
+
+    @Test
+    void mappedKeyColumnFindsItsRowBelowAHeadingWithMoreKnownWords() {
+        String table = "Name,Ann,Email,a@uni.example,Group,Staff\nWho,Name,Subject\nn1,Ben,Law";
+        assertThat(rows(preview("users", table, "'columns':[{'title':'Who','name':'student_id'}]")))
+                .containsExactly("n1; student_id: n1, name: Ben, blocked: no");
+    }
+
+    @Test
+    void statusThatIsMappedToYesOrNoIsNotInvertedAgain() {
+        String mapping = """
+                'columns':[{'title':'Suspended','name':'status'}],
+                'words':[{'column':'status','word':'Y','meaning':'no'},
+                         {'column':'status','word':'N','meaning':'yes'}]""";
+        assertThat(rows(preview("users", "ID,Suspended\nn1,Y\nn2,N", mapping)))
+                .map(row -> row.endsWith("blocked: yes"))
+                .containsExactly(true, false);
     }
 
     @Test

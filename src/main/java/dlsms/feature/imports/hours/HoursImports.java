@@ -55,7 +55,10 @@ public final class HoursImports {
     /** Imports the file. Any error prevents the whole import, unless the rows with errors can be skipped. */
     public CompletableFuture<Result<ImportReport>> importFile(Call call, Upload upload, Options options) {
         var source = new TableSource(
-                "OPENING_HOURS", HoursTable.READER, HoursGrid::isRemarkLine, HoursImports::withMissingPmRemark);
+                "OPENING_HOURS",
+                HoursTable.READER,
+                HoursGrid::isRemarkLine,
+                (table, mapping) -> withMissingPmRemark(table));
         return queue.submit(
                 call,
                 source.kind(),

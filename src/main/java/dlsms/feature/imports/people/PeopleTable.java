@@ -29,6 +29,7 @@ import dlsms.feature.imports.table.Placeholders;
 import dlsms.feature.imports.table.TableSource;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.ErrorValues;
+import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.RemarkLines;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
@@ -89,11 +90,22 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     @Override
     public TableSource source() {
         return new TableSource(
-                "PEOPLE", READER, this::isRemarkLine, table -> addUnknownStatusRemark(withAnswersAsStatus(table)));
+                "PEOPLE",
+                READER,
+                this::isRemarkLine,
+                (table, mapping) -> addUnknownStatusRemark(withAnswersAsStatus(table, mapping)));
     }
 
-    /** Reads yes and no as answers to the status column's title, if that is itself a status, such as "Active". */
-    private static SheetFile.Table withAnswersAsStatus(SheetFile.Table table) {
+    /**
+     * Reads yes and no as answers to the status column's title, if that is itself a status, such as "Active". If the
+     * user has mapped words to yes or no, these already say whether the account is active.
+     */
+    private static SheetFile.Table withAnswersAsStatus(SheetFile.Table table, Mapping mapping) {
+        if (mapping.words().stream()
+                .filter(word -> word.column().equals(STATUS.name()))
+                .anyMatch(word -> CellReader.parseBoolean(word.meaning()).isPresent())) {
+            return table;
+        }
         List<String> titles = table.titles().keySet().stream()
                 .filter(title -> table.titles().get(title).equals(STATUS.name()))
                 .toList();

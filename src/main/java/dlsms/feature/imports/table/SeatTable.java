@@ -194,7 +194,10 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
         List<Column> columns = Stream.concat(BUILT_IN_COLUMNS.stream(), ownColumns.values().stream())
                 .toList();
         return new TableSource(
-                "SEATS", new SheetReader(columns, BRANCH), this::isRemarkLine, SeatTable::withoutContainers);
+                "SEATS",
+                new SheetReader(columns, BRANCH),
+                this::isRemarkLine,
+                (table, mapping) -> withoutContainers(table));
     }
 
     private static SheetFile.Table withoutContainers(SheetFile.Table table) {

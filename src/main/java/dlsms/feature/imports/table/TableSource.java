@@ -11,9 +11,9 @@ import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,12 +29,12 @@ public record TableSource(
         String kind,
         SheetReader reader,
         Predicate<SheetFile.Line> isRemarkLine,
-        UnaryOperator<SheetFile.Table> prepare) {
+        BiFunction<SheetFile.Table, Mapping, SheetFile.Table> prepare) {
 
     private static final Logger LOG = LoggerFactory.getLogger(TableSource.class);
 
     public TableSource(String kind, SheetReader reader, Predicate<SheetFile.Line> isRemarkLine) {
-        this(kind, reader, isRemarkLine, UnaryOperator.identity());
+        this(kind, reader, isRemarkLine, (table, mapping) -> table);
     }
 
     /** Reads the job's file, applies its mapping and runs the import. Adds the recognized columns to the report. */
@@ -93,7 +93,7 @@ public record TableSource(
         if (SkippedRowsFile.isSourceOf(table)) {
             skippedRows.setFileOfSkippedRows();
         }
-        SheetFile.Table mappedTable = prepare.apply(job.mapping().applyTo(table));
+        SheetFile.Table mappedTable = prepare.apply(job.mapping().applyTo(table), job.mapping());
         skippedRows.recordShiftedRows(mappedTable);
         ImportReport report = work.apply(mappedTable);
         ByteString file = ByteString.EMPTY;
