@@ -178,7 +178,12 @@ class PictureFormatTest {
                 <title>Plan</title><desc>Created with Sketch.</desc>
                 <filter><feMorphology/><feOffset/><feGaussianBlur/><feColorMatrix/><feMerge><feMergeNode/></feMerge>
                 </filter><g xmlns:sketch='http://www.bohemiancoding.com/sketch/ns' sketch:type='MSPage'><mask/></g>""",
-                "<metadata><author><name>Ann</name></author></metadata>"
+                "<metadata><author><name>Ann</name></author></metadata>",
+                // Elements that have lost their namespace or their case
+                "<author name='Ann'/><namedview showgrid='false'/>",
+                "<a><img alt='Licence'/></a><foreignObject><div><b>Hall</b></div></foreignObject>",
+                "<text><textpath>Hall</textpath></text>",
+                "<foreignObject><input xmlns='http://www.w3.org/1999/xhtml' type='checkbox'/></foreignObject>"
             })
     void drawingMayHaveHtmlLabelsAndItsEditorsMetadata(String content) throws ParseException {
         assertThat(PictureFormat.of(svg("viewBox='0 0 1 1'", content)).mediaType())
