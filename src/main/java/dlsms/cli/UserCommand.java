@@ -1,6 +1,7 @@
 package dlsms.cli;
 
 import dlsms.client.LibraryClient;
+import dlsms.core.model.value.MachineAccountIds;
 import dlsms.server.exit.ExitCode;
 import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.AccountServiceGrpc;
@@ -22,6 +23,7 @@ import dlsms.wire.v1.StaffRole;
 import dlsms.wire.v1.UpdateUserRequest;
 import dlsms.wire.v1.User;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -298,13 +300,31 @@ final class UserCommand {
                 .setDays(days);
         staffRole.toBranches().ifPresent(request::setStaffOf);
         try (LibraryClient client = cluster.open()) {
+            List<User> before = rights.role() == User.Role.ROLE_UNSPECIFIED ? List.of() : findPrograms(client, name);
             ApiKey key = client.call(AccountServiceGrpc.getCreateApiKeyMethod(), request.build());
+            if (before.stream().anyMatch(program -> hasLostKeys(program, key.getUser()))) {
+                output.printNote("The promotion revoked the program's earlier keys, because an administrator could"
+                        + " hold them. Install the new key wherever they are used.");
+            }
             output.print(
                     () -> key.getToken() + System.lineSeparator() + "for "
                             + key.getUser().getStudentId() + " until " + TimeText.format(key.getExpireTime()),
                     () -> Json.of(key));
             return ExitCode.OK.number();
         }
+    }
+
+    private static List<User> findPrograms(LibraryClient client, String name) {
+        String id = MachineAccountIds.isProgram(name) ? name : MachineAccountIds.PROGRAM_PREFIX + name;
+        var request = ListUsersRequest.newBuilder().setQuery(id).build();
+        return client.call(AccountServiceGrpc.getListUsersMethod(), request).getUsersList();
+    }
+
+    private static boolean hasLostKeys(User before, User after) {
+        return before.getId() == after.getId()
+                && before.getRole() != after.getRole()
+                && before.getKeysCount() > 0
+                && Collections.disjoint(before.getKeysList(), after.getKeysList());
     }
 
     @Command(name = "keys", description = "Lists the valid keys of programs and devices that a person has created.")

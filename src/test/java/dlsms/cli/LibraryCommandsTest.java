@@ -12,6 +12,7 @@ import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
 import dlsms.core.model.value.Times;
 import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.CreateApiKeyRequest;
 import dlsms.wire.v1.SetPasswordRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -352,6 +353,24 @@ class LibraryCommandsTest {
 
         assertThat(node.type("user", "change", "p0", "--role", "operator").err())
                 .contains("The promotion removed", ": password.", "dlsms user code p0");
+    }
+
+    @Test
+    void keyThatPromotesAProgramSaysIfEarlierKeysAreRevoked() {
+        String key = json("user", "key", "deputy", "--staff-role", "administrator")
+                .getAsJsonObject()
+                .get("token")
+                .getAsString();
+        var settings = ClientSettings.of(List.of(NodeAddress.parse(node.address())));
+        try (var administrator = new LibraryClient(settings.withToken(() -> Optional.of(key)))) {
+            administrator.call(
+                    AccountServiceGrpc.getCreateApiKeyMethod(),
+                    CreateApiKeyRequest.newBuilder().setName("campus").build());
+        }
+
+        assertThat(node.type("user", "key", "campus", "--staff").err()).contains("revoked the program's earlier keys");
+        assertThat(node.type("user", "key", "campus", "--staff").err()).isEmpty();
+        assertThat(node.type("user", "key", "deputy", "--staff").err()).isEmpty();
     }
 
     @Test
