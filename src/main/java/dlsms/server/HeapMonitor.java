@@ -15,6 +15,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Measures the live data in the heap, and keeps the heap's size proportional to it. Both need explicit full
  * collections, because the serial collector runs one only when the heap is at its maximum. Thread-safe.
+ *
+ * <p>Counting records would be wrong by a large factor, because an account's size depends on its history. Nodes
+ * exchange the measurement in their state reports. Cost: a filling heap has more pauses, and a stopped member is not
+ * protected.
  */
 final class HeapMonitor implements HeapGuard.LocalHeap {
 

@@ -30,6 +30,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Times common operations on one node, at the usual size and at ten times that, for docs/contributing/benchmarks.md.
  * Run it with {@code bin/build && bin/test ScaleBenchmark} on an idle machine.
+ *
+ * <p>It calls the node over HTTP, right after a restart, so the times include JIT compilation. Each is the median of
+ * three to nine calls, and the longest wait includes garbage collection. The usual size also has 24,000 past
+ * reservations, and 600 draw entries for 200 seats. Each branch has 2,000 seats.
  */
 @Tier.All
 class ScaleBenchmark {

@@ -9,6 +9,7 @@ import java.time.Instant;
 /**
  * Marks a stay as interrupted when the library or a fault takes a part of it away. No other class changes the mark.
  * It stores an excuse whose cause can't be seen later; {@code Excuse.INTERRUPTED} says what it waives.
+ * It is in the lowest layer, not beside {@code Excuses}, because a stay inherits the mark whenever it is continued.
  */
 public final class Interruptions {
 

@@ -25,6 +25,9 @@ import java.util.Optional;
  * Decides what counts towards a quota, for every period and for both open and finished reservations. It adds up the
  * user's reservations in memory, the {@linkplain QuotaChargeRules charges}, and the totals in the account. The table
  * {@link Counting} lists where the ways of counting differ.
+ *
+ * <p>Weekdays divide a quota as places do. A quota for all days leaves out the weekdays that have their own value, so
+ * the order of reserving doesn't matter. Cost: an account's totals are stored per weekday.
  */
 final class QuotaUsage {
 
