@@ -80,10 +80,6 @@ public final class OpeningHoursCells {
     private static final int LIKELY_CLOSING_MINUTE_MIN =
             ClockTime.parseMinutes("10:00").orElseThrow();
 
-    /** From this time on, a start such as that of "8-10pm" can be in the morning as well as in the evening. */
-    private static final int MORNING_OR_EVENING_MINUTE_MIN =
-            ClockTime.parseMinutes("7:00").orElseThrow();
-
     /** The length up to which a cell can be two joined times. */
     private static final int JOINED_CHARS_MAX = 60;
 
@@ -183,7 +179,7 @@ public final class OpeningHoursCells {
 
     /**
      * Returns whether the end's "pm" also applies to the start. It does if the start is then before the end, and is
-     * unlikely in the morning, or the cell has earlier opening times.
+     * implausible in the morning: too early to open, or before the end of the cell's earlier opening times.
      */
     private static boolean sharesPm(String from, String until, List<OpenSpan> earlierSpans) {
         if (!SHARED_PM.matcher(from + " - " + until).matches()) {
@@ -194,7 +190,8 @@ public final class OpeningHoursCells {
                 .filter(start -> start.mayBePm()
                         && end.isPresent()
                         && start.pmMinutes() < end.get().minutes())
-                .filter(start -> start.minutes() < MORNING_OR_EVENING_MINUTE_MIN || !earlierSpans.isEmpty())
+                .filter(start -> start.minutes() < LIKELY_OPENING_MINUTE_MIN
+                        || earlierSpans.stream().anyMatch(span -> start.minutes() < span.until()))
                 .isPresent();
     }
 
