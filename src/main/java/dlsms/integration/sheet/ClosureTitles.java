@@ -29,7 +29,8 @@ final class ClosureTitles {
 
     private static final Pattern NEUTRAL_WORDS = compile(HolidayWords.HOLIDAY_NAME + "|" + HolidayWords.CLOSURE + "|"
             + WORKS + "|\\b(?:librar(?:y|ies)|(?:universitäts|hochschul)?bibliothek(?:en)?|bibliothèques?"
-            + "|bibliotecas?|ub|bu|we|universi\\w+|campus|buildings?|branch(?:es)?|locations|standorte|the"
+            + "|bibliotecas?|ub|bu|we|universi\\w+|campus(?! " + HolidayWords.HOLIDAY_NAME + ")"
+            + "|buildings?|branch(?:es)?|locations|standorte|the"
             + "|all|both|our|whole|entire|is|are|will|be|remains?|in|of|to|and|die|der|alle|gesamte|ist|sind"
             + "|bleib(?:t|en)|an|und|de|la?|exceptionnelle|(?:mon|tues?|wed(?:nes)?|thu(?:rs)?|fri|sat(?:ur)?"
             + "|sun|to)(?:day)?|day|\\w*tag|mittwoch|heute|ganztägig|(?:jan|feb|m[aä]r|apr|ma[iy]|ju[nl]|aug"
@@ -94,6 +95,11 @@ final class ClosureTitles {
                         .splitAsStream(branch.matcher(title).replaceAll(" "))
                         .filter(SUBJECT.asPredicate().and(HolidayWords.HOLIDAY_NAME.asPredicate()))
                         .allMatch(WORKS.asPredicate());
+    }
+
+    /** Returns whether the title is no more than one of a library's own reasons to close, such as "Inventory". */
+    boolean isWorks(String title) {
+        return WORKS.matcher(title).find() && isPlain(title);
     }
 
     /** Returns whether the text has only neutral words. */

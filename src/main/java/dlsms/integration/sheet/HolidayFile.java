@@ -40,12 +40,13 @@ public final class HolidayFile {
         this.window = window;
         this.closureTitles = new ClosureTitles(window);
         this.events = removeObsoleteEvents(allEvents);
-        List<EventTexts> texts = events.stream().map(EventTexts::of).toList();
-        List<EventTexts> timedTexts = events.stream()
-                .filter(event -> WholeDays.of(event, window.zone()).isEmpty())
-                .map(EventTexts::of)
-                .toList();
-        this.calendarKind = HolidayGuess.CalendarKind.of(EventTexts.truncate(name), texts, timedTexts);
+        Map<Boolean, List<EventTexts>> textsByIsTimed = events.stream()
+                .collect(Collectors.partitioningBy(
+                        event -> WholeDays.of(event, window.zone()).isEmpty(),
+                        Collectors.mapping(EventTexts::of, Collectors.toList())));
+        List<EventTexts> texts = textsByIsTimed.get(false);
+        this.calendarKind =
+                HolidayGuess.CalendarKind.of(EventTexts.truncate(name), texts, textsByIsTimed.get(true), closureTitles);
         this.categoriesDiffer =
                 texts.stream().map(EventTexts::categories).distinct().count() > 1;
         allEvents.forEach(event -> valueOf(event.entry().getRecurrenceId())

@@ -40,14 +40,16 @@ public enum HolidayGuess {
         LISTS_HOLIDAYS,
         /** The calendar's name says that it lists closures, so "Spring break" is one. */
         LISTS_CLOSURES,
-        /** The calendar lists hardly anything that is known to be no closure. */
+        /** The calendar seems to be a library's own list of closures, although its name doesn't say so. */
         PLAIN_LIST,
         /** The calendar also lists other things, as an academic calendar does. */
         MIXED;
 
         /** @param timedEvents the events that cover no whole day, which count as activities unless they are closures */
-        static CalendarKind of(String name, List<EventTexts> events, List<EventTexts> timedEvents) {
-            if (events.stream().anyMatch(event -> !event.appleMarker().isEmpty())) {
+        static CalendarKind of(
+                String name, List<EventTexts> events, List<EventTexts> timedEvents, ClosureTitles titles) {
+            if (Stream.concat(events.stream(), timedEvents.stream())
+                    .anyMatch(event -> !event.appleMarker().isEmpty())) {
                 return MARKS_HOLIDAYS;
             }
             if (matches(HolidayWords.MIXED_CALENDAR, name)) {
@@ -65,7 +67,15 @@ public enum HolidayGuess {
                     .map(EventTexts::title)
                     .filter(title ->
                             !matches(HolidayWords.CLOSURE, title) && !matches(HolidayWords.OTHER_HOURS, title));
-            return Stream.concat(others, timed).distinct().count() < MIXED_CALENDAR_TITLES_MIN ? PLAIN_LIST : MIXED;
+            if (Stream.concat(others, timed).distinct().count() >= MIXED_CALENDAR_TITLES_MIN) {
+                return MIXED;
+            }
+            // Any calendar may have "Christmas Day" or "Closed", and then its other events are something else.
+            boolean isOwnList = events.stream().map(EventTexts::title).anyMatch(titles::isWorks)
+                    || events.stream()
+                            .noneMatch(event ->
+                                    HolidayGuess.of(event, 1, MIXED, titles).closes());
+            return isOwnList ? PLAIN_LIST : MIXED;
         }
     }
 
@@ -128,8 +138,11 @@ public enum HolidayGuess {
     private static HolidayGuess ofLabels(EventTexts event, long dayCount, CalendarKind calendar, ClosureTitles titles) {
         String[] texts = {event.title(), event.description(), EventTexts.truncate(String.join(", ", event.categories()))
         };
-        if (matches(HolidayWords.NOT_A_HOLIDAY, texts)
-                || event.labels().anyMatch(label -> matches(HolidayWords.OBSERVANCE_LABEL, label))) {
+        // A public holiday can also be a kind of observance, such as a "Religious observance".
+        boolean isObservance = event.labels()
+                .flatMap(label -> HolidayWords.OBSERVANCE_LABEL.matcher(label).results())
+                .anyMatch(label -> label.group("kind") == null || !titles.isHoliday(event.title()));
+        if (isObservance || matches(HolidayWords.NOT_A_HOLIDAY, texts)) {
             return OBSERVANCE;
         }
         HolidayGuess guess = matches(HolidayWords.HOLIDAY_LABEL, event.label())

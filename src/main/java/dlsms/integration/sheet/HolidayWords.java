@@ -42,7 +42,8 @@ final class HolidayWords {
             + "(?:holidays?|feiertage?)\\b|法定节假日|公共假[日期]|^(?:library )?clos(?:ed|ures?)$");
 
     static final Pattern OBSERVANCE_LABEL =
-            compile("^(?!.*holiday)(?:\\S+ ){0,2}(?:d.)?(?:observances?|gedenktag)\\b(?! of)|^season\\b|节气|纪念日");
+            compile("^(?!.*holiday)(?<kind>(?:\\S+ ){1,2})?(?:observances?|gedenktag)\\b(?! of)"
+                    + "|d['’]observance|^season\\b|节气|纪念日");
 
     /** Google Calendar mentions its own name in the description of each observance, in every language. */
     static final Pattern NOT_A_HOLIDAY = compile("\\b(?:not|no|non|kein|nicht)[ -](?:\\w+ ){0,2}(?:holiday|feiertag"
@@ -50,7 +51,7 @@ final class HolidayWords {
             + "|google(?!\\.\\w|\\W(?:meet|hangout|chat|map|doc|drive|form|sheet|slide|classroom))");
 
     static final Pattern REGIONAL =
-            compile("\\bregional(?:er)?\\b|\\b(?:state|local|provincial) (?:bank |public )?holiday"
+            compile("\\bregional(?:er)?\\b|\\b(?:state|local|provincial) (?:(?:bank |public )?holiday|observance\\b)"
                     + "|\\b(?:only|nur) i[nm] (?!(?:\\w+ )?(?:year|jahr))|\\bonly\\W*$|nicht bundesweit"
                     + "|(?-i:\\b\\p{Lu}{2}, ?\\p{Lu}{2}\\b)");
 

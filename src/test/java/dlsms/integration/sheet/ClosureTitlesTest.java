@@ -200,6 +200,8 @@ class ClosureTitlesTest {
         "Christmas break, false",
         "Christmas holidays, false",
         "Staff Christmas, false",
+        "Campus Christmas, false",
+        "Campus closed, true",
         "Film: Independence Day, false",
         "Christmas/New Year book sale, false",
         "The First Thanksgiving, false",

@@ -231,6 +231,11 @@ class HolidayFileTest {
                 "HOLIDAY | Christmas Day | LOCATION:Oxford\\, England",
                 "HOLIDAY | Christmas Day | DESCRIPTION:Merry Christmas\\, Everyone",
                 "HOLIDAY | Non-working day | TRANSP:TRANSPARENT",
+                "HOLIDAY | Christmas Day | DESCRIPTION:Religious observance",
+                "HOLIDAY | Veterans Day | CATEGORIES:Federal observance",
+                "OBSERVANCE | Ash Wednesday | DESCRIPTION:Religious observance",
+                "OBSERVANCE | Easter Sunday | DESCRIPTION:Observance",
+                "REGIONAL | Founders Day | DESCRIPTION:Local Observance",
                 "UNCLEAR | Poetry slam | CATEGORIES:Events",
                 "LONG | Sommerferien | DURATION:P44D"
             })
@@ -299,6 +304,20 @@ class HolidayFileTest {
                 .containsExactly(closures);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Research Day", "Pancake Day", "Ann's birthday", "Ann on holiday", "Campus Christmas"})
+    void unknownTitleStaysOpenBesideAHolidayOrAClosure(String title) {
+        assertThat(closedTitles("", title, "Christmas Day")).containsExactly("Christmas Day");
+        assertThat(closedTitles("Main Library", title, "Library closed")).containsExactly("Library closed");
+    }
+
+    @Test
+    void unknownTitleClosesIfNothingElseDoesOrBesideAnInventory() {
+        assertThat(closedTitles("", "Between the years", "Book sale")).containsExactly("Between the years");
+        assertThat(closedTitles("", "Between the years", "Christmas", "Inventory"))
+                .containsExactly("Between the years", "Christmas", "Inventory");
+    }
+
     @Test
     void mixedCalendarClosesOnlyOnHolidaysAndClosures() {
         String[] titles = {"Homecoming", "Labor Day", "Library closed", "Classes begin", "Exams", "Halloween"};
@@ -314,7 +333,7 @@ class HolidayFileTest {
     @ParameterizedTest
     @CsvSource({"Story time/Poetry slam/Yoga, 1", "Closed/Reduced hours/Closing early/Yoga, 2"})
     void calendarWithSeveralTimedActivitiesIsMixed(String timedTitles, int closedCount) {
-        var file = new StringBuilder(event("DTSTART;VALUE=DATE:20270501", "SUMMARY:Library closed"))
+        var file = new StringBuilder(event("DTSTART;VALUE=DATE:20270501", "SUMMARY:Inventory"))
                 .append(event("DTSTART;VALUE=DATE:20270502", "SUMMARY:Jigsaw swap"));
         for (String title : timedTitles.split("/")) {
             file.append(event("DTSTART:20270503T100000Z", "DURATION:PT1H", "SUMMARY:" + title));
