@@ -1,8 +1,11 @@
 /** The address that leads from the public free times, through sign-in, to a room and a time on the students' page. */
 
-/** @param {number} seat @param {number} fromMillis @param {number} untilMillis */
+/**
+ * Starts with a dot, because accessibility checkers take a link to "/#..." for a skip link within the current page.
+ * @param {number} seat @param {number} fromMillis @param {number} untilMillis
+ */
 export const roomLink = (seat, fromMillis, untilMillis) =>
-  `/#room/${seat}/${fromMillis / 1_000}/${untilMillis / 1_000}`;
+  `./#room/${seat}/${fromMillis / 1_000}/${untilMillis / 1_000}`;
 
 /** Returns the room and time in the current address, if it has any. */
 export function linkedRoom() {

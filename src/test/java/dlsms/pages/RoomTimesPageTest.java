@@ -310,7 +310,7 @@ class RoomTimesPageTest {
     }
 
     private String link(int room, int day, String time) {
-        return "a[href^='/#room/%d/%d/']".formatted(room, at(day, time).getEpochSecond());
+        return "a[href^='./#room/%d/%d/']".formatted(room, at(day, time).getEpochSecond());
     }
 
     private Instant at(int day, String time) {
