@@ -126,7 +126,11 @@ class TermTest {
 
         String story = TermShrinker.explain(term, term.judge.findings().getFirst());
 
-        assertThat(story.lines().findFirst().orElseThrow().split(", ")).hasSizeLessThanOrEqualTo(2);
+        // People are listed with their kind in parentheses, and the library's activities without.
+        assertThat(story.lines().findFirst().orElseThrow().split(", "))
+                .hasSizeLessThanOrEqualTo(4)
+                .filteredOn(participant -> participant.endsWith(")"))
+                .hasSizeBetween(1, 2);
         assertThat(story).contains("WaitlistJoined", "BROKEN: promise 5", "bin/simulate --term --seed ");
     }
 
