@@ -122,7 +122,7 @@ class ExportImportRoundTripTest {
                 // Occupancy includes offers to the waitlist.
                 new View("/v1/branches/-/seats?", "seats", "state available available_until taken more_taken_from"),
                 new View("/v1/openingHours?", "opening_hours", ""),
-                new View("/v1/users?", "users", "create_time role permissions no_show_times keys"),
+                new View("/v1/users?", "users", "create_time role effective_role permissions no_show_times keys"),
                 new View("/v1/bookingRules?", "booking_rules", ""),
                 new View(CITY + "/loanPlaces?", "places", "allocation_ids"),
                 new View(CITY + "/loans?", "loans", "key_time"),
