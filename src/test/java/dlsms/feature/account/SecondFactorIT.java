@@ -54,8 +54,8 @@ class SecondFactorIT {
             enter(browser, first);
             browser.await(
                     "dialog .alert",
-                    "This code is wrong or was already used. Enter the next one that your app shows."
-                            + " If that fails too, check that your phone’s clock is right.");
+                    "This code is wrong or was already used. Enter the next one that your app shows,"
+                            + " and check your phone’s clock.");
             enter(browser, code(secret, 30));
             signOut(browser);
 

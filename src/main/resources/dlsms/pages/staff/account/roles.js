@@ -1,7 +1,6 @@
 /** The form fields for a user's role and its branches. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { roleOf } from '../../role.js';
 import { say } from '../../words.js';
 import { desk, may, show } from '../desk.js';
 import { checkbox, select, inputValue } from '../parts.js';
@@ -10,6 +9,16 @@ import { checkbox, select, inputValue } from '../parts.js';
 
 const branchRoles = ['DESK', 'ANALYST', 'MANAGER'];
 const libraryRoles = [...branchRoles, 'ADMINISTRATOR'];
+
+/**
+ * Returns the role that determines a user's rights. During an upgrade, older nodes don't send it.
+ * @param {{effective_role?: string, role?: string, staff_role?: string, staff_branches?: string[]}} user
+ */
+const roleOf = (user) =>
+  user.effective_role
+  ?? (user.role && user.role !== 'STUDENT'
+    ? user.role
+    : (user.staff_role ?? (user.staff_branches?.length ? 'MANAGER' : 'STUDENT')));
 
 /** @param {string} role */
 const roleName = (role) => say(/** @type {'staff.role-desk'} */ (`staff.role-${role.toLowerCase()}`));

@@ -3,7 +3,6 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { noticeText } from '../../notices.js';
 import { fetchPersonalData, savePersonalData } from '../../personal-file.js';
-import { roleOf } from '../../role.js';
 import { formatClock, formatEnd, formatMinutes, parseTime, currentZone, weekdayList } from '../../times.js';
 import { whenLoaded } from '../../view-state.js';
 import { languageName, loadTexts, locale, say } from '../../words.js';
@@ -108,8 +107,8 @@ const facts = ({ account, ...data }) => [
   [
     dataText('role'),
     joinParts(
-      dataText(`role-${/** @type {'STUDENT'} */ (roleOf(account))}`),
-      ...(roleOf(account) === account.role ? [] : (account.staff_branches ?? [])).map((id) =>
+      dataText(`role-${/** @type {'STUDENT'} */ (account.effective_role ?? account.staff_role ?? account.role)}`),
+      ...(account.effective_role === account.role ? [] : (account.staff_branches ?? [])).map((id) =>
         dataText('staff-of', { branch: branchName(id) }),
       ),
     ),
