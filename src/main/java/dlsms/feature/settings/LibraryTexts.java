@@ -33,7 +33,7 @@ public final class LibraryTexts {
     /** The maximum size of a language file, chosen so that its Base64 form fits into an ordinary HTTP request. */
     private static final int FILE_BYTES_MAX = 750_000;
 
-    /** The maximum number of keys in one request that this release doesn't have. Another release may have them. */
+    /** The maximum number of keys in one update that this release doesn't have. Another release may have them. */
     private static final int UNKNOWN_KEYS_MAX = 2_000;
 
     private static final int PROBLEMS_SHOWN_MAX = 10;
@@ -61,7 +61,7 @@ public final class LibraryTexts {
 
     /** Overrides single texts. An empty text restores the default. */
     CompletableFuture<Result<LibraryCommand.SetTexts>> update(Call call, String language, Map<String, String> entries) {
-        return Inputs.check(checkUnknownKeys("texts", entries.keySet()))
+        return Inputs.check(checkUnknownKeys(entries.keySet()))
                 .then(valid -> read(call, language))
                 .thenCompose(result -> result.flatMap(languageState -> buildUpdateCommand(languageState, entries))
                         .then(command -> propose(call, command)))
@@ -99,14 +99,14 @@ public final class LibraryTexts {
                         Result.failed(Inputs.invalid("language", "language " + LanguageTags.INVALID_TAG_MESSAGE)));
     }
 
-    private static Optional<Failure> checkUnknownKeys(String field, Set<String> keys) {
+    private static Optional<Failure> checkUnknownKeys(Set<String> keys) {
         long unknownCount = keys.stream()
                 .filter(key -> !Translations.english().containsKey(LocalizedText.baseKey(key)))
                 .limit(UNKNOWN_KEYS_MAX + 1)
                 .count();
         return Inputs.require(
                 unknownCount <= UNKNOWN_KEYS_MAX,
-                field,
+                "texts",
                 "more than " + UNKNOWN_KEYS_MAX + " keys are not texts of this release (unknownTextKeysMax)");
     }
 
@@ -148,7 +148,7 @@ public final class LibraryTexts {
             return Collections.disjoint(texts.keySet(), Translations.english().keySet())
                     ? Result.failed(
                             Inputs.invalid("content", "the file has no known text; start from a downloaded file"))
-                    : Inputs.check(checkUnknownKeys("content", texts.keySet())).map(valid -> texts);
+                    : Result.ok(texts);
         } catch (ParseException e) {
             return Result.failed(Inputs.invalid("content", e.getMessage()));
         }

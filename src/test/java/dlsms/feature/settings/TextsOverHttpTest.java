@@ -84,6 +84,13 @@ class TextsOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void fileMayHaveManyKeysOfOtherReleases() {
+        assertThat(upload("de", "{\"widget\":{\"closed\":\"zu\"," + entries(3_000, "", "x") + "}}"))
+                .doesNotContain("BAD_VALUE");
+        assertThat(download("de")).contains("\"zu\"");
+    }
+
+    @Test
     void manyUnknownKeysAreInvalidInput() {
         for (String text : List.of("", "x")) {
             var response = staff().send("PATCH /v1/texts/en", "{'texts':{" + entries(50_000, "a:", text) + "}}");
@@ -91,7 +98,7 @@ class TextsOverHttpTest extends SingleNodeTestBase {
             assertThat(response.body()).contains("unknownTextKeysMax");
         }
         assertThat(upload("de", "{\"widget\":{\"closed\":\"zu\"," + entries(50_000, "", "x") + "}}"))
-                .contains("BAD_VALUE", "unknownTextKeysMax");
+                .contains("LIMIT_REACHED", "ownTextsCharsMax");
         assertThat(staff().send("PATCH /v1/texts/en", "{'texts':{" + entries(2_000, "a".repeat(400), "") + "}}")
                         .body())
                 .contains("BAD_VALUE", "commandBytesMax");
