@@ -10,8 +10,8 @@ import java.util.stream.IntStream;
 
 /**
  * Decides which of a file's first rows has the column titles. Unless the user names a row, this is the first row that
- * is not a heading above the table. The user's mapping has no say in that, so the row stays the same while its columns
- * are being mapped.
+ * is not a heading above the table. Mapping that row's columns never changes it; only a mapping that names another
+ * row's titles does.
  */
 final class TitleRowFinder {
 
