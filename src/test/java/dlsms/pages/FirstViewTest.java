@@ -28,6 +28,8 @@ class FirstViewTest {
         alice.newHalls(SEATS, SEATS);
         alice.signIn("/");
         alice.showArea("Hall 0");
+        // Until then, the service worker's downloads can fill the browser's cache again.
+        alice.browser.awaitThat("return caches.match('/').then(Boolean)");
         alice.forgetPages();
         alice.open("/");
         alice.browser.awaitThat("return document.querySelectorAll('.seat').length === " + SEATS);
