@@ -70,12 +70,15 @@ public enum HolidayGuess {
             if (Stream.concat(others, timed).distinct().count() >= MIXED_CALENDAR_TITLES_MIN) {
                 return MIXED;
             }
-            // Any calendar may have "Christmas Day" or "Closed", and then its other events are something else.
-            boolean isOwnList = events.stream().map(EventTexts::title).anyMatch(titles::isWorks)
-                    || events.stream()
-                            .noneMatch(event ->
-                                    HolidayGuess.of(event, 1, MIXED, titles).closes());
-            return isOwnList ? PLAIN_LIST : MIXED;
+            // Any calendar may have "Christmas Day" or "Closed", but only a list of closures has little else.
+            List<String> all = events.stream().map(EventTexts::title).distinct().toList();
+            long closing = events.stream()
+                    .filter(event -> HolidayGuess.of(event, 1, MIXED, titles).closes())
+                    .map(EventTexts::title)
+                    .distinct()
+                    .count();
+            boolean isOwnList = closing == 0 || closing > 2 * (all.size() - closing);
+            return isOwnList || all.stream().anyMatch(titles::isWorks) ? PLAIN_LIST : MIXED;
         }
     }
 

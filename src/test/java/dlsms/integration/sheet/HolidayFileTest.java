@@ -318,6 +318,17 @@ class HolidayFileTest {
                 .containsExactly("Between the years", "Christmas", "Inventory");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Between the years", "St Andrew’s Day", "Fronleichnam"})
+    void unknownTitleClosesIfOverTwoThirdsOfTheTitlesDo(String title) {
+        assertThat(closedTitles("Calendar", title, "Good Friday", "Christmas Day", "Library closed"))
+                .contains(title);
+        assertThat(closedTitles("Calendar", title, "Good Friday", "Christmas Day", "Christmas Day"))
+                .doesNotContain(title);
+        assertThat(closedTitles("Events", title, "Good Friday", "Christmas Day", "Library closed"))
+                .doesNotContain(title);
+    }
+
     @Test
     void mixedCalendarClosesOnlyOnHolidaysAndClosures() {
         String[] titles = {"Homecoming", "Labor Day", "Library closed", "Classes begin", "Exams", "Halloween"};
