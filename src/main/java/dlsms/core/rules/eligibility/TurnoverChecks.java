@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  */
 public final class TurnoverChecks {
 
+    /** Ends the search for a next start if none exists, as when no fixed slot begins on a step and nothing closes. */
+    private static final int NEXT_START_TRIES_MAX = 100;
+
     private TurnoverChecks() {}
 
     /** Time that the user already has at the seat is not checked, because it may be older than the rule. */
@@ -80,7 +83,7 @@ public final class TurnoverChecks {
         SeatSchedule schedule = context.state().schedule(attempt.seat().id()).orElseThrow();
         Slot wanted = context.remainingSlot(attempt.slot());
         Optional<Instant> from = Optional.of(wanted.start());
-        while (from.isPresent()) {
+        for (int tries = 0; tries < NEXT_START_TRIES_MAX && from.isPresent(); tries++) {
             Instant start = schedule.nextFreeFor(
                     attempt.user(), new Slot(from.get(), from.get().plus(wanted.length())));
             var slot = new Slot(start, start.plus(wanted.length()));

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -104,6 +105,16 @@ class TurnoverTest {
         assertThat(ben.reserves(ROOM, campus.from("12:00", "14:00")))
                 .isEqualTo(refusal.retryableFrom(campus.at("14:00")));
         has(ben, ROOM, "14:00", "16:00");
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void refusalNamesNoNextStartIfNoFixedSlotBeginsOnAStep() {
+        has(ann, ROOM, "10:00", "12:00");
+        campus.sets("{start_step_minutes: 30, slots: '12:10-14:00, 14:15-16:05'}");
+
+        assertThat(ben.reserves(ROOM, campus.from("12:10", "14:00")))
+                .isEqualTo(SEAT_TURNOVER.rejected(campus.from("09:45", "12:15"), 15));
     }
 
     @Test
