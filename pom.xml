@@ -5,7 +5,7 @@
 
   <groupId>dlsms</groupId>
   <artifactId>dlsms</artifactId>
-  <version>1.1.0-SNAPSHOT</version>
+  <version>1.1.0</version>
   <name>DL-SMS</name>
   <description>Keeps the seats of a university's libraries on five nodes that agree by Raft.</description>
 
@@ -772,7 +772,7 @@
         <!-- Lists the libraries in a package; bin/package runs it. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.1</version>
+        <version>2.9.3</version>
         <configuration>
           <outputFormat>json</outputFormat>
           <includeBomSerialNumber>false</includeBomSerialNumber>

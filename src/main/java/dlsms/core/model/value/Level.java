@@ -18,9 +18,9 @@ public enum Level {
     TWO,
     /** The level of release 0.4. */
     THREE,
-    /** The level of release 1.0.0. A released level never changes, so new behaviours need a higher one. */
+    /** The level of release 1.0.0. */
     FOUR,
-    /** The level of release 1.1.0, which is not released yet. */
+    /** The level of release 1.1.0. A released level never changes, so new behaviours need a higher one. */
     FIVE;
 
     /** The level of a cluster that has never been raised. */
