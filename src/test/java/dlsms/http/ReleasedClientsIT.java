@@ -54,6 +54,13 @@ class ReleasedClientsIT {
     Path folder;
 
     @Test
+    void examplesOfTheSixthReleasePass() throws Exception {
+        prepare(ReleasedVersion.SIXTH);
+
+        assertBothPassed(runOnNode(RUN_EXAMPLES, Map.of(), false));
+    }
+
+    @Test
     void examplesOfTheFifthReleasePass() throws Exception {
         prepare(ReleasedVersion.FIFTH);
 

@@ -13,7 +13,8 @@ public enum ReleasedVersion {
     SECOND("882d21ad7d0b072ec7f89047c45b1d992e79a502", 1, ExitCode.NODE_TOO_OLD),
     THIRD("b6fc068741045ef572587f1284ef1fe815e7f968", 2, ExitCode.NODE_TOO_OLD),
     FOURTH("f5eb84ee56aebae2c39c8b97fddfcb1954c04eb5", 3, ExitCode.NODE_TOO_OLD),
-    FIFTH("ed8f78a41fb3b4553b563fa753f37a0ef54da80f", 4, ExitCode.NODE_TOO_OLD);
+    FIFTH("ed8f78a41fb3b4553b563fa753f37a0ef54da80f", 4, ExitCode.NODE_TOO_OLD),
+    SIXTH("e04da8e1abe6e65c86bc0eec3d4d5d1c2daca547", 5, ExitCode.NODE_TOO_OLD);
 
     /** The only version that {@code bin/check --all} builds. Tests that need another belong to the release tier. */
     public static final ReleasedVersion NEWEST = values()[values().length - 1];

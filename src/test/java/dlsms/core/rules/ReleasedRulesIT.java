@@ -134,6 +134,20 @@ class ReleasedRulesIT {
         raiseTheSame(ReleasedVersion.FOURTH, seed);
     }
 
+    @Tier.Release
+    @Property(tries = 200)
+    void fifthReleaseMakesTheSameDecisions(@ForAll("newerSteps") List<Step> steps) {
+        decideTheSame(ReleasedVersion.FIFTH, Level.FOUR, steps, rules -> rules::decide);
+    }
+
+    @Tier.Release
+    @Property(tries = 12)
+    void fifthReleaseMakesTheSameLoansDrawsAndLevelChanges(@ForAll long seed) {
+        lendTheSame(ReleasedVersion.FIFTH, Level.FOUR, seed);
+        drawTheSame(ReleasedVersion.FIFTH, seed);
+        raiseTheSame(ReleasedVersion.FIFTH, seed);
+    }
+
     /** Erased accounts stop counting towards the user limit only from level 2. */
     @Example
     void erasedAccountsCountTowardsTheUserLimitAtLevelOne() {
