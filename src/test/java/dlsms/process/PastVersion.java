@@ -20,10 +20,11 @@ public record PastVersion(String commit) {
 
     /**
      * Builds a version with its own scripts, including all libraries in target/lib. Skips the training run, which early
-     * releases start from one of two shell functions.
+     * releases start from one of two shell functions. The version's own lock doesn't cover the merging of libraries.
      */
     private static final String BUILD_SCRIPT = """
             . "$0/bin/lib/run.sh"; home=$0; find_jdk
+            if command -v flock; then exec 7>"$0.lock"; flock 7; fi
             build_cache() { :; }; build_archives() { :; }
             build_once
             if declare -F merge_libraries && ! [ -f "$home/target/lib/shaded.jar" ]; then
@@ -69,7 +70,7 @@ public record PastVersion(String commit) {
         synchronized (PastVersion.class) { // a file lock can't exclude threads of the same JVM
             unpack(home);
         }
-        run("/usr/bin/env", "bash", "-euc", BUILD_SCRIPT, home.toString()); // holds the version's own build lock
+        run("/usr/bin/env", "bash", "-euc", BUILD_SCRIPT, home.toString());
         return home;
     }
 
