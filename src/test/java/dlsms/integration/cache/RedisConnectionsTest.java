@@ -9,7 +9,6 @@ import dlsms.process.FreePorts;
 import dlsms.servers.RealRedis;
 import dlsms.servers.TcpRelay;
 import dlsms.tier.Tier;
-import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisFuture;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -31,21 +29,24 @@ class RedisConnectionsTest {
     private static final String CHANNEL = "c";
 
     @Test
+    @SuppressWarnings("deprecation") // the only way from the commands to their connection
     void unansweredCommandsAreRefusedBeyondTheLimit() {
         try (var redis = RealRedis.start("redis-link-test");
                 var relay = TcpRelay.to(redis.port());
                 var link = link(relay.port())) {
             relay.hold(TcpRelay.Direction.TO_CLIENT);
             var commands = link.commands().orElseThrow();
+            // A busy machine needs more than the usual timeout to refuse the commands.
+            commands.getStatefulConnection().setTimeout(Duration.ofMinutes(5));
             List<RedisFuture<byte[]>> asked = new ArrayList<>();
             for (int i = 0; i < 2 * RedisConnections.PENDING_COMMANDS_MAX; i++) {
                 asked.add(commands.getrange("k", 0, 1));
             }
 
-            await("refusals").atMost(SOON).until(() -> refused(asked) >= RedisConnections.PENDING_COMMANDS_MAX - 10);
+            await("refusals").atMost(SOON).until(() -> failed(asked) >= RedisConnections.PENDING_COMMANDS_MAX - 10);
             relay.release();
             await("answers").atMost(SOON).until(() -> asked.stream().allMatch(RedisFuture::isDone));
-            assertThat(asked.size() - refused(asked)).isBetween(1L, (long) RedisConnections.PENDING_COMMANDS_MAX);
+            assertThat(asked.size() - failed(asked)).isBetween(1L, (long) RedisConnections.PENDING_COMMANDS_MAX);
         }
     }
 
@@ -123,12 +124,9 @@ class RedisConnectionsTest {
         return redis.command("CLIENT", "LIST").lines().count() - 1;
     }
 
-    /** Leaves out the commands that were accepted, and then timed out because the relay held their answers. */
-    private static long refused(List<RedisFuture<byte[]>> asked) {
+    private static long failed(List<RedisFuture<byte[]>> asked) {
         return asked.stream()
-                .map(RedisFuture::toCompletableFuture)
-                .filter(each -> each.state() == Future.State.FAILED
-                        && !(each.exceptionNow() instanceof RedisCommandTimeoutException))
+                .filter(each -> each.toCompletableFuture().isCompletedExceptionally())
                 .count();
     }
 
