@@ -87,10 +87,13 @@ class FirefoxTest {
         firefox.press(".sheet button.main");
         firefox.awaitNo(".sheet");
         firefox.press(".to-mine");
-        firefox.await(".mine h2", "Room G1");
+        firefox.await(".entry", "Room G1");
+        firefox.press(".entry");
+        firefox.await(".lifted .mine h2", "Room G1");
         otherGuest.ok("POST /v1/reservations/2:answer", "{'accept':true}");
         firefox.await(".party", "S3: confirmed");
         check("mine");
+        firefox.press(".lifted .dismiss");
         firefox.press(".to-me");
         signOut();
     }
