@@ -55,7 +55,7 @@ class DailyDrawIT {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 5})
-    @Timeout(600)
+    @Timeout(1_800)
     void scriptGetsNothingAndAllNodesAgree(int nodes) throws Exception {
         try (http;
                 var cluster = RealCluster.prepare("daily-draw", nodes, List.of())) {

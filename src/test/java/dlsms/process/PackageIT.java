@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.tier.Tier;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,9 @@ class PackageIT {
 
     /** Selects the fastest compression for gzip and dpkg-deb, because these packages are never distributed. */
     private static final Map<String, String> PACKED_QUICKLY = Map.of("GZIP", "-1", "DPKG_DEB_COMPRESSOR_LEVEL", "1");
+
+    /** A build takes about seven minutes while other test classes share the machine. */
+    private static final Duration BUILD_TIME_MAX = Duration.ofMinutes(30);
 
     @TempDir
     private Path folder;
@@ -87,7 +91,7 @@ class PackageIT {
 
     private String make(String name) throws Exception {
         Path made = folder.resolve(name);
-        Tool.Result result = Tool.run("bin/package", List.of(made.toString()), PACKED_QUICKLY);
+        Tool.Result result = Tool.run("bin/package", List.of(made.toString()), PACKED_QUICKLY, BUILD_TIME_MAX);
         assertThat(result.exitCode()).as(result.output()).isZero();
         return Files.readString(made.resolve("SHA256SUMS"));
     }

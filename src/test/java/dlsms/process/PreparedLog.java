@@ -24,6 +24,8 @@ import java.util.Optional;
 
 /** A log of the newest level that is written into the folders of a cluster before its first start. */
 final class PreparedLog {
+    /** Five nodes can need over a minute to apply the entries while other test classes share the machine. */
+    private static final Duration REPLAY_TIME_MAX = Duration.ofMinutes(5);
 
     /** The timestamp of the next entries. */
     Instant stamp = Instant.now().minus(Duration.ofHours(1));
@@ -45,6 +47,7 @@ final class PreparedLog {
     }
 
     void writeTo(RealCluster cluster) {
+        cluster.setAgreementTimeout(REPLAY_TIME_MAX);
         List<Member> members = new ArrayList<>();
         List<RocksDatabase> databases = new ArrayList<>();
         for (RealNode node : cluster.nodes()) {

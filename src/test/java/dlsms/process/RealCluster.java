@@ -27,7 +27,6 @@ import java.util.stream.IntStream;
  * shutdown. Not thread-safe, but the clients that it returns are.
  */
 public final class RealCluster implements AutoCloseable {
-    private static final Duration AGREEMENT_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     private final Path folder;
@@ -37,6 +36,7 @@ public final class RealCluster implements AutoCloseable {
     private final Map<String, NodeClient> operators = new TreeMap<>();
     private final Thread hook = new Thread(this::shutDown, "end-nodes");
     private volatile boolean isShuttingDown;
+    private volatile Duration agreementTimeout = Duration.ofSeconds(60);
 
     private RealCluster(Path folder, List<String> options, List<RealNode> nodes) {
         this.folder = folder;
@@ -65,6 +65,11 @@ public final class RealCluster implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    /** Sets how long to wait for a leader, a token or the same state. */
+    void setAgreementTimeout(Duration timeout) {
+        agreementTimeout = timeout;
     }
 
     /** Starts the stopped nodes and waits until they serve. */
@@ -197,7 +202,7 @@ public final class RealCluster implements AutoCloseable {
     /** Returns an operator token that a node has written. It is valid on all nodes. */
     public String operatorToken() {
         return await("an operator's token")
-                .atMost(AGREEMENT_TIMEOUT)
+                .atMost(agreementTimeout)
                 .pollDelay(Duration.ZERO)
                 .until(
                         () -> nodes.stream()
@@ -223,7 +228,7 @@ public final class RealCluster implements AutoCloseable {
     public RealNode awaitLeader() {
         var running = running();
         return await("all agree on a leader")
-                .atMost(AGREEMENT_TIMEOUT)
+                .atMost(agreementTimeout)
                 .pollInterval(POLL_INTERVAL)
                 .until(() -> agreedLeader(running), Optional::isPresent)
                 .orElseThrow();
@@ -267,7 +272,7 @@ public final class RealCluster implements AutoCloseable {
         var running = running();
         awaitLeader();
         return await("all have applied the same log")
-                .atMost(AGREEMENT_TIMEOUT)
+                .atMost(agreementTimeout)
                 .pollInterval(POLL_INTERVAL)
                 .until(() -> sameState(running), Optional::isPresent)
                 .orElseThrow();
