@@ -8,6 +8,7 @@ import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -60,6 +61,7 @@ class LimitsTogetherIT {
             backUpAndVerify(library, heap);
             assertImported(repeated.join());
             cluster.node(2).awaitReady();
+            cluster.setAgreementTimeout(Duration.ofMinutes(5)); // each node hashes this state for seconds
             cluster.awaitSameState();
 
             assertThat(cluster.node(2).tailOfLog(1_000)).contains("event=snapshot-installed");

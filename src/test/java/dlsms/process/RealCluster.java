@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -279,14 +280,19 @@ public final class RealCluster implements AutoCloseable {
     }
 
     // Compares the state hashes only once the applied indexes match, because hashing a large state is slow. A new entry
-    // may arrive between the two steps.
+    // may arrive between the two steps. The leader is asked last: it sends no heartbeats while it hashes, and the
+    // election that may follow adds an entry.
     private Optional<List<GetStatusResponse>> sameState(List<RealNode> running) {
-        if (!haveSameLog(statuses(running))) {
+        var views = statuses(running);
+        if (!haveSameLog(views)) {
             return Optional.empty();
         }
-        var hashed = running.stream()
-                .map(node -> tryStatus(operator(node), NodeClient::statusWithStateHash))
-                .toList();
+        String leader = views.getFirst().orElseThrow().getLeaderId();
+        Map<RealNode, Optional<GetStatusResponse>> answers = new HashMap<>();
+        running.stream()
+                .sorted(Comparator.comparing(node -> node.id().equals(leader)))
+                .forEachOrdered(node -> answers.put(node, tryStatus(operator(node), NodeClient::statusWithStateHash)));
+        var hashed = running.stream().map(answers::get).toList();
         return haveSameLog(hashed)
                 ? Optional.of(hashed.stream().map(Optional::orElseThrow).toList())
                 : Optional.empty();
