@@ -51,8 +51,8 @@ public final class ClusterView {
     public record LogLine(long index, long term, Instant timestamp, String text, long chainHash) {}
 
     /**
-     * @param withHash whether to hash the whole state, which occupies the main loop for a few milliseconds per 10,000
-     *     reservations
+     * @param withHash whether to hash the whole state, which occupies the main loop for seconds if the state is near
+     *     the limits
      */
     public CompletableFuture<Result<NodeStatus>> status(Call call, boolean withHash) {
         return gateway.read(
