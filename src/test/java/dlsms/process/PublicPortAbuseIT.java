@@ -47,7 +47,8 @@ class PublicPortAbuseIT {
     private static final Duration PAUSE_BETWEEN_CALLS = Duration.ofMillis(5);
     private static final int CONNECTIONS = 20;
     private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(60);
-    private static final long MORE_BYTES_MAX = 64 << 20;
+    private static final long MORE_NATIVE_BYTES_MAX = 64 << 20;
+    private static final long MORE_LIVE_BYTES_MAX = 16 << 20;
     private static final Metadata.Key<String> TIMEOUT =
             Metadata.Key.of("grpc-timeout", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -58,6 +59,11 @@ class PublicPortAbuseIT {
 
     /** The well-behaved client's latencies and the node's memory use during one phase. */
     private record Phase(String name, List<Long> micros, long residentBytes, double heapBytes) {
+
+        /** Leaves out the old generation, which a burst of calls fills with garbage until the node collects it. */
+        double residentBytesBesidesHeap() {
+            return residentBytes - heapBytes;
+        }
 
         long at(double part) {
             return micros.stream().sorted().toList().get((int) (part * (micros.size() - 1)));
@@ -91,14 +97,17 @@ class PublicPortAbuseIT {
             await().atMost(CONNECTED_WITHIN).until(() -> ended.get() == CONNECTIONS);
             phase("warm-up", () -> ask(3_000));
             var before = phase("before", () -> ask(3_000));
+            double liveBefore = liveHeapBytes();
             var malformed = phase("malformed", () -> send(i -> malformed(strangers.get(i % CONNECTIONS))));
             await().until(() -> ended.get() == CONNECTIONS + REQUESTS_PER_KIND);
             var watches = phase("watches", () -> send(i -> watch(strangers.get(i % CONNECTIONS))));
             assertThat(metric("dlsms_grpc_watches_open")).isBetween(1.0, 128.0);
             assertThat(metric("dlsms_grpc_takes_calls")).isEqualTo(1);
             assertThat(List.of(malformed, watches))
-                    .allSatisfy(phase ->
-                            assertThat(phase.residentBytes()).isLessThan(before.residentBytes() + MORE_BYTES_MAX));
+                    .allSatisfy(phase -> assertThat(phase.residentBytesBesidesHeap())
+                            .isLessThan(before.residentBytesBesidesHeap() + MORE_NATIVE_BYTES_MAX));
+            await().pollInterval(Duration.ofSeconds(1))
+                    .untilAsserted(() -> assertThat(liveHeapBytes()).isLessThan(liveBefore + MORE_LIVE_BYTES_MAX));
         } finally {
             strangers.forEach(ManagedChannel::shutdownNow);
         }
@@ -111,8 +120,7 @@ class PublicPortAbuseIT {
     }
 
     private Phase phase(String name, Work work) throws IOException, InterruptedException {
-        var phase =
-                new Phase(name, work.run(), resident(), metric("jvm_memory_used_bytes\\{area=\"heap\",id=\"Tenured"));
+        var phase = new Phase(name, work.run(), resident(), oldGeneration("committed"));
         System.out.println(phase);
         return phase;
     }
@@ -189,6 +197,17 @@ class PublicPortAbuseIT {
         call.request(100);
         call.sendMessage(request);
         call.halfClose();
+    }
+
+    private double liveHeapBytes() throws IOException, InterruptedException {
+        Tool.Result result =
+                Tool.run(System.getProperty("java.home") + "/bin/jcmd", List.of(Long.toString(node.pid()), "GC.run"));
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        return oldGeneration("used");
+    }
+
+    private double oldGeneration(String measure) throws IOException, InterruptedException {
+        return metric("jvm_memory_" + measure + "_bytes\\{area=\"heap\",id=\"Tenured");
     }
 
     private long resident() throws IOException {
