@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,9 @@ class DailyDrawIT {
     private static final int SEATS = 5_000;
     private static final int AREAS = 20;
     private static final int DRAWS = 3;
+
+    /** Five nodes that share the machine with other test classes pause for seconds, and then hold elections. */
+    private static final Duration WAIT_MAX = Duration.ofMinutes(5);
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -136,7 +140,7 @@ class DailyDrawIT {
                 "{'first_day':'%s','last_day':'%s','ahead_days_max':30}".formatted(day, day));
         long release = System.nanoTime();
         if (killsLeader) {
-            await().atMost(Duration.ofMinutes(1))
+            await().atMost(WAIT_MAX)
                     .pollInterval(Duration.ofMillis(20))
                     .until(() -> !totals.get().getAsJsonArray("winners").isEmpty());
             leader.kill();
@@ -161,16 +165,20 @@ class DailyDrawIT {
                 .contains("DONE", "\"entries\":" + ENTRIES, "\"without_seat\":" + (ENTRIES - SEATS));
     }
 
-    /** Sends a request, and repeats it while there is no leader or the caller is throttled. */
+    /**
+     * Sends a request, and repeats it while there is no leader or the caller is throttled. Its id keeps the nodes from
+     * executing each repetition, which for a change of the rules checks all entries again.
+     */
     private JsonObject call(RealNode node, String token, String route, String body) {
         var request = HttpRequest.newBuilder(
                         URI.create("http://" + node.host() + ":" + node.httpPort() + route.split(" ")[1]))
                 .header("Content-Type", "application/json")
+                .header("Idempotency-Key", UUID.randomUUID().toString())
                 .method(route.split(" ")[0], HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
         if (!token.isEmpty()) {
             request.header("Authorization", "Bearer " + token);
         }
-        return WebNode.json(await().atMost(Duration.ofMinutes(1))
+        return WebNode.json(await().atMost(WAIT_MAX)
                 .pollDelay(Duration.ofMillis(20))
                 .pollInSameThread()
                 .until(
