@@ -68,7 +68,10 @@ const isAtLastTap = ({ clientX: x, clientY: y }, isKey) =>
 
 /** @param {MouseEvent} event */
 function onTap(event) {
-  const control = event.target instanceof Element ? event.target.closest(controlSelector) : null;
+  const target = event.target instanceof Element ? event.target : null;
+  // The backdrop of a sheet is a control too, because a tap on it uncovers the buttons below.
+  const isBackdrop = target?.matches('.lifted');
+  const control = isBackdrop ? target : target?.closest(controlSelector);
   if (!control || !event.isTrusted) {
     return;
   }
@@ -85,15 +88,15 @@ function onTap(event) {
     markIgnored(control);
     return;
   }
-  recordTap(control, isKey, event.timeStamp);
+  recordTap(control, isKey, event.timeStamp, isBackdrop ? new DOMRect(event.x - 24, event.y - 24, 48, 48) : undefined);
 }
 
 /** @param {Element} control @param {boolean} isKey @param {number} at */
-function recordTap(control, isKey, at) {
+function recordTap(control, isKey, at, box = control.getBoundingClientRect()) {
   lastTap = {
     control,
     looks: fingerprint(control),
-    box: control.getBoundingClientRect(),
+    box,
     isKey,
     at,
     writes: false,

@@ -213,6 +213,21 @@ class DoubleTapTest {
         browser.await(".mine", "Be back by");
     }
 
+    @Test
+    void doubleTapBesideASheetOnlyClosesIt() {
+        open("S2021001", "/#mine", true, ".options");
+        browser.ask("window.presses = 0; const one = document.createElement('button'); one.id = 'below';"
+                + "one.textContent = '+'; one.onclick = () => { presses += 1; };"
+                + "Object.assign(one.style, { position: 'fixed', top: '200px', left: '100px', zIndex: 0 });"
+                + "document.querySelector('.lifted').parentElement.append(one)");
+        DoubleTaps.tap(browser, "#below", 120);
+        browser.awaitNo(".lifted");
+        assertThat(browser.ask("return presses")).isEqualTo(0L);
+        browser.rest();
+        browser.press("#below");
+        assertThat(browser.ask("return presses")).isEqualTo(1L);
+    }
+
     /** A button that is meant to be pressed repeatedly must accept both taps. */
     @Test
     void repeatableButtonAcceptsBothTaps() {
