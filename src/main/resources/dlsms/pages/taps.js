@@ -11,7 +11,6 @@ export const reactionMillis = 400;
 const attributionMillis = 5_000;
 
 const controlSelector = 'button, a, summary';
-const containerSelector = 'li, tr, form, section, dialog';
 
 /**
  * The last accepted tap.
@@ -41,12 +40,12 @@ const fingerprint = (control) =>
     : '';
 
 /** @param {Tap} tap */
-function fingerprintAt({ box, isKey, writes: causedWrite }) {
+function fingerprintAt({ box, isKey, writes }) {
   const element = isKey
     ? document.activeElement
     : document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2);
   const control = element?.closest(controlSelector);
-  return fingerprint(control) + (causedWrite ? control?.closest(containerSelector)?.textContent : '');
+  return fingerprint(control) + (writes ? control?.closest('li, tr, form, section, dialog')?.textContent : '');
 }
 
 const observer = new MutationObserver(() => {
@@ -54,9 +53,9 @@ const observer = new MutationObserver(() => {
     observer.disconnect();
     return;
   }
-  const currentFingerprint = fingerprintAt(lastTap);
-  if (currentFingerprint !== lastTap.now) {
-    lastTap.now = currentFingerprint;
+  const now = fingerprintAt(lastTap);
+  if (now !== lastTap.now) {
+    lastTap.now = now;
     ignoreTapsUntil = performance.now() + reactionMillis;
   }
 });
@@ -70,8 +69,7 @@ const isAtLastTap = ({ clientX: x, clientY: y }, isKey) =>
 function onTap(event) {
   const target = event.target instanceof Element ? event.target : null;
   // The backdrop of a sheet is a control too, because a tap on it uncovers the buttons below.
-  const isBackdrop = target?.matches('.lifted');
-  const control = isBackdrop ? target : target?.closest(controlSelector);
+  const control = target?.matches('.lifted') ? target : target?.closest(controlSelector);
   if (!control || !event.isTrusted) {
     return;
   }
@@ -88,15 +86,15 @@ function onTap(event) {
     markIgnored(control);
     return;
   }
-  recordTap(control, isKey, event.timeStamp, isBackdrop ? new DOMRect(event.x - 24, event.y - 24, 48, 48) : undefined);
+  recordTap(control, isKey, event.timeStamp);
 }
 
 /** @param {Element} control @param {boolean} isKey @param {number} at */
-function recordTap(control, isKey, at, box = control.getBoundingClientRect()) {
+function recordTap(control, isKey, at) {
   lastTap = {
     control,
     looks: fingerprint(control),
-    box,
+    box: control.getBoundingClientRect(),
     isKey,
     at,
     writes: false,
