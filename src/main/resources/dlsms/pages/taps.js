@@ -83,7 +83,9 @@ function onTap(event) {
   ) {
     event.preventDefault();
     event.stopImmediatePropagation();
-    markIgnored(control);
+    // Briefly show that the tap was ignored.
+    control.setAttribute('data-too-soon', '');
+    setTimeout(() => control.removeAttribute('data-too-soon'), reactionMillis);
     return;
   }
   recordTap(control, isKey, event.timeStamp);
@@ -105,46 +107,30 @@ function recordTap(control, isKey, at) {
   observer.observe(document.body, { subtree: true, childList: true, characterData: true });
 }
 
-/**
- * Briefly marks a control to show that its tap was ignored.
- * @param {Element} control
- */
-function markIgnored(control) {
-  control.setAttribute('data-too-soon', '');
-  setTimeout(() => control.removeAttribute('data-too-soon'), reactionMillis);
-}
-
 /** @param {KeyboardEvent} event */
 function onKeyPress(event) {
-  const isPress = event.key === 'Enter' || event.key === ' ';
   const { target } = event;
   if (event.key === 'Enter' && target instanceof HTMLInputElement && !event.repeat) {
-    const at = event.timeStamp;
     // Enter may click the form's button in a later task, so record the press when the key is released.
     addEventListener(
       'keyup',
       () => {
-        if (!lastTap || lastTap.at < at) {
-          recordTap(target, true, at);
+        if (!lastTap || lastTap.at < event.timeStamp) {
+          recordTap(target, true, event.timeStamp);
         }
       },
       { capture: true, once: true },
     );
   } else if (event.key === 'Enter' && event.repeat && !(target instanceof HTMLTextAreaElement)) {
     event.preventDefault(); // holding a key down counts as one press
-  } else if (!isPress && lastTap?.isKey) {
+  } else if (event.key !== 'Enter' && event.key !== ' ' && lastTap?.isKey) {
     lastTap = undefined; // after another key, the next press is deliberate
   }
 }
 
-/** Forgets the last tap when the user types, because the next tap is then deliberate. */
-function onTyping() {
-  lastTap = undefined;
-}
-
 addEventListener('click', onTap, true);
 addEventListener('keydown', onKeyPress, true);
-addEventListener('input', onTyping, true);
+addEventListener('input', () => (lastTap = undefined), true); // after typing, the next tap is deliberate
 
 /**
  * Runs a write request and attributes it to the last tap.
