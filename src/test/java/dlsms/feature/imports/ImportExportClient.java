@@ -31,8 +31,11 @@ public record ImportExportClient(JsonCalls calls) {
     public byte[] export(String kind, String format) {
         var response = calls.node().open(calls.request("/v1/" + kind + ":export?format=" + format));
         try (InputStream file = response.body()) {
-            assertThat(response.statusCode()).isEqualTo(200);
-            return file.readAllBytes();
+            byte[] body = file.readAllBytes();
+            assertThat(response.statusCode())
+                    .as(() -> new String(body, StandardCharsets.UTF_8))
+                    .isEqualTo(200);
+            return body;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

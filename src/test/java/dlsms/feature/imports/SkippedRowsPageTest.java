@@ -1,10 +1,14 @@
 package dlsms.feature.imports;
 
+import static dlsms.feature.imports.reservations.ReservationImportFixture.STAFF;
+import static dlsms.feature.imports.reservations.ReservationImportFixture.ok;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
+import dlsms.feature.imports.reservations.ReservationExport;
+import dlsms.feature.imports.reservations.ReservationImports;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.integration.sheet.Column;
@@ -12,9 +16,11 @@ import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.pages.Librarian;
+import dlsms.service.Call;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,7 +92,7 @@ class SkippedRowsPageTest {
         browser.picture(Librarian.PICTURES.resolve("staff-transfer-skipped.png"));
         assertThat(browser.barriers()).isEmpty();
         confirm("history.csv");
-        assertThat(tables.rows("reservations")).hasSize(rows - odd);
+        assertThat(exportedReservations()).hasSize(rows - odd);
 
         Path skipped = folder.resolve("history-skipped.xlsx");
         await().until(() -> skipped.toFile().length() > 0);
@@ -94,7 +100,16 @@ class SkippedRowsPageTest {
         awaitText("0 changed"); // with the mapping of the history
         browser.find("dialog footer .main");
         confirm("corrected.xlsx");
-        assertThat(tables.rows("reservations")).hasSize(rows).doesNotHaveDuplicates();
+        assertThat(exportedReservations()).hasSize(rows).doesNotHaveDuplicates();
+    }
+
+    /** Exports without HTTP, which allows only a minute: a busy machine can need longer for the large history. */
+    private List<String> exportedReservations() {
+        var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
+        byte[] file = ok(new ReservationImports(node.testNode.gateway, node.testNode.importQueue)
+                .export(call, ok(ReservationExport.Days.of("", "")), false)
+                .join());
+        return new String(file, StandardCharsets.UTF_8).lines().skip(1).toList();
     }
 
     private void importPerson() throws IOException {
