@@ -26,8 +26,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,8 +42,6 @@ class PicturesIT {
     /** The log's newest entries and the requests in progress take some memory, however many pictures there are. */
     private static final long GROWTH_BYTES_MAX = 10 << 20;
 
-    private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("Total +\\d+ +(\\d+)");
-
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<String> hashes = new ArrayList<>();
@@ -57,11 +53,11 @@ class PicturesIT {
             RealNode leader = cluster.awaitLeader();
             IntStream.range(0, PHOTOS)
                     .forEach(room -> post(cluster, "/v1/branches/Main/seats", "{\"area\":\"A" + room % PLANS + "\"}"));
-            long empty = liveBytes(leader);
+            long empty = leader.liveHeapBytes();
             IntStream.range(0, PLANS).forEach(area -> upload(cluster, "/v1/branches/Main/areas/A" + area));
-            long withPlans = liveBytes(leader);
+            long withPlans = leader.liveHeapBytes();
             IntStream.rangeClosed(1, PHOTOS).forEach(room -> upload(cluster, "/v1/seats/" + room));
-            long withAll = liveBytes(leader);
+            long withAll = leader.liveHeapBytes();
             System.out.printf(
                     "heap in kB: %d empty, %d with plans, %d with all%n",
                     empty / 1_000, withPlans / 1_000, withAll / 1_000);
@@ -166,14 +162,6 @@ class PicturesIT {
 
     private static HttpRequest.Builder request(RealNode node, String path) {
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.httpPort() + path));
-    }
-
-    private static long liveBytes(RealNode node) {
-        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        Matcher total = HISTOGRAM_TOTAL.matcher(Tool.run(jcmd, List.of(Long.toString(node.pid()), "GC.class_histogram"))
-                .output());
-        assertThat(total.find()).isTrue();
-        return Long.parseLong(total.group(1));
     }
 
     private static String succeeds(String... words) {

@@ -46,6 +46,7 @@ class PublicPortAbuseIT {
     private static final int PER_SECOND = 2_000;
     private static final Duration PAUSE_BETWEEN_CALLS = Duration.ofMillis(5);
     private static final int CONNECTIONS = 20;
+    private static final int WATCHES_MAX = 128;
     private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(60);
     private static final long MORE_NATIVE_BYTES_MAX = 64 << 20;
     private static final long MORE_LIVE_BYTES_MAX = 16 << 20;
@@ -58,11 +59,11 @@ class PublicPortAbuseIT {
     private NodeClient other;
 
     /** The well-behaved client's latencies and the node's memory use during one phase. */
-    private record Phase(String name, List<Long> micros, long residentBytes, double heapBytes) {
+    private record Phase(String name, List<Long> micros, long residentBytes, double oldGenerationBytes) {
 
         /** Leaves out the old generation, which a burst of calls fills with garbage until the node collects it. */
-        double residentBytesBesidesHeap() {
-            return residentBytes - heapBytes;
+        double residentBytesBesidesOldGeneration() {
+            return residentBytes - oldGenerationBytes;
         }
 
         long at(double part) {
@@ -71,8 +72,14 @@ class PublicPortAbuseIT {
 
         @Override
         public String toString() {
-            return "phase=%s calls=%d p50_us=%d p99_us=%d resident_mib=%d heap_mib=%.0f"
-                    .formatted(name, micros.size(), at(0.5), at(0.99), residentBytes >> 20, heapBytes / (1 << 20));
+            return "phase=%s calls=%d p50_us=%d p99_us=%d resident_mib=%d old_generation_mib=%.0f"
+                    .formatted(
+                            name,
+                            micros.size(),
+                            at(0.5),
+                            at(0.99),
+                            residentBytes >> 20,
+                            oldGenerationBytes / (1 << 20));
         }
     }
 
@@ -97,17 +104,18 @@ class PublicPortAbuseIT {
             await().atMost(CONNECTED_WITHIN).until(() -> ended.get() == CONNECTIONS);
             phase("warm-up", () -> ask(3_000));
             var before = phase("before", () -> ask(3_000));
-            double liveBefore = liveHeapBytes();
+            long liveBytesMax = node.liveHeapBytes() + MORE_LIVE_BYTES_MAX;
             var malformed = phase("malformed", () -> send(i -> malformed(strangers.get(i % CONNECTIONS))));
             await().until(() -> ended.get() == CONNECTIONS + REQUESTS_PER_KIND);
+            assertThat(node.liveHeapBytes()).isLessThan(liveBytesMax);
             var watches = phase("watches", () -> send(i -> watch(strangers.get(i % CONNECTIONS))));
-            assertThat(metric("dlsms_grpc_watches_open")).isBetween(1.0, 128.0);
+            assertThat(metric("dlsms_grpc_watches_open")).isBetween(1.0, (double) WATCHES_MAX);
             assertThat(metric("dlsms_grpc_takes_calls")).isEqualTo(1);
             assertThat(List.of(malformed, watches))
-                    .allSatisfy(phase -> assertThat(phase.residentBytesBesidesHeap())
-                            .isLessThan(before.residentBytesBesidesHeap() + MORE_NATIVE_BYTES_MAX));
-            await().pollInterval(Duration.ofSeconds(1))
-                    .untilAsserted(() -> assertThat(liveHeapBytes()).isLessThan(liveBefore + MORE_LIVE_BYTES_MAX));
+                    .allSatisfy(phase -> assertThat(phase.residentBytesBesidesOldGeneration())
+                            .isLessThan(before.residentBytesBesidesOldGeneration() + MORE_NATIVE_BYTES_MAX));
+            await().until(() -> ended.get() >= CONNECTIONS + 2 * REQUESTS_PER_KIND - WATCHES_MAX);
+            assertThat(node.liveHeapBytes()).isLessThan(liveBytesMax);
         } finally {
             strangers.forEach(ManagedChannel::shutdownNow);
         }
@@ -120,7 +128,7 @@ class PublicPortAbuseIT {
     }
 
     private Phase phase(String name, Work work) throws IOException, InterruptedException {
-        var phase = new Phase(name, work.run(), resident(), oldGeneration("committed"));
+        var phase = new Phase(name, work.run(), resident(), committedOldGeneration());
         System.out.println(phase);
         return phase;
     }
@@ -199,15 +207,8 @@ class PublicPortAbuseIT {
         call.halfClose();
     }
 
-    private double liveHeapBytes() throws IOException, InterruptedException {
-        Tool.Result result =
-                Tool.run(System.getProperty("java.home") + "/bin/jcmd", List.of(Long.toString(node.pid()), "GC.run"));
-        assertThat(result.exitCode()).as(result.output()).isZero();
-        return oldGeneration("used");
-    }
-
-    private double oldGeneration(String measure) throws IOException, InterruptedException {
-        return metric("jvm_memory_" + measure + "_bytes\\{area=\"heap\",id=\"Tenured");
+    private double committedOldGeneration() throws IOException, InterruptedException {
+        return metric("jvm_memory_committed_bytes\\{area=\"heap\",id=\"Tenured");
     }
 
     private long resident() throws IOException {

@@ -23,6 +23,7 @@ public final class RealNode {
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(180);
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
 
+    private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("Total +\\d+ +(\\d+)");
     private static final Pattern HTTP_PORT = Pattern.compile("^READY .* http=\\S+:([0-9]+) ");
 
     private static final Set<String> JVM_VARIABLES =
@@ -236,17 +237,33 @@ public final class RealNode {
     /** Returns the stacks of the running process, one thread per line, with virtual threads first. */
     public String threadDump() {
         var file = plan.place().logs().resolve(id() + ".threads.log").toAbsolutePath();
-        var result = Tool.run(
-                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
-                List.of(Long.toString(pid()), "Thread.dump_to_file", "-overwrite", file.toString()));
-        if (result.exitCode() != 0) {
-            throw new IllegalStateException("no thread dump of " + id() + ": " + result.output());
-        }
+        jcmd("Thread.dump_to_file", "-overwrite", file.toString());
         return Stream.of(String.join("\n", lines(file)).split("\n\n"))
                 .map(stack ->
                         stack.replaceAll("\\s+at \\S+\\(([^ )]+)\\)", " $1").replaceAll("\\s+", " "))
                 .sorted(Comparator.comparing(stack -> !stack.contains("\" virtual ")))
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** Returns the size of the objects that survive a full garbage collection. */
+    public long liveHeapBytes() {
+        return Long.parseLong(HISTOGRAM_TOTAL
+                .matcher(jcmd("GC.class_histogram"))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1));
+    }
+
+    private String jcmd(String... command) {
+        var result = Tool.run(
+                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                Stream.concat(Stream.of(Long.toString(pid())), Stream.of(command))
+                        .toList());
+        if (result.exitCode() != 0) {
+            throw new IllegalStateException(command[0] + " failed for " + id() + ": " + result.output());
+        }
+        return result.output();
     }
 
     public List<String> outLines() {
