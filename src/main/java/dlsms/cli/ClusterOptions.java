@@ -53,7 +53,8 @@ final class ClusterOptions {
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "how long to keep retrying (10; 20 for doctor; 60 for exports and reports; 900 for imports)")
+            description = "how long to keep retrying (10; 20 for doctor and status --hash;"
+                    + " 60 for exports and reports; 900 for imports)")
     private Integer timeoutSeconds;
 
     private final LocalNodes localNodes = LocalNodes.ofThisProcess();

@@ -43,7 +43,8 @@ final class StatusCommand implements Callable<Integer> {
 
     @Option(
             names = "--hash",
-            description = "also show the hash of each node's state, and the index at which it was computed")
+            description = "also show the hash of each node's state, and the index at which it was computed."
+                    + " This pauses all nodes, for seconds if the state is large")
     private boolean includeStateHash;
 
     @Mixin
@@ -52,7 +53,7 @@ final class StatusCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         List<StatusResult> statuses = new ArrayList<>();
-        try (LibraryClient client = cluster.open();
+        try (LibraryClient client = includeStateHash ? cluster.openForSlowNode() : cluster.open();
                 ExecutorService threads = Executors.newThreadPerTaskExecutor(
                         Threads.named("status").factory())) {
             List<Future<StatusResult>> answers = client.nodes().stream()

@@ -11,11 +11,14 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,6 +39,7 @@ class NodeFaultsIT {
 
     private static final int WRITES = 30;
     private static final int WATCHERS = 20;
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(6);
     private static final String BRANCH = "/v1/branches/Main%20Library/";
     private static final String NO_MAJORITY = "1 of 3 nodes answers, 2 are needed";
 
@@ -75,6 +79,30 @@ class NodeFaultsIT {
         if (cluster != null) {
             cluster.close();
         }
+    }
+
+    /** Hashing a large state pauses a node for longer than the usual timeout of one attempt. */
+    @Test
+    void statusWaitsForTheHashOfAPausedNode() throws InterruptedException {
+        RealNode leader = cluster.awaitLeader();
+        RealNode follower = cluster.nodes().stream()
+                .filter(node -> node != leader)
+                .findFirst()
+                .orElseThrow();
+        follower.signal("STOP");
+        var status = CompletableFuture.supplyAsync(
+                () -> dlsms("status", "--hash", "--json", "--timeout", "120"), Thread::startVirtualThread);
+        try {
+            Thread.sleep(LONG_PAUSE);
+        } finally {
+            follower.signal("CONT");
+        }
+        String output = status.join().output();
+        assertThat(Pattern.compile("\"state_hash\":\"[0-9a-f]+\"")
+                        .matcher(output)
+                        .results())
+                .as(output)
+                .hasSize(3);
     }
 
     @Test
