@@ -369,18 +369,24 @@ final class PendingProposals {
     }
 
     private void complete(AppliedProposal applied) {
-        long index = applied.position().index();
-        while (!proposalsByPosition.isEmpty() && proposalsByPosition.firstKey().index() <= index) {
+        while (!proposalsByPosition.isEmpty() && isDecided(proposalsByPosition.firstKey(), applied.position())) {
             Proposal proposal = proposalsByPosition.pollFirstEntry().getValue();
             if (proposal.position.equals(applied.position())) {
                 answerAfterTurn(proposal, applied);
                 answers.add(() -> admission.recordAnswer(proposal.routedAtNanos));
             } else {
-                // An entry from another term was committed at this index, so this proposal can never be committed
-                // (§5.3, Log Matching).
                 rerouteOrRefuse(proposal, "another entry took its place");
             }
         }
+    }
+
+    /**
+     * Returns whether a committed entry decides the outcome of a proposal. Only one entry is committed at each index
+     * (§5.3, Log Matching). Terms never decrease along the log, so no later entry of an earlier term can be committed
+     * either. Without that second case, a proposal would wait until an idle cluster's log reaches its index.
+     */
+    private static boolean isDecided(LogPosition proposed, LogPosition committed) {
+        return proposed.index() <= committed.index() || proposed.term() < committed.term();
     }
 
     private void rerouteOrRefuse(Proposal proposal, String reason) {

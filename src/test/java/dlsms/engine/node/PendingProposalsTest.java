@@ -217,6 +217,29 @@ class PendingProposalsTest {
         assertThat(rig.node.pressure().refused()).containsEntry("leader", 1L);
     }
 
+    /** In an idle cluster, no other entry may be committed at the proposal's index for a long time. */
+    @Test
+    void proposalBeyondTheNewLeadersLogIsRetriedOnceTheNewTermHasACommit() {
+        var rig = new NodeHarness(N1, N2, N3).elected();
+        rig.propose("first", LONG);
+        var forwardedHere = rig.proposeHere("theirs", LONG);
+        rig.propose("own", LONG);
+        rig.node.advance();
+
+        long chain =
+                LogEntry.chained(0, FIRST, LogEntry.Kind.NOOP, 0, new byte[0]).chain();
+        var noop = LogEntry.chained(chain, new LogPosition(2, 2), LogEntry.Kind.NOOP, 0, new byte[0]);
+        rig.appendFromN2(2, FIRST, List.of(noop), 1);
+        rig.tick();
+        assertThat(forwardedHere).as("another leader may still commit it").isNotDone();
+        assertThat(rig.forwards).isEmpty();
+        rig.appendFromN2(2, noop.position(), List.of(), 2);
+        rig.tick();
+
+        assertThat(forwardedHere).isCompletedWithValueMatching(ProposalOutcome.Refused.class::isInstance);
+        assertThat(rig.forwards).extracting(NodeHarness.Forward::command).containsExactly("first", "own");
+    }
+
     @Test
     void leadersFullDiskDoesNotCountAsOverload() {
         var rig = new NodeHarness(N1, N2, N3);
