@@ -46,8 +46,8 @@ final class PendingProposals {
     private final ConcurrentHashMap<Long, Proposal> proposalsByTicket = new ConcurrentHashMap<>();
     private volatile boolean isClosed;
 
-    // The proposals that are in the log, sorted by index and then by term. When an entry is committed, the outcome of
-    // every proposal up to that index is known. Confined to the main loop's thread.
+    // The proposals that are in the log, sorted by index and then by term. Each stays until a committed entry decides
+    // its outcome. Confined to the main loop's thread.
     private final TreeMap<LogPosition, Proposal> proposalsByPosition =
             new TreeMap<>(Comparator.comparingLong(LogPosition::index).thenComparingLong(LogPosition::term));
 
@@ -139,13 +139,16 @@ final class PendingProposals {
 
     /**
      * Answers the proposals at or before {@code base} with Unknown, because the snapshot has replaced their log
-     * entries.
+     * entries. Reroutes the later proposals that can no longer be committed.
      */
     void onSnapshotInstalled(LogPosition base) {
-        while (!proposalsByPosition.isEmpty() && proposalsByPosition.firstKey().index() <= base.index()) {
-            answerNow(
-                    proposalsByPosition.pollFirstEntry().getValue(),
-                    new ProposalOutcome.Unknown("a snapshot took the place of its entry"));
+        while (!proposalsByPosition.isEmpty() && isDecided(proposalsByPosition.firstKey(), base)) {
+            Proposal proposal = proposalsByPosition.pollFirstEntry().getValue();
+            if (proposal.position.index() <= base.index()) {
+                answerNow(proposal, new ProposalOutcome.Unknown("a snapshot took the place of its entry"));
+            } else {
+                rerouteOrRefuse(proposal, "another entry took its place");
+            }
         }
     }
 
@@ -382,8 +385,8 @@ final class PendingProposals {
 
     /**
      * Returns whether a committed entry decides the outcome of a proposal. Only one entry is committed at each index
-     * (§5.3, Log Matching). Terms never decrease along the log, so no later entry of an earlier term can be committed
-     * either. Without that second case, a proposal would wait until an idle cluster's log reaches its index.
+     * (§5.4.3, State Machine Safety). Terms never decrease along the log, so no later entry of an earlier term can be
+     * committed either. Without that second case, a proposal would wait until an idle cluster's log reaches its index.
      */
     private static boolean isDecided(LogPosition proposed, LogPosition committed) {
         return proposed.index() <= committed.index() || proposed.term() < committed.term();

@@ -9,8 +9,8 @@ public sealed interface ProposalResult {
     long ticket();
 
     /**
-     * The proposal is in the leader's log at {@code position}. It either commits at that position or, if another entry
-     * commits at the same index, never commits.
+     * The proposal is in the leader's log at {@code position}. It commits at that position or not at all. It can no
+     * longer commit once another entry has committed at that index, or an entry of a later term at a lower index.
      */
     record Appended(long ticket, LogPosition position) implements ProposalResult {}
 

@@ -219,7 +219,7 @@ class PendingProposalsTest {
 
     /** In an idle cluster, no other entry may be committed at the proposal's index for a long time. */
     @Test
-    void proposalBeyondTheNewLeadersLogIsRetriedOnceTheNewTermHasACommit() {
+    void truncatedProposalIsRetriedAfterANewTermCommits() {
         var rig = new NodeHarness(N1, N2, N3).elected();
         rig.propose("first", LONG);
         var forwardedHere = rig.proposeHere("theirs", LONG);

@@ -70,6 +70,23 @@ class SnapshotsTest {
     }
 
     @Test
+    void truncatedProposalIsRetriedAfterASnapshotOfANewTerm() {
+        rig.elected();
+        var covered = rig.propose("covered", LONG);
+        var forwardedHere = rig.proposeHere("theirs", LONG);
+        rig.propose("own", LONG);
+        rig.node.advance();
+
+        rig.appendFromN2(2, LogPosition.NONE, List.of(), 0);
+        rig.node.onSnapshotReceived(snapshot(2, 2));
+        rig.tick();
+
+        assertThat(covered).isCompletedWithValueMatching(ProposalOutcome.Unknown.class::isInstance);
+        assertThat(forwardedHere).isCompletedWithValueMatching(ProposalOutcome.Refused.class::isInstance);
+        assertThat(rig.forwards).extracting(NodeHarness.Forward::command).containsExactly("own");
+    }
+
+    @Test
     void diskFailureDuringInstallMarksTheDiskSick() {
         rig.appendFromN2(3, LogPosition.NONE, List.of(), 0);
         rig.clearRecorded();
