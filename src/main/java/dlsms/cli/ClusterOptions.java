@@ -54,12 +54,12 @@ final class ClusterOptions {
             names = "--timeout",
             paramLabel = "SECONDS",
             description = "how long to keep retrying (10; 20 for doctor and status --hash;"
-                    + " 60 for exports and reports; 900 for imports)")
+                    + " 60 for slow commands such as report; 900 to import, export or compare tables)")
     private Integer timeoutSeconds;
 
     private final LocalNodes localNodes = LocalNodes.ofThisProcess();
 
-    /** Opens a client with a longer default timeout, for slow calls such as exports and reports. */
+    /** Opens a client with a longer default timeout, for slow calls such as reports. */
     LibraryClient openWithLongTimeout() {
         return open(timeout(LONG_TIMEOUT_SECONDS));
     }
