@@ -119,10 +119,7 @@ final class LargeStateBenchmark {
 
     private RealNode follower() {
         var leader = cluster.awaitLeader();
-        return cluster.nodes().stream()
-                .filter(node -> node != leader)
-                .findFirst()
-                .orElseThrow();
+        return cluster.nodesExcept(leader).getFirst();
     }
 
     private void restart() {
@@ -155,10 +152,7 @@ final class LargeStateBenchmark {
 
     private void joinEmpty() {
         var node = follower();
-        var others = cluster.nodes().stream()
-                .filter(other -> other != node)
-                .map(cluster::operator)
-                .toList();
+        var others = cluster.nodesExcept(node).stream().map(cluster::operator).toList();
         try (var load = new FixedRateLoad(others, pool, RESERVATIONS_PER_SECOND)) {
             awaitWindow();
             load.takeStatistics();

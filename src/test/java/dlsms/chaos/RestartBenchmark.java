@@ -62,8 +62,7 @@ final class RestartBenchmark {
     private static Duration killDuringRestart(RealCluster cluster, AvailabilityProbe pulse, int afterMillis) {
         FailoverBenchmark.awaitCaughtUp(cluster);
         RealNode leader = cluster.awaitLeader();
-        List<RealNode> others =
-                cluster.nodes().stream().filter(node -> node != leader).toList();
+        List<RealNode> others = cluster.nodesExcept(leader);
         RealNode returning = others.getFirst();
         RealNode third = others.getLast();
         returning.kill();

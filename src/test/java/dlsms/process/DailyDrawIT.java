@@ -117,10 +117,7 @@ class DailyDrawIT {
 
     private void draw(RealCluster cluster, LocalDate day, boolean killsLeader) throws Exception {
         RealNode leader = cluster.awaitLeader();
-        RealNode node = cluster.nodes().stream()
-                .filter(each -> each != leader)
-                .findFirst()
-                .orElse(leader);
+        RealNode node = cluster.nodesExcept(leader).stream().findFirst().orElse(leader);
         String staff = cluster.operatorToken();
         String script = call(node, "", "POST /v1/sessions", "{'student_id':'script','password':'password123'}")
                 .get("token")

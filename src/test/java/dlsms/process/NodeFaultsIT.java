@@ -85,10 +85,7 @@ class NodeFaultsIT {
     @Test
     void statusWaitsForTheHashOfAPausedNode() throws InterruptedException {
         RealNode leader = cluster.awaitLeader();
-        RealNode follower = cluster.nodes().stream()
-                .filter(node -> node != leader)
-                .findFirst()
-                .orElseThrow();
+        RealNode follower = cluster.nodesExcept(leader).getFirst();
         follower.signal("STOP");
         var status = CompletableFuture.supplyAsync(
                 () -> dlsms("status", "--hash", "--json", "--timeout", "120"), Thread::startVirtualThread);
@@ -147,8 +144,7 @@ class NodeFaultsIT {
 
     /** Returns the stream URLs of all nodes, starting with the node that will be killed. */
     private static List<URI> streams(RealNode first, int watcher) {
-        var others = new ArrayList<>(
-                cluster.nodes().stream().filter(node -> node != first).toList());
+        var others = new ArrayList<>(cluster.nodesExcept(first));
         Collections.rotate(others, watcher);
         return Stream.concat(Stream.of(first), others.stream())
                 .map(node -> uri(node, BRANCH + "live"))

@@ -63,10 +63,7 @@ class PicturesIT {
                     empty / 1_000, withPlans / 1_000, withAll / 1_000);
             assertThat(withAll - withPlans).isLessThan(GROWTH_BYTES_MAX);
 
-            RealNode follower = cluster.nodes().stream()
-                    .filter(node -> node != leader)
-                    .findFirst()
-                    .orElseThrow();
+            RealNode follower = cluster.nodesExcept(leader).getFirst();
             follower.kill();
             succeeds("rebuild", "--data", follower.data().toString(), "--yes");
             follower.launch();

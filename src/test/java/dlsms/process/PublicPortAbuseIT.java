@@ -3,6 +3,7 @@ package dlsms.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dlsms.net.gate.Limit;
 import dlsms.tier.Tier;
 import dlsms.wire.library.GetSeatRequest;
 import dlsms.wire.library.SeatServiceGrpc;
@@ -46,7 +47,7 @@ class PublicPortAbuseIT {
     private static final int PER_SECOND = 2_000;
     private static final Duration PAUSE_BETWEEN_CALLS = Duration.ofMillis(5);
     private static final int CONNECTIONS = 20;
-    private static final int WATCHES_MAX = 128;
+    private static final int WATCHES_MAX = Limit.WATCHES_PER_ADDRESS.max();
     private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(60);
     private static final long MORE_NATIVE_BYTES_MAX = 64 << 20;
     private static final long MORE_LIVE_BYTES_MAX = 16 << 20;

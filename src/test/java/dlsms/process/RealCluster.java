@@ -151,10 +151,7 @@ public final class RealCluster implements AutoCloseable {
 
     private RealNode replace(RealNode old, RealNode.NodePlan plan) {
         old.kill();
-        var peers = nodes.stream()
-                .filter(node -> node != old)
-                .map(node -> node.plan().peer())
-                .collect(Collectors.joining(","));
+        var peers = nodesExcept(old).stream().map(node -> node.plan().peer()).collect(Collectors.joining(","));
         var replacement = new RealNode(plan.withScript(peers + "," + plan.peer(), options));
         nodes.set(nodes.indexOf(old), replacement);
         return replacement;
@@ -172,6 +169,10 @@ public final class RealCluster implements AutoCloseable {
 
     public List<RealNode> nodes() {
         return nodes;
+    }
+
+    public List<RealNode> nodesExcept(RealNode excluded) {
+        return nodes.stream().filter(node -> node != excluded).toList();
     }
 
     /** Returns the node with the given zero-based index. */

@@ -66,10 +66,7 @@ class RecoveryIT {
         var leader = cluster.awaitLeader();
         IntStream.range(0, 20).forEach(i -> cluster.operator(leader).submit("kept " + i));
         var agreed = AgreedLog.of(cluster);
-        var alone = cluster.nodes().stream()
-                .filter(node -> node != leader)
-                .findFirst()
-                .orElseThrow();
+        var alone = cluster.nodesExcept(leader).getFirst();
 
         cluster.nodes().forEach(RealNode::kill);
         alone.launch();
@@ -158,10 +155,7 @@ class RecoveryIT {
 
     private static void assertRecoversWithout(int lost) throws IOException {
         var leader = cluster.awaitLeader();
-        var dead = cluster.nodes().stream()
-                .filter(node -> node != leader)
-                .limit(lost)
-                .toList();
+        var dead = cluster.nodesExcept(leader).subList(0, lost);
         var left = cluster.nodes().stream().filter(node -> !dead.contains(node)).toList();
         String answer = cluster.operator(leader).submit("before the fire").getResult();
         AgreedLog.of(cluster).assertContains("before the fire", answer);

@@ -38,8 +38,7 @@ class SecondFactorIT {
         try (var cluster = RealCluster.start("SecondFactorIT", 3, options);
                 var browser = new Browser(1_280, 800)) {
             RealNode leader = cluster.awaitLeader();
-            List<RealNode> others =
-                    cluster.nodes().stream().filter(node -> node != leader).toList();
+            List<RealNode> others = cluster.nodesExcept(leader);
             signIn(browser, leader);
             String secret =
                     String.join("", browser.find("dialog code").getText().split(" "));
