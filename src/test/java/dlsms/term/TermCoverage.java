@@ -28,10 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds what no term has used, because the judge can't see a promise break where nobody goes. */
-public final class TermCoverage {
-
-    /** The causes that the random commands of the rules' own tests leave to the terms. */
-    public static final Set<Cause> CAUSES = EnumSet.range(Cause.SEAT_REPORTED, Cause.OFFER_ADJUSTED);
+final class TermCoverage {
 
     private static final String ACCOUNTS = "concerns an account, and neither gives nor takes a seat";
     private static final String MESSAGES = "people get their notices directly, without delivery";
@@ -89,7 +86,9 @@ public final class TermCoverage {
     private final Set<Class<?>> unusedCommands =
             requiredCommands(LibraryCommand.class).collect(Collectors.toCollection(HashSet::new));
     private final Set<String> unusedVariants = new TreeSet<>(VARIANTS.keySet());
-    private final Set<Cause> unusedCauses = EnumSet.copyOf(CAUSES);
+
+    /** The causes that the random commands of the rules' own tests leave to the terms. */
+    private final Set<Cause> unusedCauses = EnumSet.range(Cause.SEAT_REPORTED, Cause.OFFER_ADJUSTED);
 
     private LibraryState state;
 

@@ -16,7 +16,6 @@ import dlsms.core.rules.administration.ReimportProperties;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.draw.DailyDrawProperties;
 import dlsms.core.rules.loans.LendingProperties;
-import dlsms.term.TermCoverage;
 import dlsms.tier.Tier;
 import java.time.Duration;
 import java.time.Instant;
@@ -155,7 +154,8 @@ class LibraryProperties {
         var causes = EnumSet.copyOf(LendingProperties.CAUSES);
         causes.addAll(DailyDrawProperties.CAUSES);
         causes.addAll(ReimportProperties.CAUSES);
-        causes.addAll(TermCoverage.CAUSES);
+        causes.addAll(EnumSet.range(Cause.SEAT_REPORTED, Cause.PICTURE_SET)); // TermTest covers these
+        causes.add(Cause.OFFER_ADJUSTED); // too rare in random commands; TermTest covers it
         // Sample until all are seen: some are so rare that a fixed number of samples would sometimes miss one.
         steps().sampleStream()
                 .limit(RARE_SAMPLES_MAX)
