@@ -39,6 +39,12 @@ public final class GrpcTestNode implements AutoCloseable {
     public static final int BOB = 2;
     public static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "operator");
 
+    /**
+     * Serves all test nodes and never stops. A cancelled call may be answered after {@link #close}, and only a running
+     * event loop releases the response's buffer. In production the process exits after the loop stops.
+     */
+    private static final IoLoop IO = new IoLoop();
+
     public final TestNode testNode;
     public final Tokens tokens;
     public final GrpcApi api;
@@ -53,7 +59,6 @@ public final class GrpcTestNode implements AutoCloseable {
 
     private final SeatFeed feed;
     private final Passwords passwords = FastPasswords.pool();
-    private final IoLoop io = new IoLoop();
     private final Server server;
     private final ManagedChannel channel;
 
@@ -71,7 +76,7 @@ public final class GrpcTestNode implements AutoCloseable {
         var access = Access.of(one.gateway, tokens, passwords, ways, AccountOwnerMailer.NONE, allowUnauthenticated);
         feed = new SeatFeed(one.gateway);
         api = TestApi.of(one, backups, access, gate, feed);
-        server = startServer(api, io);
+        server = startServer(api);
         channel = connect().build();
     }
 
@@ -193,12 +198,11 @@ public final class GrpcTestNode implements AutoCloseable {
         if (ownsNode) {
             testNode.close();
         }
-        io.close();
     }
 
-    private static Server startServer(GrpcApi api, IoLoop io) {
+    private static Server startServer(GrpcApi api) {
         try {
-            return io.serve(NettyServerBuilder.forAddress(address(0)), api.gate()::install)
+            return IO.serve(NettyServerBuilder.forAddress(address(0)), api.gate()::install)
                     .directExecutor()
                     .addServices(api.publicServices())
                     .compressorRegistry(Gzip.registry())
