@@ -72,7 +72,10 @@ public final class EpisodeGenerator {
                 .map(EpisodeGenerator::episodes)
                 .toList());
         Arbitrary<List<List<Step>>> parts = Arbitraries.frequencyOf(
-                        Tuple.of(8, single), Tuple.of(4, episode), Tuple.of(1, episodes(RuleSteps.Topic.ROOMS)))
+                        Tuple.of(8, single),
+                        Tuple.of(4, episode),
+                        Tuple.of(1, episodes(RuleSteps.Topic.ROOMS)),
+                        Tuple.of(1, offerEpisodes()))
                 .list()
                 .ofMinSize(max / 10)
                 .ofMaxSize(max / 4);
@@ -134,6 +137,22 @@ public final class EpisodeGenerator {
             }
             return all;
         });
+    }
+
+    /**
+     * Returns episodes in which a user waits in an area, a reservation there is cancelled, and its seat is reserved
+     * again from ten minutes on. Where the rules set no time for offers, this shortens a standing offer.
+     */
+    private static Arbitrary<List<Step>> offerEpisodes() {
+        return Combinators.combine(steps(Arbitraries.just(Kind.RESERVE)), Step.numbers(1, 3))
+                .as((first, laterUser) -> {
+                    int length = 6 * (1 + first.length() % 4);
+                    return List.of(
+                            new Step(Kind.RESERVE, first.delayUnits(), 0, first.user(), first.seat(), 0, length),
+                            new Step(Kind.JOIN, 0, 0, first.user() % 3 + 1, first.seat(), 2, 3),
+                            new Step(Kind.CANCEL, 0, 0, first.user(), first.seat(), 0, 0),
+                            new Step(Kind.RESERVE, 0, first.actor(), laterUser, first.seat(), 2, length));
+                });
     }
 
     /**

@@ -155,7 +155,6 @@ class LibraryProperties {
         causes.addAll(DailyDrawProperties.CAUSES);
         causes.addAll(ReimportProperties.CAUSES);
         causes.addAll(EnumSet.range(Cause.SEAT_REPORTED, Cause.PICTURE_SET)); // TermTest covers these
-        causes.add(Cause.OFFER_ADJUSTED); // too rare in random commands; TermTest covers it
         // Sample until all are seen: some are so rare that a fixed number of samples would sometimes miss one.
         steps().sampleStream()
                 .limit(RARE_SAMPLES_MAX)
