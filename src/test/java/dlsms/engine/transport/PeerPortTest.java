@@ -236,6 +236,10 @@ class PeerPortTest {
         }
         assertThat(stub("n2", "n1", "c1").requestVote(VOTE).getPreVote()).isTrue();
         assertThat(n1.node.counters().proposalsWaiting()).isZero();
+
+        // If the node has ended the stream, closing the channel doesn't release the buffers of the unread responses.
+        deaf.call.cancel("the test is over", null);
+        await().until(() -> deaf.ended);
     }
 
     @SafeVarargs
