@@ -146,12 +146,13 @@ public final class EpisodeGenerator {
     private static Arbitrary<List<Step>> offerEpisodes() {
         return Combinators.combine(steps(Arbitraries.just(Kind.RESERVE)), Step.numbers(1, 3))
                 .as((first, laterUser) -> {
+                    int seat = 1 + first.seat() % 2; // other seat numbers join the waitlist without a branch
                     int length = 6 * (1 + first.length() % 4);
                     return List.of(
-                            new Step(Kind.RESERVE, first.delayUnits(), 0, first.user(), first.seat(), 0, length),
-                            new Step(Kind.JOIN, 0, 0, first.user() % 3 + 1, first.seat(), 2, 3),
-                            new Step(Kind.CANCEL, 0, 0, first.user(), first.seat(), 0, 0),
-                            new Step(Kind.RESERVE, 0, first.actor(), laterUser, first.seat(), 2, length));
+                            new Step(Kind.RESERVE, first.delayUnits(), 0, first.user(), seat, 0, length),
+                            new Step(Kind.JOIN, 0, 0, first.user() % 3 + 1, seat, 2, 3),
+                            new Step(Kind.CANCEL, 0, 0, first.user(), seat, 0, 0),
+                            new Step(Kind.RESERVE, 0, first.actor(), laterUser, seat, 2, length));
                 });
     }
 
