@@ -40,6 +40,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,8 @@ class CacheConsistencyTest {
     private final AtomicInteger done = new AtomicInteger();
     private final AtomicInteger reads = new AtomicInteger();
     private final AtomicBoolean over = new AtomicBoolean();
+
+    @AutoClose
     private RealRedis redis;
 
     @BeforeEach
@@ -120,7 +123,6 @@ class CacheConsistencyTest {
         over.set(true);
         clients.forEach(LibraryClient::close);
         servers.forEach(Server::close);
-        redis.close();
     }
 
     @Test

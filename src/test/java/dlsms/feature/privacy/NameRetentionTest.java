@@ -97,9 +97,9 @@ class NameRetentionTest {
 
     @AfterEach
     void stop() {
-        browser.close();
-        node.close();
-        redis.close();
+        Optional.ofNullable(browser).ifPresent(Browser::close);
+        Optional.ofNullable(node).ifPresent(WebNode::close);
+        Optional.ofNullable(redis).ifPresent(RealRedis::close);
         postgres.close();
     }
 

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +44,7 @@ class CachedSeatsTest {
             new Seats.Filter("", "", Optional.empty(), Optional.empty(), false, List.of(), false);
     private static final SeatId SEAT = new SeatId(7);
 
+    @AutoClose
     private static RealRedis redis;
 
     @TempDir
@@ -55,11 +56,6 @@ class CachedSeatsTest {
     @BeforeAll
     static void startRedis() {
         redis = RealRedis.start("cached-seats-test");
-    }
-
-    @AfterAll
-    static void stopRedis() {
-        redis.close();
     }
 
     @BeforeEach

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +32,7 @@ class AnswerCacheTest {
 
     private static final Duration POLL = Duration.ofMillis(5);
 
+    @AutoClose
     private static RealRedis redis;
 
     private TestCache one;
@@ -40,11 +41,6 @@ class AnswerCacheTest {
     @BeforeAll
     static void startRedis() {
         redis = RealRedis.start("answer-cache-test");
-    }
-
-    @AfterAll
-    static void stopRedis() {
-        redis.close();
     }
 
     @BeforeEach

@@ -10,8 +10,8 @@ import dlsms.servers.RealRedis;
 import dlsms.tier.Tier;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +23,7 @@ class ForeignValuesTest {
     private static final CacheKey KEY = key("Main", 7, "q");
     private static final String INDEX = CacheKey.indexKey("c1", "Main");
 
+    @AutoClose
     private static RealRedis redis;
 
     private TestCache one;
@@ -31,11 +32,6 @@ class ForeignValuesTest {
     @BeforeAll
     static void startRedis() {
         redis = RealRedis.start("foreign-values-test");
-    }
-
-    @AfterAll
-    static void stopRedis() {
-        redis.close();
     }
 
     @BeforeEach

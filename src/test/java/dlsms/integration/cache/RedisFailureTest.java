@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,17 +28,15 @@ class RedisFailureTest {
             new CacheSettings(Duration.ofMillis(25), Duration.ZERO, Duration.ofSeconds(60), 1 << 20, 10_000, 128);
 
     private final AtomicLong versions = new AtomicLong(100);
+
+    @AutoClose
     private RealRedis redis;
+
     private long ownConnections;
 
     @BeforeEach
     void start() {
         redis = RealRedis.start("troubled-redis-test");
-    }
-
-    @AfterEach
-    void stop() {
-        redis.close();
     }
 
     @Test
