@@ -5,7 +5,7 @@
 
   <groupId>dlsms</groupId>
   <artifactId>dlsms</artifactId>
-  <version>1.1.0</version>
+  <version>1.2.0-SNAPSHOT</version>
   <name>DL-SMS</name>
   <description>Keeps the seats of a university's libraries on five nodes that agree by Raft.</description>
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.ScopeType;
 public final class Main {
 
     static final String NAME = "dlsms";
-    static final String VERSION = "DL-SMS 1.1.0";
+    static final String VERSION = "DL-SMS 1.2.0";
 
     /** The security properties that set how many seconds the JVM caches DNS results. */
     static final List<String> DNS_CACHE_PROPERTIES =
