@@ -17,6 +17,8 @@ final class ErrorPage {
      */
     private static final Pattern BROWSER_ACCEPT_HEADER = Pattern.compile("text/html(?!, image/gif)");
 
+    static final String SECURITY_POLICY = "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'";
+
     private static final String CONTEXT_KEY = "error-page";
 
     /** The page's template. It is self-contained, because a starting or stopping node serves no other files. */
@@ -46,12 +48,10 @@ final class ErrorPage {
     }
 
     /** @param detail the error message that an API client would receive */
-    static void send(RoutingContext context, int status, String detail) {
-        Language language = context.<ErrorPage>get(CONTEXT_KEY)
-                .translations
-                .get()
-                .choose(PageTemplates.preferredLanguages(context));
-        String page = HTML.formatted(
+    static String render(RoutingContext context, int status, String detail) {
+        Language language =
+                context.<ErrorPage>get(CONTEXT_KEY).translations.get().choose(AcceptLanguage.tags(context));
+        return HTML.formatted(
                 Html.escape(language.tag()),
                 escapedText(language, "language:direction"),
                 escapedText(language, "app:name"),
@@ -59,12 +59,6 @@ final class ErrorPage {
                 escapedText(language, "app:start-page"),
                 status,
                 Html.escape(detail));
-        context.response()
-                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                .putHeader(
-                        "Content-Security-Policy",
-                        "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'");
-        Responses.send(context, status, StaticPages.contentType("error.html"), ResponseBody.of(page));
     }
 
     private static String escapedText(Language language, String key) {

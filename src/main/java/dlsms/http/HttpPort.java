@@ -54,13 +54,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class HttpPort implements AutoCloseable {
 
-    /** The maximum size of a request body. Larger requests get status 413. */
-    public static final int REQUEST_BYTES_MAX = 1 << 20;
-
     private static final int HEADERS_BYTES_MAX = 16 << 10;
     private static final int REQUEST_LINE_BYTES_MAX = 8 << 10;
     private static final int IDLE_TIMEOUT_SECONDS = 60;
-    static final long REQUEST_TIMEOUT_MILLIS = 15_000;
     /**
      * The timeout for opening the port. Opening normally takes milliseconds, but must also succeed on a heavily loaded
      * machine.
@@ -352,7 +348,7 @@ public final class HttpPort implements AutoCloseable {
         Permit permit = gate.acquireConnection(RemoteAddress.of(connection.remoteAddress()));
         awaitingFirstRequest.add(connection);
         // A separate timer is needed, because the idle timeout misses clients that send headers one byte at a time.
-        long timerId = vertx.setTimer(REQUEST_TIMEOUT_MILLIS, late -> {
+        long timerId = vertx.setTimer(HttpLimits.REQUEST_TIMEOUT_MILLIS, late -> {
             if (awaitingFirstRequest.contains(connection)) {
                 connection.close();
             }

@@ -147,7 +147,7 @@ public final class OldClients {
     /** Returns the JSON of a message, or empty if the pinned schemas can't represent it. */
     Optional<String> restrictedJsonOf(Message message) {
         String json = ResponseBody.of(message).plain().toString();
-        return restrict(OpenApiSchemas.name(message.getDescriptorForType()), json);
+        return restrict(SchemaNames.of(message.getDescriptorForType()), json);
     }
 
     Optional<String> restrict(String schema, String json) {

@@ -85,17 +85,7 @@ final class OpenApiSchemas {
     }
 
     private String name(Descriptor message, Usage usage) {
-        return responseTypes.contains(message) ? name(message) + usage.suffix : name(message);
-    }
-
-    /**
-     * Returns the name of the schema that describes a message in responses. For a nested message, the name includes the
-     * enclosing message's name.
-     */
-    static String name(Descriptor message) {
-        return message.getFullName()
-                .substring(message.getFile().getPackage().length() + 1)
-                .replace('.', '_');
+        return responseTypes.contains(message) ? SchemaNames.of(message) + usage.suffix : SchemaNames.of(message);
     }
 
     /** @param omittedFields the fields to omit, because they are passed in the path */

@@ -25,7 +25,6 @@ final class PageBundles {
 
     private static final String PREFIX = "/static/";
     private static final int VERSION_CHARS = 16;
-    static final String CACHE_FOREVER = "public, max-age=31536000, immutable";
     private static final String MANIFEST = "manifest";
 
     private static final Pattern TEXTS_PATH =
@@ -123,7 +122,7 @@ final class PageBundles {
     private boolean sendIfExists(RoutingContext context, String name) {
         ResponseBody file = Build.CONTENTS.get(name);
         if (file != null) {
-            Responses.sendCacheable(context, StaticPages.contentType(name), file, CACHE_FOREVER);
+            Responses.sendCacheable(context, StaticPages.contentType(name), file, Responses.CACHE_FOREVER);
             return true;
         }
         Matcher parts = TEXTS_PATH.matcher(name);
@@ -135,7 +134,7 @@ final class PageBundles {
                 translatedBundle(currentTexts, parts.group(2), parts.group(3).split(","));
         // The URL contains a version of the texts. If staff have changed the texts since that version, send the current
         // texts, but don't let them be cached under this URL.
-        String cacheControl = parts.group(1).equals(textsVersion(currentTexts)) ? CACHE_FOREVER : "no-cache";
+        String cacheControl = parts.group(1).equals(textsVersion(currentTexts)) ? Responses.CACHE_FOREVER : "no-cache";
         content.ifPresent(
                 found -> Responses.sendCacheable(context, StaticPages.contentType(name), found, cacheControl));
         return content.isPresent();

@@ -93,7 +93,7 @@ final class RequestBodies {
         Optional<String> uploadMethod = request.method() == HttpMethod.POST
                 ? Optional.ofNullable(uploadMethodsByPath.get(path))
                 : Optional.empty();
-        setTimeout(context, uploadMethod.isPresent() ? UPLOAD_TIMEOUT_MILLIS : HttpPort.REQUEST_TIMEOUT_MILLIS);
+        setTimeout(context, uploadMethod.isPresent() ? UPLOAD_TIMEOUT_MILLIS : HttpLimits.REQUEST_TIMEOUT_MILLIS);
         if (request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD) {
             context.next();
             return;
@@ -172,7 +172,7 @@ final class RequestBodies {
             this.isUpload = isUpload;
             this.heapCheck = isUpload ? calls.heapGuard().beginUpload() : _ -> Optional.empty();
             this.isCompressed = GZIP_ENCODINGS.contains(encoding(context.request()));
-            this.bytesMax = isUpload ? UPLOAD_BYTES_MAX : HttpPort.REQUEST_BYTES_MAX;
+            this.bytesMax = isUpload ? UPLOAD_BYTES_MAX : HttpLimits.REQUEST_BYTES_MAX;
         }
 
         void begin() {

@@ -21,6 +21,10 @@ import java.util.Optional;
 public final class Responses {
 
     static final String JSON = "application/json";
+    static final String HTML = "text/html; charset=utf-8";
+
+    /** The Cache-Control value for a URL that changes whenever its content does. */
+    static final String CACHE_FOREVER = "public, max-age=31536000, immutable";
 
     private static final int MILLIS_PER_SECOND = 1_000;
 
@@ -73,7 +77,10 @@ public final class Responses {
             setRetryAfter(context, 1); // a leader may be elected by then, or another node may answer
         }
         if (ErrorPage.isEnabled(context)) {
-            ErrorPage.send(context, status, text);
+            context.response()
+                    .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
+                    .putHeader("Content-Security-Policy", ErrorPage.SECURITY_POLICY);
+            send(context, status, HTML, ResponseBody.of(ErrorPage.render(context, status, text)));
         } else if (isV1(context.request())) {
             sendJson(context, status, ProblemJson.CONTENT_TYPE, OldClients.restrictProblem(context.request(), problem));
         } else {
@@ -160,7 +167,7 @@ public final class Responses {
             return; // the caller has disconnected
         }
         if (isPicture(file)) {
-            response.putHeader(HttpHeaders.CACHE_CONTROL, PageBundles.CACHE_FOREVER)
+            response.putHeader(HttpHeaders.CACHE_CONTROL, CACHE_FOREVER)
                     .putHeader("Content-Security-Policy", PICTURE_SECURITY_POLICY);
         } else {
             response.putHeader(HttpHeaders.CACHE_CONTROL, "no-store")

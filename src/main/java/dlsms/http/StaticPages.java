@@ -38,7 +38,7 @@ final class StaticPages {
 
     /** Content types by file extension. */
     private static final Map<String, String> CONTENT_TYPES = Map.of(
-            "html", "text/html; charset=utf-8",
+            "html", Responses.HTML,
             "css", "text/css; charset=utf-8",
             "js", "text/javascript; charset=utf-8",
             "json", "application/json",

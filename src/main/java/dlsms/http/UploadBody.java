@@ -46,10 +46,10 @@ final class UploadBody {
                 addToJson(next);
             }
         }
-        if (json.length() > HttpPort.REQUEST_BYTES_MAX) {
+        if (json.length() > HttpLimits.REQUEST_BYTES_MAX) {
             throw new BadInputException(
                     "",
-                    "the body has more than " + HttpPort.REQUEST_BYTES_MAX + " bytes outside the JSON field "
+                    "the body has more than " + HttpLimits.REQUEST_BYTES_MAX + " bytes outside the JSON field "
                             + FILE_FIELD);
         }
     }

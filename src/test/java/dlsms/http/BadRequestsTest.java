@@ -155,7 +155,7 @@ class BadRequestsTest {
         assertThat(node.send(post(node.by(ALICE, "/v1/reservations"), "{\"seat_id\":" + "[".repeat(200_000)))
                         .statusCode())
                 .isEqualTo(400);
-        assertThat(node.send(post(node.by(ALICE, "/v1/reservations"), " ".repeat(HttpPort.REQUEST_BYTES_MAX + 1)))
+        assertThat(node.send(post(node.by(ALICE, "/v1/reservations"), " ".repeat(HttpLimits.REQUEST_BYTES_MAX + 1)))
                         .statusCode())
                 .isEqualTo(413);
     }

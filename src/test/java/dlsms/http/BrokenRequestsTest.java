@@ -101,7 +101,7 @@ class BrokenRequestsTest {
     void chunkedBodyIsRefusedAtTheSizeLimit() throws Exception {
         try (Socket socket = begin(head("Transfer-Encoding: chunked\r\nConnection: close"))) {
             byte[] chunk = ("10000\r\n" + " ".repeat(1 << 16) + "\r\n").getBytes(StandardCharsets.US_ASCII);
-            for (int sent = 0; sent <= HttpPort.REQUEST_BYTES_MAX; sent += 1 << 16) {
+            for (int sent = 0; sent <= HttpLimits.REQUEST_BYTES_MAX; sent += 1 << 16) {
                 socket.getOutputStream().write(chunk);
             }
             String refused = "HTTP/1.1 413 ";

@@ -152,8 +152,8 @@ class RequestVariantsTest {
     @Test
     @Tier.All
     void sizeLimitAppliesToTheDecompressedBody() {
-        byte[] zeros = Gzip.compressed(new byte[200 * HttpPort.REQUEST_BYTES_MAX]);
-        assertThat(zeros.length).isLessThan(HttpPort.REQUEST_BYTES_MAX);
+        byte[] zeros = Gzip.compressed(new byte[200 * HttpLimits.REQUEST_BYTES_MAX]);
+        assertThat(zeros.length).isLessThan(HttpLimits.REQUEST_BYTES_MAX);
         assertThat(node.send(encoded("gzip", zeros)).statusCode()).isEqualTo(413);
     }
 

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.Times;
-import dlsms.http.HttpPort;
+import dlsms.http.HttpLimits;
 import dlsms.http.WebNode;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -142,7 +142,7 @@ class OriginalErrorsTest {
     @Test
     void oversizedBodyIsRefused() {
         HttpResponse<String> response =
-                node.send(post(node.by(ALICE, "/reservations"), " ".repeat(HttpPort.REQUEST_BYTES_MAX + 1)));
+                node.send(post(node.by(ALICE, "/reservations"), " ".repeat(HttpLimits.REQUEST_BYTES_MAX + 1)));
         assertError(response, 413, "The request has more than 1048576 bytes");
     }
 }
