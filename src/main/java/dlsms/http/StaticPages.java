@@ -26,13 +26,20 @@ final class StaticPages {
     private static final Pattern PATH_PATTERN =
             Pattern.compile("(?:/modules)?/(?:[a-z0-9-]+/){0,2}[a-z0-9-]+\\.[a-z]+");
 
-    /**
-     * The path prefix of the unbundled JavaScript modules. Release 0.4 served the modules without this prefix. Each of
-     * the old paths now serves a stub that re-exports the module from its new path.
-     */
+    /** The path prefix of the unbundled JavaScript modules. */
     private static final String MODULES_PREFIX = "/modules";
 
-    private static final Pattern MODULE_STATEMENT = Pattern.compile("^(?:import|export) ", Pattern.MULTILINE);
+    /**
+     * Matches the paths at which releases up to 0.4 served their modules. A page that asks for one is outdated, and gets
+     * {@link #RELOAD_SCRIPT} instead.
+     */
+    private static final Pattern OLD_MODULE =
+            Pattern.compile("(?:/(?:student|staff|hall|draw)(?:/[a-z-]+)?)?/[a-z0-9-]+\\.js");
+
+    private static final String RELOAD_SCRIPT = "/reload-outdated.js";
+
+    /** The scripts that have an address of their own. */
+    private static final Set<String> ROOT_SCRIPTS = Set.of("/api-page.js", "/free.js", "/worker.js");
 
     private static final Pattern DOC_COMMENT = Pattern.compile("/\\*\\*\\s.*?\\*/", Pattern.DOTALL);
 
@@ -119,6 +126,9 @@ final class StaticPages {
     }
 
     private Optional<String> find(String path) {
+        if (OLD_MODULE.matcher(path).matches() && !ROOT_SCRIPTS.contains(path)) {
+            return Optional.of(RELOAD_SCRIPT);
+        }
         String file = PAGES_WITH_ID.keySet().stream()
                 .filter(pattern -> pattern.matcher(path).matches())
                 .findAny()
@@ -183,15 +193,8 @@ final class StaticPages {
 
     private static ResponseBody loadFile(String file) {
         String text = readResource("pages" + sourcePath(file));
-        if (!file.endsWith(".js") || sourcePath(file).startsWith("/lib/")) {
-            return ResponseBody.of(text);
-        }
-        return ResponseBody.of(
-                !file.startsWith(MODULES_PREFIX + "/")
-                                && MODULE_STATEMENT.matcher(text).find()
-                        ? "import '%1$s/reload-outdated.js';\nexport * from '%1$s%2$s';\n"
-                                .formatted(MODULES_PREFIX, file)
-                        : withoutDocComments(text));
+        boolean isOwnScript = file.endsWith(".js") && !sourcePath(file).startsWith("/lib/");
+        return ResponseBody.of(isOwnScript ? withoutDocComments(text) : text);
     }
 
     static String readResource(String file) {

@@ -1,6 +1,6 @@
 /**
- * Reloads a page that was opened under release 0.4 or earlier and now tries to import a module. The current modules
- * can't share state with such a page. Each old module URL serves a stub that imports this file first.
+ * Reloads a page of release 0.4 or earlier. A node serves this script at every address of those releases' modules, so
+ * it runs when a stored page starts, and when an open page needs another module.
  */
 
 /**
@@ -10,19 +10,27 @@
 const intervalMillis = 60_000;
 const key = 'dlsms.reloaded';
 
-if (!document.querySelector('script[src^="/static/"]') && document.querySelector('#app > *')) {
-  // Staff with unsaved changes may cancel the reload that is started below. In that case, reload when they next click a
-  // menu link.
-  addEventListener('click', (event) => {
-    if (/** @type {Element} */ (event.target).closest('nav a')) {
-      setTimeout(() => location.reload());
-    }
-  });
-  if (Date.now() - Number(sessionStorage.getItem(key)) > intervalMillis) {
-    sessionStorage.setItem(key, String(Date.now()));
-    location.reload();
-  }
-  throw new Error('This page belongs to an earlier release');
+function reload() {
+  sessionStorage.setItem(key, String(Date.now()));
+  location.reload();
 }
+
+// Staff with unsaved changes may cancel the reload that is started below. In that case, reload when they next click a
+// menu link.
+addEventListener('click', (event) => {
+  if (/** @type {Element} */ (event.target).closest('nav a')) {
+    setTimeout(reload);
+  }
+});
+
+const waitMillis = Number(sessionStorage.getItem(key)) + intervalMillis - Date.now();
+if (waitMillis > 0) {
+  setTimeout(reload, waitMillis);
+} else {
+  reload();
+}
+
+// The page that imported this script must not go on as if it had got its module.
+throw new Error('This page belongs to an earlier release');
 
 export {};

@@ -53,11 +53,11 @@ class CurrentPageTest {
 
     /** Waits for the work that the page postpones until after its first view. */
     private static final String SETTLE = """
-            const { page } = await import('/student/page.js');
+            const { page } = await import('/modules/student/page.js');
             while (!page.isSettled || page.isBusy) {
               await new Promise((resolve) => setTimeout(resolve, 20));
             }
-            await (await import('/student/messages/phone.js')).syncPushSubscription();
+            await (await import('/modules/student/messages/phone.js')).syncPushSubscription();
             await new Promise(requestAnimationFrame);
             return 'settled';""";
 

@@ -61,6 +61,31 @@ class PageBundlesTest extends SingleNodeTestBase {
                         assertThat(caching(link)).as(link).startsWith("200").endsWith("immutable"));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/app.js",
+                "/link.js",
+                "/student/act.js",
+                "/student/daily-draw/enter.js",
+                "/staff/main.js",
+                "/hall/hall.js",
+                "/draw/sha256.js"
+            })
+    @SharedNode
+    void moduleAddressOfAnOldReleaseServesTheReloadScript(String path) {
+        assertThat(caching(path)).isEqualTo("200 no-cache");
+        assertThat(get(path).body())
+                .isEqualTo(get("/modules/reload-outdated.js").body());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/api-page.js", "/free.js", "/worker.js"})
+    @SharedNode
+    void scriptWithItsOwnAddressIsServedItself(String path) {
+        assertThat(get(path).body()).isEqualTo(get("/modules" + path).body());
+    }
+
     @Test
     @SharedNode
     void fileOfAnotherBuildIsNotFound() {

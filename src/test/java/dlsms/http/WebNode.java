@@ -56,6 +56,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A single node with a real HTTP port on loopback, and an HTTP client for it. */
 public final class WebNode implements AutoCloseable {
@@ -140,6 +141,18 @@ public final class WebNode implements AutoCloseable {
                 context.next();
             }
         })::remove;
+    }
+
+    /** Answers the next requests for a path with the given HTML, as a browser's cache would. */
+    public void serveStoredPage(String path, String html, int times) {
+        var remaining = new AtomicInteger(times);
+        port.currentRouter().route().order(StaticPages.ROUTE_ORDER - 2).handler(context -> {
+            if (context.request().path().equals(path) && remaining.getAndDecrement() > 0) {
+                context.response().putHeader("Content-Type", Responses.HTML).end(html);
+            } else {
+                context.next();
+            }
+        });
     }
 
     /** Uploads a language file as staff. Call this before a browser opens a page. */

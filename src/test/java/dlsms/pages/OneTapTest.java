@@ -64,9 +64,9 @@ class OneTapTest {
     /** Returns the path or a header of each request, including those that the page postpones. */
     private List<String> calls(String part) {
         Object all = browser.run("""
-                const { page } = await import('/student/page.js');
+                const { page } = await import('/modules/student/page.js');
                 while (!page.isSettled || page.isBusy) await new Promise(requestAnimationFrame);
-                (await import('/student/messages/phone.js')).syncPushSubscription();
+                (await import('/modules/student/messages/phone.js')).syncPushSubscription();
                 await new Promise(requestAnimationFrame);
                 return calls.map(each => each[arguments[0]] ?? '');
                 """, part);
@@ -157,7 +157,7 @@ class OneTapTest {
                 if (window.isCut) { await send(path, how); throw new TypeError('Failed to fetch'); }
                 """);
         browser.run("""
-                (await import('/student/page.js')).page.live.close();
+                (await import('/modules/student/page.js')).page.live.close();
                 window.isCut = true;
                 Object.defineProperty(navigator, 'onLine', { get: () => !isCut });
                 """);
@@ -169,8 +169,8 @@ class OneTapTest {
         // A minute later, the same button asks for a different period.
         browser.run("""
                 window.isCut = false;
-                (await import('/times.js')).setClock(new Date(Date.now() + 61_000).toUTCString());
-                (await import('/student/page.js')).show();
+                (await import('/modules/times.js')).setClock(new Date(Date.now() + 61_000).toUTCString());
+                (await import('/modules/student/page.js')).show();
                 await new Promise(requestAnimationFrame);
                 """);
         browser.press(".any .main");

@@ -21,6 +21,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @PageFixture
 class PageVersionsTest {
 
+    /** A page as releases 0.2 to 0.4 wrote it. */
+    private static final String UNBUNDLED_PAGE =
+            "<!doctype html><script type='module' src='%s'></script><div id='app'></div>";
+
+    private static final String IS_BUNDLED = "!!document.querySelector('script[src^=\"/static/\"]')";
+
     private StudentFixture alice;
     private Browser browser;
 
@@ -133,6 +139,29 @@ class PageVersionsTest {
         alice.open("/");
 
         browser.await(".to-seats", "Plätze");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/, /app.js", "/staff, /staff/main.js", "/hall/codes.html, codes.js"})
+    void storedPageFromBeforeTheBundlesReloadsItself(String page, String script) {
+        alice.node.serveStoredPage(page, UNBUNDLED_PAGE.formatted(script), 1);
+
+        browser.tell("Page.navigate", Map.of("url", alice.node.uri(page).toString()));
+
+        awaitWhileLoading(IS_BUNDLED);
+    }
+
+    @Test
+    void storedPageThatComesBackWaitsBeforeItReloadsAgain() {
+        alice.node.serveStoredPage("/", UNBUNDLED_PAGE.formatted("/app.js"), 2);
+        String recordTimer = "window.setTimeout = (work, millis) => { window.timer = { work, millis }; };";
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", recordTimer));
+
+        browser.tell("Page.navigate", Map.of("url", alice.node.uri("/").toString()));
+
+        awaitWhileLoading("window.timer?.millis > 0 && !" + IS_BUNDLED);
+        browser.tell("Runtime.evaluate", Map.of("expression", "timer.work()"));
+        awaitWhileLoading(IS_BUNDLED);
     }
 
     @ParameterizedTest

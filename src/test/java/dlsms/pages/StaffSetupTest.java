@@ -212,8 +212,8 @@ class StaffSetupTest {
         browser.find(".seat-name");
         assertThat((List<?>) browser.run("""
                 const midnight = '2027-01-09T15:00:00Z';
-                return [(await import('/staff/loans/loan-parts.js')).formatLoanDeadline(midnight),
-                  (await import('/staff/reservations/reservation.js')).dayAndDeadline(midnight)];
+                return [(await import('/modules/staff/loans/loan-parts.js')).formatLoanDeadline(midnight),
+                  (await import('/modules/staff/reservations/reservation.js')).dayAndDeadline(midnight)];
                 """)).allMatch(text -> text.toString().matches(".*9 Jan.*23:59"));
         browser.ask("localStorage.setItem('dlsms.language', 'de-CH')"); // Swiss German has a decimal point
         browser.open(node.uri("/staff"));
@@ -221,7 +221,7 @@ class StaffSetupTest {
                 let file;
                 const make = URL.createObjectURL;
                 URL.createObjectURL = (blob) => make(file = blob);
-                (await import('/staff/parts.js')).saveTable('a.csv', [['a', 'b']]);
+                (await import('/modules/staff/parts.js')).saveTable('a.csv', [['a', 'b']]);
                 return file.text();
                 """)).asString().contains("\"a\",\"b\"");
         assertThat(browser.complaints()).isEmpty();

@@ -325,8 +325,8 @@ class StudentChangesTest {
         for (int seat = A1 + 1; seat < A1 + 24; seat++) {
             alice.othersTake(seat, now, seat == A1 + 9 ? Duration.between(now, free) : Duration.ofHours(3));
         }
-        Object clock =
-                browser.run("return (await import('/times.js')).formatClock(new Date(arguments[0]))", free.toString());
+        Object clock = browser.run(
+                "return (await import('/modules/times.js')).formatClock(new Date(arguments[0]))", free.toString());
         browser.awaitThat(
                 "return document.querySelector('.none p')?.textContent === 'The next seat is free at " + clock + ".'");
         alice.check("full");
