@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { after, test } from 'node:test';
-import { ask } from '/api.js';
+import { ask } from '/shared/api/api.js';
 
 /** The remaining responses, as status, body and headers. A status of 0 drops the connection. */
 let responses = [];

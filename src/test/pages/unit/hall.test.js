@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { baseUrlField, printedBaseUrl } from '/hall/address.js';
+import { baseUrlField, printedBaseUrl } from '/shared/ui/printed-address.js';
 import { OpeningHours, mergedPeriods } from '/hall/hours.js';
 import { KioskVisit } from '/hall/visit.js';
-import { useZone } from '/times.js';
-import { say } from '/words.js';
+import { useZone } from '/shared/base/times.js';
+import { say } from '/shared/base/words.js';
 import { markupOf, setNow } from './environment.js';
 
 const at = (time) => new Date(`2026-03-${time}Z`);

@@ -1,4 +1,4 @@
-/** Module hooks that resolve the pages' imports as a node serves them, so that tests import `/times.js`. */
+/** Module hooks that resolve the pages' imports as a node serves them, so that tests import `/shared/base/times.js`. */
 
 import { readFileSync } from 'node:fs';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LiveSeats } from '/live.js';
+import { LiveSeats } from '/shared/api/live.js';
 
 test('a stream that takes eight seconds to answer opens at the second attempt', (context) => {
   context.mock.timers.enable({ apis: ['setTimeout'] });

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import { page } from '/student/page.js';
-import { extensionMinutesFor, possibleEnds } from '/student/reservations/slots.js';
-import { startsByDate } from '/student/reservations/starts.js';
+import { extensionMinutesFor, possibleEnds } from '/shared/domain/slots.js';
+import { startsByDate } from '/shared/domain/starts.js';
 import {
   canReserve,
   canStartNow,
@@ -11,7 +11,7 @@ import {
   rulesOn,
   requestedPeriod,
 } from '/student/reservations/wish.js';
-import { isoTime, useZone } from '/times.js';
+import { isoTime, useZone } from '/shared/base/times.js';
 import { setNow } from './environment.js';
 
 /** Returns a time in March 2026, given as "04T10:00". */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import * as hall from '/hall/layout.js';
-import { positionSeats, layOutOnPicture, separateOverlapping, shortNames } from '/room.js';
+import { positionSeats, layOutOnPicture, separateOverlapping, shortNames } from '/shared/ui/seat-plan.js';
 import { PlanDraft } from '/staff/seats/draft.js';
 import { labelAfter } from '/staff/seats/labels.js';
 import { Placement } from '/staff/seats/placement.js';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { freeHoursOn } from '/rooms/hours.js';
-import { isoTime, useZone } from '/times.js';
+import { isoTime, useZone } from '/shared/base/times.js';
 
 const hoursOn = (day, start, end) =>
   freeHoursOn(day)([{ start_time: start, end_time: end }]).map(

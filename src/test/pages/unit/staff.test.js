@@ -4,7 +4,7 @@ import { toCsv, toImportRequest } from '/staff/imports/csv.js';
 import * as figures from '/staff/reports/report-figures.js';
 import { checkDays } from '/staff/settings/rule-changes.js';
 import { changedFields, draft, editRule, editedRulesOf, layersOn, unsavedEdits } from '/staff/settings/rule-draft.js';
-import { formatClock, formatTimesOfDay, toInstant } from '/times.js';
+import { formatClock, formatTimesOfDay, toInstant } from '/shared/base/times.js';
 
 test('CSV cells are quoted, and none is a formula', () => {
   assert.equal(toCsv([['=1+1', "'-2", 'Ada']]), '"\'=1+1","\'\'-2","Ada"\n');

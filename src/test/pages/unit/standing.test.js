@@ -8,7 +8,7 @@ import {
   nextOpening,
   availability,
   isStillWaiting,
-} from '/standing.js';
+} from '/shared/domain/availability.js';
 import { setNow } from './environment.js';
 
 const at = (time) => new Date(`2026-03-04T${time}Z`);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import * as times from '/times.js';
+import * as times from '/shared/base/times.js';
 import { importIn, setNow, simplified } from './environment.js';
 
 const { isoDate, toInstant, isoTime } = times;
@@ -97,7 +97,7 @@ for (const [locale, expected] of [
   ['de-DE', 'Tuesday 8 December 15:30'],
 ]) {
   test(`English uses the formats of the browser's region: ${locale}`, async () => {
-    const { formatClock, formatDay, useZone } = await importIn(locale, '/times.js', 'en');
+    const { formatClock, formatDay, useZone } = await importIn(locale, '/shared/base/times.js', 'en');
     const instant = new Date('2026-12-08T15:30:00Z');
     useZone('UTC');
     assert.equal(simplified(`${formatDay(instant)} ${formatClock(instant)}`), expected);
@@ -105,8 +105,8 @@ for (const [locale, expected] of [
 }
 
 test('times from the rules and large counts are formatted like all others', async () => {
-  const times = await importIn('en-US', '/times.js');
-  const words = await importIn('en-US', '/words.js');
+  const times = await importIn('en-US', '/shared/base/times.js');
+  const words = await importIn('en-US', '/shared/base/words.js');
   assert.equal(simplified(times.formatTimesOfDay('08:30-24:00')), '8:30 AM-12:00 AM');
   assert.equal(words.sayCount('staff.seat-count', 2000), '2,000 seats');
   assert.equal(words.say('staff.seat-named', { seat: 2000 }), 'Seat 2000');

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { refusalText } from '/refusals.js';
-import { ruleLists } from '/student/account/rules.js';
-import { useZone } from '/times.js';
-import { byName, comparisonKey, sayCount, localName, toSearchText, say } from '/words.js';
+import { refusalText } from '/shared/api/refusals.js';
+import { ruleLists } from '/shared/domain/rule-texts.js';
+import { useZone } from '/shared/base/times.js';
+import { byName, comparisonKey, sayCount, localName, toSearchText, say } from '/shared/base/words.js';
 import { importIn, markupOf, setNow, simplified } from './environment.js';
 
 test('the count selects the plural form of the language', async () => {
@@ -11,7 +11,7 @@ test('the count selects the plural form of the language', async () => {
     [0, 1, 2].map((days) => simplified(sayCount('span.days', days))),
     ['0 days', '1 day', '2 days'],
   );
-  const french = await importIn('fr-FR', '/words.js');
+  const french = await importIn('fr-FR', '/shared/base/words.js');
   assert.deepEqual(
     [0, 2].map((days) => simplified(french.sayCount('span.days', days))),
     ['0 jour', '2 jours'],

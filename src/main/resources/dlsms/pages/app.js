@@ -1,10 +1,10 @@
 /** Entry point of the student pages: finding a seat, reserving it, checking in and checking out. */
 
-import { Problem } from './api.js';
-import './prompts.js';
+import { Problem } from './shared/api/api.js';
+import './shared/ui/prompts.js';
 import { html, nothing, render } from './lib/lit-html.js';
-import { loadLibrary } from './library.js';
-import { handleSignInRedirect, watchActivity } from './session.js';
+import { loadLibrary } from './shared/ui/library.js';
+import { handleSignInRedirect, watchActivity } from './shared/api/session.js';
 import { accountTab } from './student/account/me.js';
 import { signInPage } from './student/account/sign-in.js';
 import { loadFirstView, loadFirstViewWithRetries, refreshMine } from './student/data.js';
@@ -26,7 +26,7 @@ import { undoBar } from './student/reservations/undo.js';
 import { isPlanningAhead } from './student/reservations/wish.js';
 import { closeSheet } from './student/seats/dock.js';
 import { seatsTab, updatePlan } from './student/seats/seats.js';
-import { sayCount, say } from './words.js';
+import { sayCount, say } from './shared/base/words.js';
 
 watchActivity();
 

@@ -12,7 +12,7 @@
   const script = /** @type {HTMLScriptElement} */ (document.currentScript);
   const { branch, area, language: requestedLanguage = document.documentElement.lang } = script.dataset;
   const tag = requestedLanguage.match(/^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}/i)?.[0] ?? 'und';
-  /** @type {import('./language.js').Section} */
+  /** @type {import('./shared/base/language.js').Section} */
   const { language, direction, texts, englishPlurals } = (
     await import(new URL(`/texts/${tag}/widget.js`, script.src).href)
   ).default;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class BrowserTest {
 
     private static final String PAGE = """
-            window.taps = await import('/modules/taps.js');
+            window.taps = await import('/modules/shared/base/taps.js');
             window.clicks = [];
             document.body.innerHTML = '<main><button>First</button></main>';
             window.button = document.querySelector('button');
@@ -39,7 +39,7 @@ class BrowserTest {
     @BeforeEach
     void showButton() {
         browser.waitAtMost(Duration.ofSeconds(20));
-        browser.open(node.uri("/modules/taps.js")); // any document of the node that runs no scripts
+        browser.open(node.uri("/modules/shared/base/taps.js")); // any document of the node that runs no scripts
         browser.ask(PAGE);
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MailOutageTest {
 
     private static final String SEND_CODE = """
-            const { ask } = await import('/modules/api.js');
+            const { ask } = await import('/modules/shared/api/api.js');
             return ask('/v1/users/me:sendEmailCode', { verb: 'POST', body: { email: 'ann@uni.example' } })
               .catch((problem) => problem.message);
             """;

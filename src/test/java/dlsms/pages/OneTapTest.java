@@ -169,7 +169,7 @@ class OneTapTest {
         // A minute later, the same button asks for a different period.
         browser.run("""
                 window.isCut = false;
-                (await import('/modules/times.js')).setClock(new Date(Date.now() + 61_000).toUTCString());
+                (await import('/modules/shared/base/times.js')).setClock(new Date(Date.now() + 61_000).toUTCString());
                 (await import('/modules/student/page.js')).show();
                 await new Promise(requestAnimationFrame);
                 """);

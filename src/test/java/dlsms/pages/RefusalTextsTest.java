@@ -104,8 +104,8 @@ class RefusalTextsTest {
             Map.of("BAD_TIME", Map.of("field", "start_time"), "LIMIT_REACHED", Map.of("limit", "usersMax"));
 
     private static final String SAY = """
-            const { useZone } = await import('/modules/times.js');
-            const { refusalText } = await import('/modules/refusals.js');
+            const { useZone } = await import('/modules/shared/base/times.js');
+            const { refusalText } = await import('/modules/shared/api/refusals.js');
             useZone('UTC');
             return JSON.parse(arguments[0]).map(refusalText);
             """;

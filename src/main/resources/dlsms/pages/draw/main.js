@@ -3,9 +3,9 @@
  * shows personal names.
  */
 
-import { ask, Problem } from '../api.js';
+import { ask, Problem } from '../shared/api/api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { nameAndLogo, languageButtons, legalLinks, loadLibrary } from '../library.js';
+import { nameAndLogo, languageButtons, legalLinks, loadLibrary } from '../shared/ui/library.js';
 import { announcementSection, historySection } from './announcement.js';
 import { DrawCheck } from './check.js';
 import { DrawRecord } from './record.js';

@@ -1,6 +1,6 @@
 /** Combines, indexes and searches an allocation's public record. */
 
-import { byName, toSearchText } from '../words.js';
+import { byName, toSearchText } from '../shared/base/words.js';
 import { parseFrozenList } from './list.js';
 import { applyPlaceChanges } from './method.js';
 

@@ -1,7 +1,7 @@
 /** Shows an allocation's tickets, its places and the changes made by staff. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { parseTime } from '../times.js';
+import { parseTime } from '../shared/base/times.js';
 import { cancellationNote, reasonNote } from './announcement.js';
 import { Pager } from './pager.js';
 import { formatNumber, formatDateTime, drawText } from './words.js';

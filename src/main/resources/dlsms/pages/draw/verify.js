@@ -1,6 +1,6 @@
 /** Compares the library's record of an allocation with what this browser computes from the frozen list. */
 
-import { libraryNow, parseTime } from '../times.js';
+import { libraryNow, parseTime } from '../shared/base/times.js';
 import { canonicalNumber, decidingSource, isFrozenAfter, placeLines, termLines } from './list.js';
 import { drawOrder, replayRounds } from './method.js';
 import { sha256 } from './sha256.js';

@@ -1,10 +1,10 @@
 /** UI strings, number formats and time formats for the public draw page. */
 
 import { html } from '../lib/lit-html.js';
-import { formatDate, shownDeadline, parseTime } from '../times.js';
-import { loadTexts, locale } from '../words.js';
+import { formatDate, shownDeadline, parseTime } from '../shared/base/times.js';
+import { loadTexts, locale } from '../shared/base/words.js';
 
-/** @typedef {import('../words.js').TextOf<'draw'>} Text */
+/** @typedef {import('../shared/base/words.js').TextOf<'draw'>} Text */
 
 export const drawText = await loadTexts('draw');
 

@@ -4,7 +4,7 @@
  * set up even if students can't create accounts. Staff see the account in the user list and can erase it.
  */
 
-import { ask, Problem } from '../api.js';
+import { ask, Problem } from '../shared/api/api.js';
 
 const accountStorageKey = 'dlsms.screen';
 const renewalMarginMillis = 3_600_000;

@@ -1,6 +1,6 @@
 /** Entry point for public displays: a screen that shows free seats, or a check-in kiosk. */
 
-import { say } from '../words.js';
+import { say } from '../shared/base/words.js';
 
 const root = /** @type {HTMLElement} */ (document.getElementById('hall'));
 const urlParameters = new URLSearchParams(location.search);

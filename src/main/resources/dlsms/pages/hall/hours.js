@@ -1,6 +1,6 @@
 /** The opening hours of a branch and its areas. A week is prefetched to cover overnight outages. */
 
-import { parseTime, useZone } from '../times.js';
+import { parseTime, useZone } from '../shared/base/times.js';
 import { askAsScreen } from './account.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['OpenDay']} OpenDay */

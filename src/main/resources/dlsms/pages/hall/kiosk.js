@@ -3,13 +3,13 @@
  * in memory, and everything is cleared after 15 seconds without input.
  */
 
-import { ask, Problem } from '../api.js';
-import '../prompts.js';
+import { ask, Problem } from '../shared/api/api.js';
+import '../shared/ui/prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { languageButtons } from '../library.js';
-import { refusalText } from '../refusals.js';
-import { signInMethods, universityLinks, watchActivity } from '../session.js';
-import { language, say, switchLanguage } from '../words.js';
+import { languageButtons } from '../shared/ui/library.js';
+import { refusalText } from '../shared/api/refusals.js';
+import { signInMethods, universityLinks, watchActivity } from '../shared/api/session.js';
+import { language, say, switchLanguage } from '../shared/base/words.js';
 import { isServerReachable, reloadIfChanged } from './version.js';
 import { KioskVisit } from './visit.js';
 

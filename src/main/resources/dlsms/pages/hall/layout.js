@@ -1,6 +1,6 @@
 /** Scales and arranges an area's seats, tables and walls to fill the screen. */
 
-import { planExtent } from '../plan-picture.js';
+import { planExtent } from '../shared/ui/plan-picture.js';
 import {
   cellMax,
   cellMin,
@@ -9,7 +9,7 @@ import {
   separateOverlapping,
   shapesOf,
   typicalDistance,
-} from '../room.js';
+} from '../shared/ui/seat-plan.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /** @typedef {{x: number, y: number}} Point */

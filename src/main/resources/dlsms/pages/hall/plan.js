@@ -1,10 +1,10 @@
 /** Renders an area's plan as a full-screen SVG. Free seats have a frame, and taken seats have a bar. */
 
 import { html, nothing, svg } from '../lib/lit-html.js';
-import { planBackground } from '../plan-picture.js';
-import { shortNames } from '../room.js';
-import { seatLabel } from '../standing.js';
-import { say } from '../words.js';
+import { planBackground } from '../shared/ui/plan-picture.js';
+import { shortNames } from '../shared/ui/seat-plan.js';
+import { seatLabel } from '../shared/domain/availability.js';
+import { say } from '../shared/base/words.js';
 import { seatsTextContext, isFree, freeSeatSummary } from './free.js';
 import { seatPitch } from './layout.js';
 
@@ -51,7 +51,7 @@ export function planView({ places, shapes, width, height }, now, isOpen) {
     </main>`;
 }
 
-/** @param {import('./layout.js').Shape} shape @param {import('../plan-picture.js').Picture} picture */
+/** @param {import('./layout.js').Shape} shape @param {import('../shared/ui/plan-picture.js').Picture} picture */
 const backgroundPicture = ({ x, y, width, height, isTurned }, picture) => svg`
   <g class="sheet" transform=${isTurned ? `translate(${x + width} ${y}) rotate(90)` : `translate(${x} ${y})`}>
     ${planBackground(picture, isTurned ? { width: height, height: width } : { width, height })}</g>`;

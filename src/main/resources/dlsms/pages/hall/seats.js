@@ -1,6 +1,6 @@
 /** Watches the seats of a branch for an unattended screen, and reconnects after every failure. */
 
-import { LiveSeats } from '../live.js';
+import { LiveSeats } from '../shared/api/live.js';
 import { discardToken, sessionToken } from './account.js';
 import { reloadIfChanged } from './version.js';
 

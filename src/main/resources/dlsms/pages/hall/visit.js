@@ -1,14 +1,14 @@
 /** Shows the actions available to the signed-in kiosk user. The user's name is never shown. */
 
-import { ask, Problem } from '../api.js';
-import { digitsForm } from '../digits.js';
+import { ask, Problem } from '../shared/api/api.js';
+import { digitsForm } from '../shared/ui/digits.js';
 import { html, nothing } from '../lib/lit-html.js';
-import { refusalText } from '../refusals.js';
-import { displayWidth } from '../room.js';
-import { textContext, isRoom, seatLabel } from '../standing.js';
-import { elapsedMillisMax, possibleEnds } from '../student/reservations/slots.js';
-import { formatClock, formatEnd, libraryNow, parseTime, useZone } from '../times.js';
-import { byName, say } from '../words.js';
+import { refusalText } from '../shared/api/refusals.js';
+import { displayWidth } from '../shared/ui/seat-plan.js';
+import { textContext, isRoom, seatLabel } from '../shared/domain/availability.js';
+import { elapsedMillisMax, possibleEnds } from '../shared/domain/slots.js';
+import { formatClock, formatEnd, libraryNow, parseTime, useZone } from '../shared/base/times.js';
+import { byName, say } from '../shared/base/words.js';
 import { mergedPeriods } from './hours.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */

@@ -1,8 +1,8 @@
 /** The dialog for every change that can displace people. It shows the effects first, and its button names them. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { ask } from '../api.js';
-import { reactionMillis } from '../taps.js';
+import { ask } from '../shared/api/api.js';
+import { reactionMillis } from '../shared/base/taps.js';
 import { actionWithEffect, affectedCount, effectsText, effectsView } from './change-preview.js';
 import { desk, loadOptional, show, showDialog } from './desk.js';
 import { form, formValues } from './parts.js';

@@ -1,14 +1,14 @@
 /** Entry point of the staff pages: sign-in, the menu and the selected page. */
 
 import { html, nothing, render } from '../lib/lit-html.js';
-import { ask, Problem } from '../api.js';
-import '../prompts.js';
-import { loadLibrary } from '../library.js';
-import { handleSignInRedirect, signOutOfUniversity, mayHaveSession, watchActivity } from '../session.js';
+import { ask, Problem } from '../shared/api/api.js';
+import '../shared/ui/prompts.js';
+import { loadLibrary } from '../shared/ui/library.js';
+import { handleSignInRedirect, signOutOfUniversity, mayHaveSession, watchActivity } from '../shared/api/session.js';
 import { idleWarning } from './account/idle-warning.js';
 import { signInPage } from './account/sign-in.js';
-import { formatClock } from '../times.js';
-import { languages, language, say, switchLanguage } from '../words.js';
+import { formatClock } from '../shared/base/times.js';
+import { languages, language, say, switchLanguage } from '../shared/base/words.js';
 import { refreshAttention } from './attention.js';
 import { capacityNotice, refreshCapacity } from './cluster/capacity.js';
 import { healthNotice, refreshHealth } from './cluster/health.js';
@@ -26,7 +26,7 @@ import {
   show,
   clearSession,
 } from './desk.js';
-import { openDialog } from './dialog.js';
+import { openDialog } from '../shared/ui/dialog.js';
 import { firstStepsPage, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
 import { errorAlert, tabs, inputValue } from './parts.js';
 import { attentionCount } from './reservations/needs.js';
@@ -48,13 +48,13 @@ const groups = /** @type {const} */ (['desk', 'insights', 'setup']);
 /**
  * A menu entry. Its page is loaded when it is first opened.
  * @typedef {object} Entry
- * @property {import('../words.js').Text} title
+ * @property {import('../shared/base/words.js').Text} title
  * @property {() => Page | Promise<Page>} page
  * @property {import('./desk.js').Permission[]} needs the permissions of which the user must have one
  * @property {boolean} [isOfLibrary] whether the page needs at least one branch
  * @property {boolean} [isUnlisted] whether the menu lists it only while it is open
  * @property {string} [tabOf] the entry under which it is a tab
- * @property {import('../words.js').Text} [menuTitle] the common title of this entry and its tabs
+ * @property {import('../shared/base/words.js').Text} [menuTitle] the common title of this entry and its tabs
  * @property {typeof groups[number]} [group] its section of the menu, by default `setup`
  * @property {() => number | undefined} [count]
  */

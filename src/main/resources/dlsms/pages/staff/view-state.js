@@ -4,7 +4,7 @@
  */
 
 import { nothing } from '../lib/lit-html.js';
-import { whenLoaded, loading, Read } from '../view-state.js';
+import { whenLoaded, loading, Read } from '../shared/ui/view-state.js';
 import { desk, loadOptional, refreshInBackground, showRefusal, show } from './desk.js';
 
 export { loading };

@@ -3,8 +3,8 @@
  */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { whenLoaded, Read } from '../view-state.js';
-import { say } from '../words.js';
+import { whenLoaded, Read } from '../shared/ui/view-state.js';
+import { say } from '../shared/base/words.js';
 import { desk, loadOptional, may, showRefusal, show } from './desk.js';
 import { findPeople, moreMatchesHint, inputValue } from './parts.js';
 

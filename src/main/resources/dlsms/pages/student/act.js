@@ -1,10 +1,10 @@
 /** The student actions. Each calls the API and then updates the page. */
 
-import { ask, Problem } from '../api.js';
-import { refusalText } from '../refusals.js';
-import { formatEnd, libraryNow, formatPeriod, formatShortDay, formatMinutes, parseTime } from '../times.js';
-import { say } from '../words.js';
-import { areaQuotas } from './account/rules.js';
+import { ask, Problem } from '../shared/api/api.js';
+import { refusalText } from '../shared/api/refusals.js';
+import { formatEnd, libraryNow, formatPeriod, formatShortDay, formatMinutes, parseTime } from '../shared/base/times.js';
+import { say } from '../shared/base/words.js';
+import { areaQuotas } from '../shared/domain/rule-texts.js';
 import { addOwnRecords, refreshAfterAction, rulesAt, showSeatOnPlan } from './data.js';
 import {
   groupTextValues,
@@ -19,7 +19,7 @@ import {
 } from './page.js';
 import { withProof } from './presence/proof.js';
 import { isTaken, alternativeOfferHandler } from './reservations/instead.js';
-import { extensionMinutesFor } from './reservations/slots.js';
+import { extensionMinutesFor } from '../shared/domain/slots.js';
 import { notBeforeNow, rulesAtRequestedStart } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */

@@ -1,12 +1,12 @@
 /** Loads data for the student pages. */
 
-import { ask, Problem } from '../api.js';
-import { useOwnFeatures } from '../features.js';
-import { useLibraryExceptLogo } from '../library.js';
-import { LiveSeats } from '../live.js';
-import { noticeText } from '../notices.js';
-import { linkedRoom } from '../room-link.js';
-import { mayHaveSession } from '../session.js';
+import { ask, Problem } from '../shared/api/api.js';
+import { useOwnFeatures } from '../shared/api/features.js';
+import { useLibraryExceptLogo } from '../shared/ui/library.js';
+import { LiveSeats } from '../shared/api/live.js';
+import { noticeText } from '../shared/domain/notice-texts.js';
+import { linkedRoom } from '../shared/domain/room-link.js';
+import { mayHaveSession } from '../shared/api/session.js';
 import {
   availability,
   hasOffer,
@@ -15,9 +15,9 @@ import {
   seatLabel,
   offersFingerprint,
   isStillWaiting,
-} from '../standing.js';
-import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../times.js';
-import { say } from '../words.js';
+} from '../shared/domain/availability.js';
+import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../shared/base/times.js';
+import { say } from '../shared/base/words.js';
 import { saveForOffline } from './kept.js';
 import { currentNotices } from './news.js';
 import { askOverview, fetchOpenDays, branchPath } from './overview.js';
@@ -32,8 +32,8 @@ import {
   show,
   startSession,
 } from './page.js';
-import { daysAfter, slotAt } from './reservations/slots.js';
-import { daysAheadMax } from './reservations/starts.js';
+import { daysAfter, slotAt } from '../shared/domain/slots.js';
+import { daysAheadMax } from '../shared/domain/starts.js';
 import { adjustStart, endForSeat, notBeforeNow, requestedPeriod, rulesForStart } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */

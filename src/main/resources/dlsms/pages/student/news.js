@@ -1,7 +1,7 @@
 /** Determines which notices still apply, and which of those are unread. */
 
-import { hasOffer, offeredSeatId, overlaps } from '../standing.js';
-import { isoDate, dayMillis, libraryNow, parseTime } from '../times.js';
+import { hasOffer, offeredSeatId, overlaps } from '../shared/domain/availability.js';
+import { isoDate, dayMillis, libraryNow, parseTime } from '../shared/base/times.js';
 import { knownLoans } from './loans/loan-data.js';
 import { page } from './page.js';
 

@@ -78,7 +78,7 @@ class RulesDocumentTest {
     /** Students don't see the library's network addresses, and see the question in the form for rooms. */
     @Test
     void myRulesMentionsEveryRule() throws IOException {
-        String page = Files.readString(Path.of("src/main/resources/dlsms/pages/student/account/rules.js"));
+        String page = Files.readString(Path.of("src/main/resources/dlsms/pages/shared/domain/rule-texts.js"));
         assertThat(Stream.of(BookingRule.values())
                         .filter(rule -> !page.contains("rules." + rule.field()) && !page.contains(rule.field() + ": ")))
                 .containsExactly(BookingRule.NETWORKS, BookingRule.ROOM_QUESTION);

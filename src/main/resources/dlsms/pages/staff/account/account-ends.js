@@ -3,9 +3,9 @@
  */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { formatDay, parseTime } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { formatDay, parseTime } from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { capacity, formatNumber, usageTextValues } from '../cluster/capacity.js';
 import { attempt, dismissDialog, desk, refreshInBackground, showDialog, show } from '../desk.js';
 import { submittedValues, form, saveTable, select } from '../parts.js';

@@ -1,9 +1,9 @@
 /** Shows the sign-in codes of new accounts, for printing as slips or saving as a spreadsheet. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { baseUrlField, printedBaseUrl, loopbackWarning } from '../../hall/address.js';
-import { signInMethods } from '../../session.js';
-import { sayCount, say } from '../../words.js';
+import { baseUrlField, printedBaseUrl, loopbackWarning } from '../../shared/ui/printed-address.js';
+import { signInMethods } from '../../shared/api/session.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { desk, show } from '../desk.js';
 import { saveTable, select, inputValue } from '../parts.js';
 

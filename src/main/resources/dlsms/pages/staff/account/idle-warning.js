@@ -1,9 +1,9 @@
 /** Warns staff before the idle timeout ends their session, and notices when it has. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { idleMillis, idleMinutes } from '../../session.js';
-import { say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { idleMillis, idleMinutes } from '../../shared/api/session.js';
+import { say } from '../../shared/base/words.js';
 import { desk, refreshInBackground, show } from '../desk.js';
 
 /** One minute, plus the 30 seconds by which the server's last renewal can precede the last activity. */

@@ -1,9 +1,9 @@
 /** Lets staff find users, and add them individually or from a spreadsheet. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { currentSuspensions } from '../../suspensions.js';
-import { say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { currentSuspensions } from '../../shared/domain/suspensions.js';
+import { say } from '../../shared/base/words.js';
 import { toImportRequest } from '../imports/csv.js';
 import { dismissDialog, desk, loadOptional, may, show, showDialog } from '../desk.js';
 import { field, form, formValues } from '../parts.js';

@@ -1,11 +1,11 @@
 /** The dialog for one user: their reservations, their loans and the actions available to staff. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyableText } from '../../copy.js';
-import { ask } from '../../api.js';
-import { fetchPersonalData, savePersonalData } from '../../personal-file.js';
-import { formatDay, formatFullDate, libraryNow, parseTime } from '../../times.js';
-import { sayCount, languageName, languages, say } from '../../words.js';
+import { copyableText } from '../../shared/ui/copy.js';
+import { ask } from '../../shared/api/api.js';
+import { fetchPersonalData, savePersonalData } from '../../shared/api/personal-file.js';
+import { formatDay, formatFullDate, libraryNow, parseTime } from '../../shared/base/times.js';
+import { sayCount, languageName, languages, say } from '../../shared/base/words.js';
 import { openBookingForm } from '../reservations/booking.js';
 import {
   attempt,

@@ -1,7 +1,7 @@
 /** The form fields for a user's role and its branches. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { say } from '../../shared/base/words.js';
 import { desk, may, show } from '../desk.js';
 import { checkbox, select, inputValue } from '../parts.js';
 

@@ -1,17 +1,23 @@
 /** The staff's sign-in page. On a new installation it also explains how to create the first account. */
 
-import { ask } from '../../api.js';
-import { copyableText } from '../../copy.js';
+import { ask } from '../../shared/api/api.js';
+import { copyableText } from '../../shared/ui/copy.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { nameAndLogo, legalLinks } from '../../library.js';
-import { createPasswordReset } from '../../password-reset.js';
-import { accountLinkForm, needsAccountLink, signInMethods, signInWith, universityLinks } from '../../session.js';
-import { say } from '../../words.js';
+import { nameAndLogo, legalLinks } from '../../shared/ui/library.js';
+import { createPasswordReset } from '../../shared/ui/password-reset.js';
+import {
+  accountLinkForm,
+  needsAccountLink,
+  signInMethods,
+  signInWith,
+  universityLinks,
+} from '../../shared/api/session.js';
+import { say } from '../../shared/base/words.js';
 import { attempt, show } from '../desk.js';
 import { submittedValues, errorAlert } from '../parts.js';
 
-/** @typedef {import('../../session.js').SignInWays} SignInWays */
-/** @typedef {import('../../password-reset.js').Host['enter']} Enter */
+/** @typedef {import('../../shared/api/session.js').SignInWays} SignInWays */
+/** @typedef {import('../../shared/ui/password-reset.js').Host['enter']} Enter */
 
 const pollMillis = 3_000;
 

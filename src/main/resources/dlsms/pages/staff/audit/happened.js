@@ -1,6 +1,6 @@
 /** Turns audit log entries into sentences. */
 
-import { featureText } from '../../features.js';
+import { featureText } from '../../shared/api/features.js';
 import {
   formatDate,
   formatClock,
@@ -9,16 +9,16 @@ import {
   formatShortDay,
   parseTime,
   weekdayList,
-} from '../../times.js';
-import { topics } from '../../message-topics.js';
-import { languageName, say } from '../../words.js';
+} from '../../shared/base/times.js';
+import { topics } from '../../shared/domain/message-topics.js';
+import { languageName, say } from '../../shared/base/words.js';
 import { seatName } from '../desk.js';
 import { catalogue, ruleLabel, ruleNames, valueText } from '../settings/rule-catalogue.js';
 import { weekdayName, weekdays } from '../weekdays.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {Schemas['AuditEntry']} Entry */
-/** @typedef {import('../../words.js').Text} Text */
+/** @typedef {import('../../shared/base/words.js').Text} Text */
 /** @typedef {Record<string, any>} Row a record with the columns that it has in PostgreSQL */
 /** @typedef {(branch: string, area?: string) => string} PlaceName */
 

@@ -1,10 +1,19 @@
 /** Shows the audit log as sentences, searchable by user, seat and date. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { labelCharsMax } from '../../standing.js';
-import { formatClock, isoDate, formatDay, dayMillis, libraryNow, toInstant, parseTime, isoTime } from '../../times.js';
-import { sayCount, toSearchText, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { labelCharsMax } from '../../shared/domain/availability.js';
+import {
+  formatClock,
+  isoDate,
+  formatDay,
+  dayMillis,
+  libraryNow,
+  toInstant,
+  parseTime,
+  isoTime,
+} from '../../shared/base/times.js';
+import { sayCount, toSearchText, say } from '../../shared/base/words.js';
 import { areaName, attempt, desk, may, branchPath, seatName, branchSeats } from '../desk.js';
 import { describeEntry } from './happened.js';
 import { field, submittedValues, findPeople, saveTable } from '../parts.js';

@@ -1,9 +1,9 @@
 /** Shows operators a node's latest log entries. Operators can't read the audit log. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { formatClock, formatShortDay, parseTime } from '../../times.js';
-import { toSearchText, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { formatClock, formatShortDay, parseTime } from '../../shared/base/times.js';
+import { toSearchText, say } from '../../shared/base/words.js';
 import { refreshInBackground, show } from '../desk.js';
 import { saveTable, inputValue } from '../parts.js';
 import { loadPageData, withPageData } from '../view-state.js';

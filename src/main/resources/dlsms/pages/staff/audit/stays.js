@@ -1,8 +1,8 @@
 /** Shows who sat at a seat at a given time, and who sat there before and after. Staff use it for lost property. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { loanPeriodAt } from '../../standing.js';
+import { ask } from '../../shared/api/api.js';
+import { loanPeriodAt } from '../../shared/domain/availability.js';
 import {
   formatClock,
   isoDate,
@@ -13,8 +13,8 @@ import {
   formatShortDay,
   parseTime,
   isoTime,
-} from '../../times.js';
-import { say } from '../../words.js';
+} from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { areaName, desk, refreshInBackground, showDialog, seatName, show } from '../desk.js';
 import { personName } from './happened.js';
 import { form, inputValue } from '../parts.js';

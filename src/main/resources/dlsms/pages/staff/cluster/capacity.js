@@ -1,8 +1,8 @@
 /** Tracks the number of accounts and seats, and warns on every page when the cluster is near its limits. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { locale, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { locale, say } from '../../shared/base/words.js';
 import { loadOptional, may } from '../desk.js';
 
 /** @typedef {import('../desk.js').Schemas['AccountEnds']} AccountEnds */

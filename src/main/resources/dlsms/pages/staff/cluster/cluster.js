@@ -1,9 +1,9 @@
 /** The page for servers: their status, the health checks, and the retention settings. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { idleMinutes } from '../../session.js';
-import { sayCount, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { idleMinutes } from '../../shared/api/session.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { attempt, desk, refreshInBackground } from '../desk.js';
 import { nameRetentionForm } from '../privacy/keep-names.js';
 import { field, submittedValues } from '../parts.js';
@@ -26,7 +26,7 @@ function onBackupClick(event) {
     attempt(async () => {
       if (
         !(await ask('/v1/sessions/current')).needs_recent_sign_in
-        || (await (await import('../../credentials.js')).signInAgain())
+        || (await (await import('../../shared/ui/credentials.js')).signInAgain())
       ) {
         link.click();
       }

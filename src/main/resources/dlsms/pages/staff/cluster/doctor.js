@@ -1,9 +1,9 @@
 /** The results of the health checks, as `dlsms doctor` prints them. Topics that need attention are first, and open. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { formatClock, libraryNow } from '../../times.js';
-import { say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { formatClock, libraryNow } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { refreshInBackground, show } from '../desk.js';
 import { health, doctorText } from './health.js';
 

@@ -1,8 +1,8 @@
 /** Shows the problems of the latest health checks on every page, to those who may operate the cluster. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { say } from '../../shared/base/words.js';
 import { loadOptional, may } from '../desk.js';
 
 /** @typedef {import('../desk.js').Schemas['Finding']} Finding */
@@ -12,7 +12,7 @@ const pollMillis = 300_000;
 export const health = { findings: /** @type {Finding[]} */ ([]), askedAt: 0 };
 
 /** @param {string} word a topic or a severity */
-export const doctorText = (word) => say(/** @type {import('../../words.js').Text} */ (`doctor.${word}`));
+export const doctorText = (word) => say(/** @type {import('../../shared/base/words.js').Text} */ (`doctor.${word}`));
 
 export function refreshHealth() {
   if (may('operate') && Date.now() - health.askedAt >= pollMillis) {

@@ -1,9 +1,9 @@
 /** The dialog for exporting reservations. It offers a period, because a long history doesn't fit into one file. */
 
 import { html } from '../../lib/lit-html.js';
-import { Problem } from '../../api.js';
-import { saveFile } from '../../save-file.js';
-import { say } from '../../words.js';
+import { Problem } from '../../shared/api/api.js';
+import { saveFile } from '../../shared/base/save-file.js';
+import { say } from '../../shared/base/words.js';
 import { dismissDialog, showDialog } from '../desk.js';
 import { field, form } from '../parts.js';
 

@@ -3,9 +3,9 @@
  * as statuses mean, and fixed values that apply to every row.
  */
 
-import { featureName, isOwnFeature } from '../../features.js';
+import { featureName, isOwnFeature } from '../../shared/api/features.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { say } from '../../shared/base/words.js';
 import { inputValue } from '../parts.js';
 import { weekdayName, weekdays } from '../weekdays.js';
 
@@ -22,7 +22,7 @@ export const noMapping = { columns: {}, fixed: {}, words: [] };
 
 /**
  * The display names of the import columns.
- * @type {Record<string, import('../../words.js').Text>}
+ * @type {Record<string, import('../../shared/base/words.js').Text>}
  */
 const columnNames = {
   branch: 'staff.column-branch',

@@ -1,7 +1,7 @@
 /** Shows what an import would do: its problems, the rows that staff should review, and the changes. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { sayCount, say } from '../../words.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { effectsText, effectsView } from '../change-preview.js';
 import { saveTable } from '../parts.js';
 import { ruleLabel } from '../settings/rule-catalogue.js';

@@ -4,8 +4,8 @@
  */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { sayCount, locale, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { sayCount, locale, say } from '../../shared/base/words.js';
 import { attempt, desk, show } from '../desk.js';
 import { isRunning, awaitNextPoll, progressBar, fetchProgress } from './upload.js';
 
@@ -73,7 +73,7 @@ function askForCodes(id) {
     if (error.reason !== 'SIGN_IN_AGAIN') {
       throw error;
     }
-    return (await import('../../credentials.js')).retryWithCredentials(error, path, options);
+    return (await import('../../shared/ui/credentials.js')).retryWithCredentials(error, path, options);
   });
 }
 

@@ -1,9 +1,9 @@
 /** The dialog for importing a spreadsheet. It previews the result and any invalid rows first. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { newIdempotencyKey } from '../../api.js';
-import { saveFile } from '../../save-file.js';
-import { sayCount, say } from '../../words.js';
+import { newIdempotencyKey } from '../../shared/api/api.js';
+import { saveFile } from '../../shared/base/save-file.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { actionWithEffect } from '../change-preview.js';
 import { attempt, dismissDialog, desk, showDialog, refreshBranches, show, worksEverywhere } from '../desk.js';
 import { checkbox, form } from '../parts.js';

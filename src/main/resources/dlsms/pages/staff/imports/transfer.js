@@ -1,7 +1,7 @@
 /** The page "Import and export". It lists the kinds of data in the order in which they must be imported. */
 
 import { html } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { say } from '../../shared/base/words.js';
 import { codesView, hasCodes, showCodes } from '../account/codes.js';
 import { desk, show } from '../desk.js';
 import { exportReservations } from './export.js';

@@ -1,9 +1,9 @@
 /** Sends a spreadsheet, shows the progress of its import, and finds the result again after a lost connection. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, newIdempotencyKey, Problem } from '../../api.js';
-import { trackWrite } from '../../taps.js';
-import { locale, say } from '../../words.js';
+import { ask, newIdempotencyKey, Problem } from '../../shared/api/api.js';
+import { trackWrite } from '../../shared/base/taps.js';
+import { locale, say } from '../../shared/base/words.js';
 import { desk, show } from '../desk.js';
 import { toBase64 } from '../parts.js';
 
@@ -112,7 +112,7 @@ async function awaitImportEnd(id, signal) {
   return undefined;
 }
 
-/** @type {Record<string, import('../../words.js').Text>} */
+/** @type {Record<string, import('../../shared/base/words.js').Text>} */
 const stepTextKeys = {
   OFFLINE: 'staff.import-offline',
   WAITING: 'staff.import-waiting',

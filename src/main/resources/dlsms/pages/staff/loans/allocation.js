@@ -1,9 +1,9 @@
 /** Shows one allocation: its stage, its applicants after the draw, and the changes that staff can still make. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyableText } from '../../copy.js';
-import { ask } from '../../api.js';
-import { say } from '../../words.js';
+import { copyableText } from '../../shared/ui/copy.js';
+import { ask } from '../../shared/api/api.js';
+import { say } from '../../shared/base/words.js';
 import { termFacts } from './allocations.js';
 import { acceptAction, applicationState, removeAction } from './application.js';
 import { areaName, selectBranch, desk, loadOptional, showDialog } from '../desk.js';
@@ -126,7 +126,7 @@ function statusCard(allocation) {
   };
   const countIfDrawn = (/** @type {number} */ count) => (allocation.stage === 'DRAWN' ? String(count) : '');
   return html`<section class="card"><h2>${enumLabel('stage', allocation.stage)}</h2>
-    <p>${say(/** @type {import('../../words.js').Text} */ (`lending.now-${allocation.stage}`), times)}</p>
+    <p>${say(/** @type {import('../../shared/base/words.js').Text} */ (`lending.now-${allocation.stage}`), times)}</p>
     <div class="counts">${factList([
       ['lending.places', String(allocation.place_count - allocation.out_place_ids.length)],
       ['lending.tickets', String(allocation.ticket_count)],

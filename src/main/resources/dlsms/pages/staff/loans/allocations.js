@@ -1,8 +1,8 @@
 /** Lists the allocations of a branch and describes their terms. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { sayCount, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { desk } from '../desk.js';
 import { formatLoanDeadline, table, formatTerm, enumLabel } from './loan-parts.js';
 import { sourceFact } from './number-source.js';
@@ -50,7 +50,7 @@ const row = (each) => html`<tr>
 /**
  * Returns an allocation's terms as label-value pairs, for the pre-announcement summary and the allocation page.
  * @param {Allocation['terms']} terms
- * @returns {[import('../../words.js').Text, import('../desk.js').Drawn | string][]}
+ * @returns {[import('../../shared/base/words.js').Text, import('../desk.js').Drawn | string][]}
  */
 export const termFacts = (terms) => [
   ['lending.term', formatTerm(terms)],

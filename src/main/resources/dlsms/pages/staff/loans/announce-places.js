@@ -1,8 +1,8 @@
 /** Lets staff select the places of a new allocation, by area and kind or individually. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { say } from '../../shared/base/words.js';
 import { loadAllPages, desk, branchPath, show } from '../desk.js';
 import { fetchPlaces } from './lend.js';
 import { groupPlaces } from './loan-parts.js';

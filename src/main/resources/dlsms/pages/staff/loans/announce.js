@@ -3,9 +3,9 @@
  */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { signInMethods } from '../../session.js';
-import { isoDate, dayMillis, libraryNow, toInstant, parseTime, currentZone } from '../../times.js';
-import { comparisonKey, say } from '../../words.js';
+import { signInMethods } from '../../shared/api/session.js';
+import { isoDate, dayMillis, libraryNow, toInstant, parseTime, currentZone } from '../../shared/base/times.js';
+import { comparisonKey, say } from '../../shared/base/words.js';
 import { termFacts } from './allocations.js';
 import { chosenGroups, resetPlaces, loadPlaces, placePicker } from './announce-places.js';
 import { showChangeDialog } from '../change-dialog.js';
@@ -228,7 +228,7 @@ function termsError(terms) {
     (each) => parseTime(each).getTime(),
   );
   const lastAnswerDay = new Date(substitute + dayMillis + terms.answer_hours * hourMillis).toISOString().slice(0, 10);
-  /** @type {[boolean, import('../../words.js').Text][]} */
+  /** @type {[boolean, import('../../shared/base/words.js').Text][]} */
   const problems = [
     [
       new Set(terms.weights.map((each) => comparisonKey(each.group))).size < terms.weights.length,

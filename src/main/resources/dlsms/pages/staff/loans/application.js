@@ -1,7 +1,7 @@
 /** Describes an application after the draw, and lets staff accept its offer or remove its ticket. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { say } from '../../shared/base/words.js';
 import { showDialog } from '../desk.js';
 import {
   submitChange,

@@ -1,9 +1,9 @@
 /** Lends a place to a user directly, without a draw. */
 
 import { html } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { isoDate, libraryNow } from '../../times.js';
-import { say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { isoDate, libraryNow } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../change-dialog.js';
 import { attempt, desk, branchPath } from '../desk.js';
 import {

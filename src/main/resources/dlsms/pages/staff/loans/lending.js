@@ -1,7 +1,7 @@
 /** The menu entry for loans. The rest of the URL fragment selects a tab: loans, places or allocations. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { say } from '../../shared/base/words.js';
 import { allocationPage } from './allocation.js';
 import { allocationsPage } from './allocations.js';
 import { announcementPage } from './announce.js';

@@ -1,9 +1,9 @@
 /** Formatting helpers and UI components shared by the loan and allocation pages. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { formatDate, formatClock, isoDate, dayMillis, shownDeadline, parseTime } from '../../times.js';
-import { byName, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { formatDate, formatClock, isoDate, dayMillis, shownDeadline, parseTime } from '../../shared/base/times.js';
+import { byName, say } from '../../shared/base/words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, dismissDialog, desk, show } from '../desk.js';
 import { field, inputValue } from '../parts.js';
@@ -11,7 +11,7 @@ import { reloadPageData, updatePageData } from '../view-state.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {import('../desk.js').Drawn} Drawn */
-/** @typedef {import('../../words.js').Text} Text */
+/** @typedef {import('../../shared/base/words.js').Text} Text */
 /** @typedef {Schemas['LoanPlace']} Place */
 /** @typedef {{name: string, places: Place[]}} Group the places of one kind in one area */
 

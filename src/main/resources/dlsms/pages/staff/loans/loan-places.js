@@ -1,8 +1,8 @@
 /** Shows the places that a branch can lend, and lets staff add them, remove them or mark them as out of order. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, Problem } from '../../api.js';
-import { sayCount, toSearchText, say } from '../../words.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { sayCount, toSearchText, say } from '../../shared/base/words.js';
 import { loadAllPages, areaName, attempt, desk, showDialog, branchPath, seatName, branchSeats, show } from '../desk.js';
 import { fetchPlaces, openLendingForm, placeState } from './lend.js';
 import { allocationLink, openLoan } from './loan.js';

@@ -1,8 +1,8 @@
 /** The dialog for one loan, with the staff actions for the loan and its key. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatDate, isoDate, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { formatDate, isoDate, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { attempt, desk, may, showDialog, show } from '../desk.js';
 import {
   submitChange,

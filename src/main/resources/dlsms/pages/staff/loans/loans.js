@@ -1,7 +1,7 @@
 /** The searchable list of a branch's loans, for desk staff. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { say } from '../../shared/base/words.js';
 import { loadAllPages, areaName, attempt, desk, may, branchPath } from '../desk.js';
 import { lendFreePlace } from './lend.js';
 import { actionButton, keyState, loanState, nextAction, openLoan } from './loan.js';
@@ -60,7 +60,7 @@ const saveList = () =>
   attempt(async () => {
     /** @type {Loan[]} */
     const matchingLoans = await loadAllPages(`${list.address}&page_size=2000`, 'loans');
-    /** @type {import('../../words.js').Text[]} */
+    /** @type {import('../../shared/base/words.js').Text[]} */
     const titles = [
       'staff.name',
       'staff.id',

@@ -1,8 +1,8 @@
 /** Lets staff enter the public number of an allocation. Two staff members must enter the same number. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { attempt, desk } from '../desk.js';
 import { submitChange, formatDateTime } from './loan-parts.js';
 import { isOtherRound, sourceLink } from './number-source.js';

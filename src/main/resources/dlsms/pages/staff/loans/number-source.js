@@ -1,8 +1,8 @@
 /** Lets staff choose the source of a public number: a drand round, which the page computes, or a lottery draw. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { isoDate, toInstant, isoTime } from '../../times.js';
-import { say } from '../../words.js';
+import { isoDate, toInstant, isoTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { formatDateTime, numberField } from './loan-parts.js';
 import { field, select } from '../parts.js';
 

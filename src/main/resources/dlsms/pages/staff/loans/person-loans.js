@@ -1,8 +1,8 @@
 /** Shows one user's loans and drawn applications, limited to the signed-in staff member's branches. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { say } from '../../shared/base/words.js';
 import { acceptAction, applicationState } from './application.js';
 import { actionButton, keyState, loanState, nextAction, openLoan } from './loan.js';
 import { placeInArea, placeName, formatTerm } from './loan-parts.js';

@@ -1,9 +1,9 @@
 /** Lets staff set the default channels of messages, and the early reminder. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, Problem } from '../../api.js';
-import { hasChannel, topics } from '../../message-topics.js';
-import { say } from '../../words.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { hasChannel, topics } from '../../shared/domain/message-topics.js';
+import { say } from '../../shared/base/words.js';
 import { attempt, show } from '../desk.js';
 import { checkbox, field, mailOffNotice } from '../parts.js';
 import { mergeDraft } from '../settings/draft.js';

@@ -1,10 +1,10 @@
 /** Shows the queue of unsent messages, and the webhooks that notify the university's systems. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyableText } from '../../copy.js';
-import { ask, Problem } from '../../api.js';
-import { formatClock, toInstant, formatShortDay, parseTime } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { copyableText } from '../../shared/ui/copy.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { formatClock, toInstant, formatShortDay, parseTime } from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../desk.js';
 import { checkbox, field, form, mailOffNotice } from '../parts.js';
 import { loadPageData, withPageData } from '../view-state.js';

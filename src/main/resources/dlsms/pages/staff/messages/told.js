@@ -1,9 +1,9 @@
 /** Shows how many users have been notified of recent staff actions, such as closing a day. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { formatClock, formatShortDay, parseTime } from '../../times.js';
-import { locale, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { formatClock, formatShortDay, parseTime } from '../../shared/base/times.js';
+import { locale, say } from '../../shared/base/words.js';
 import { desk, refreshInBackground, show } from '../desk.js';
 
 /** @typedef {import('../desk.js').Schemas['Announcement']} Announcement */

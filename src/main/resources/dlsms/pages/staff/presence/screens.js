@@ -1,11 +1,11 @@
 /** The page for a branch's devices: the addresses of displays and kiosks, and the keys of all other devices. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { copyableText } from '../../copy.js';
-import { isRoom } from '../../standing.js';
-import { formatLastDay, parseTime } from '../../times.js';
-import { language, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { copyableText } from '../../shared/ui/copy.js';
+import { isRoom } from '../../shared/domain/availability.js';
+import { formatLastDay, parseTime } from '../../shared/base/times.js';
+import { language, say } from '../../shared/base/words.js';
 import { areaName, attempt, desk, may, refreshBranches, showDialog, branchPath, show } from '../desk.js';
 import { areaChoices, checkbox, field, form, seatChoices, select, inputValue } from '../parts.js';
 import { dayAndTime } from '../reservations/reservation.js';

@@ -1,8 +1,8 @@
 /** Lets staff set the retention period for the names in past reservations. */
 
 import { html } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { sayCount, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { attempt, dismissDialog, showDialog } from '../desk.js';
 import { submittedValues, form } from '../parts.js';
 

@@ -1,8 +1,8 @@
 /** The report sections on occupancy: how full the branch was, when and where, and how many no-shows there were. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatClock, formatDay, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { formatClock, formatDay, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { areaName } from '../desk.js';
 import { bar, barTable, dayChart, heatMap, reportSection } from './report-charts.js';
 import {

@@ -1,7 +1,7 @@
 /** The report's what-if section: the effect of a shorter check-in deadline or a different seat count. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { sayCount, say } from '../../words.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { areaName, show } from '../desk.js';
 import { select, inputValue } from '../parts.js';
 import { rankedAreas } from './report-answers.js';

@@ -1,7 +1,7 @@
 /** The report charts. Each chart is a table or comes with a table, for screen readers. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { say } from '../../shared/base/words.js';
 import {
   dayName,
   formatHour,

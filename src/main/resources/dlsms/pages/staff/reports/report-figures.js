@@ -1,7 +1,7 @@
 /** Computes the reports' figures from the API's responses, and formats them for the user's locale. */
 
-import { dayMillis } from '../../times.js';
-import { sayCount, locale } from '../../words.js';
+import { dayMillis } from '../../shared/base/times.js';
+import { sayCount, locale } from '../../shared/base/words.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {Schemas['BranchReport']} Report */

@@ -1,7 +1,7 @@
 /** The report section on loans: the number of lent places, and the reservable seat time lost to loans. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { say } from '../../shared/base/words.js';
 import { areaName } from '../desk.js';
 import { bar, barTable, reportSection } from './report-charts.js';
 import { formatHours, formatNumber, fraction, sum } from './report-figures.js';
@@ -38,7 +38,7 @@ const kindTable = (loans) =>
       say('report.lent-overdue'),
     ],
     loans.map((each) => [
-      say(/** @type {import('../../words.js').Text} */ (`report.lent-${each.kind}`)),
+      say(/** @type {import('../../shared/base/words.js').Text} */ (`report.lent-${each.kind}`)),
       bar(each.lent, formatNumber(each.lent), each.places),
       formatNumber(each.places),
       formatNumber(each.out_of_order),

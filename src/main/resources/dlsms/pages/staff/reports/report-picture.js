@@ -1,8 +1,8 @@
 /** Draws the annual report image, and saves it as a self-contained SVG or PNG file. */
 
 import { html } from '../../lib/lit-html.js';
-import { saveFile } from '../../save-file.js';
-import { locale, say } from '../../words.js';
+import { saveFile } from '../../shared/base/save-file.js';
+import { locale, say } from '../../shared/base/words.js';
 import { attempt, branchName, desk } from '../desk.js';
 import { missingDataWarning, mainFigures, peakText, rankedAreas } from './report-answers.js';
 import { dayScale, reportSection, weekGrid } from './report-charts.js';
@@ -10,7 +10,7 @@ import { dailyTotals, formatPercent, reportPeriod, shortDayName, occupancyOf, ho
 import { weekdayName } from '../weekdays.js';
 
 /** @typedef {import('./report-figures.js').Report} Report */
-/** @typedef {import('../../library.js').Library} Library */
+/** @typedef {import('../../shared/ui/library.js').Library} Library */
 
 /** The image has A4 landscape proportions. The PNG fills an A4 sheet at 300 dpi. */
 const [width, height, margin] = [1188, 840, 56];

@@ -1,7 +1,7 @@
 /** Shows the figures of a yearly report, month by month. */
 
 import { html } from '../../lib/lit-html.js';
-import { locale, say } from '../../words.js';
+import { locale, say } from '../../shared/base/words.js';
 import { bar, barTable, reportSection } from './report-charts.js';
 import { formatHours, formatNumber, reportPeriod } from './report-figures.js';
 

@@ -1,9 +1,9 @@
 /** Loads the reports for a period and shows them in tabs, as questions and answers and as the figures of each area. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { formatTimesOfDay, isoDate, libraryNow } from '../../times.js';
-import { byName, sayCount, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { formatTimesOfDay, isoDate, libraryNow } from '../../shared/base/times.js';
+import { byName, sayCount, say } from '../../shared/base/words.js';
 import { areaName, desk, refreshInBackground, branchPath, show } from '../desk.js';
 import { tabs, inputValue } from '../parts.js';
 import { occupancySection, noShowsSection, peakTimesSection, areasSection } from './report-answers.js';
@@ -35,7 +35,7 @@ import { loadPageData, withPageData } from '../view-state.js';
  * @property {Report} [report]
  * @property {Report} [before] the report on the preceding period of the same length
  * @property {import('./report-answers.js').Place[]} [branches]
- * @property {import('../../library.js').Library} [library]
+ * @property {import('../../shared/ui/library.js').Library} [library]
  */
 
 const daysMax = 366;

@@ -1,7 +1,7 @@
 /** Lists the reservations that await approval, most urgent first. */
 
 import { html } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { say } from '../../shared/base/words.js';
 import { currentAttention } from '../attention.js';
 import { areaName, dismissDialog, showDialog, sayOfSeat } from '../desk.js';
 import { field, form } from '../parts.js';

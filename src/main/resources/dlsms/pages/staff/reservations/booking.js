@@ -1,10 +1,10 @@
 /** Lets staff reserve a seat for a user: now, for later, or repeated every week or two. */
 
 import { html } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { isReported, isRoom } from '../../standing.js';
-import { isoDate, endAfter, formatEnd, libraryNow, toInstant, parseTime, isoTime } from '../../times.js';
-import { say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { isReported, isRoom } from '../../shared/domain/availability.js';
+import { isoDate, endAfter, formatEnd, libraryNow, toInstant, parseTime, isoTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import {
   areaName,
   dismissDialog,

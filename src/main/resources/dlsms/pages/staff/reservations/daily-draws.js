@@ -1,9 +1,9 @@
 /** Shows how many users entered the branch's daily draws, and which preference they got. */
 
 import { html } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { formatDate, parseTime, formatTimeOrDate } from '../../times.js';
-import { say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { formatDate, parseTime, formatTimeOrDate } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { desk, branchPath } from '../desk.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['DailyDraw']} Draw */

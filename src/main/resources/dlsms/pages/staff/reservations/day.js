@@ -1,9 +1,17 @@
 /** Shows a day as a grid of seats and hours. Reservations can be moved with the mouse or the arrow keys. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { isClosed, overlaps } from '../../standing.js';
-import { formatClock, isoDate, shownDeadline, formatEnd, formatLastDay, libraryNow, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { isClosed, overlaps } from '../../shared/domain/availability.js';
+import {
+  formatClock,
+  isoDate,
+  shownDeadline,
+  formatEnd,
+  formatLastDay,
+  libraryNow,
+  parseTime,
+} from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { openBookingForm } from './booking.js';
 import { areaName, desk, sayOfSeat, seatCountText, seatName, branchSeats, show } from '../desk.js';
 import { setInStoredList, storedList } from '../kept.js';

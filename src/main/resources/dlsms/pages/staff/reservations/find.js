@@ -1,9 +1,9 @@
 /** The search box for a card, name, ID or seat. It also works with scanners, which type a number and press Enter. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { libraryNow, parseTime } from '../../times.js';
-import { sayCount, toSearchText, say } from '../../words.js';
+import { libraryNow, parseTime } from '../../shared/base/times.js';
+import { sayCount, toSearchText, say } from '../../shared/base/words.js';
 import { areaName, attempt, desk, refreshInBackground, may, sayOfSeat, seatName, branchSeats, show } from '../desk.js';
 import { openSeat } from './live-plan.js';
 import { findPeople, moreMatchesHint, inputValue } from '../parts.js';

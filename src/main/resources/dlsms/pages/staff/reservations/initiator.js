@@ -4,8 +4,8 @@
  */
 
 import { html } from '../../lib/lit-html.js';
-import { Problem } from '../../api.js';
-import { say } from '../../words.js';
+import { Problem } from '../../shared/api/api.js';
+import { say } from '../../shared/base/words.js';
 
 /** @param {string} selector */
 const dialogInput = (selector) => /** @type {HTMLInputElement} */ (document.querySelector(`dialog ${selector}`));

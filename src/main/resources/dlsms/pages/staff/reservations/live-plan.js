@@ -1,10 +1,10 @@
 /** Shows who is at an area's seats right now. Clicking a seat opens its reservation, or the form for a new one. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { coverSmallSeats, onCoverPressed, positionSeats, planView, seatStateText } from '../../room.js';
-import { isClosed, isReported, isRoom, availability, loanPeriodAt } from '../../standing.js';
-import { formatClock, shownDeadline, libraryNow, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { coverSmallSeats, onCoverPressed, positionSeats, planView, seatStateText } from '../../shared/ui/seat-plan.js';
+import { isClosed, isReported, isRoom, availability, loanPeriodAt } from '../../shared/domain/availability.js';
+import { formatClock, shownDeadline, libraryNow, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { openBookingForm } from './booking.js';
 import { areaName, desk, sayOfSeat, branchSeats, show } from '../desk.js';
 import { openPeriodsOn } from './open-times.js';
@@ -106,7 +106,7 @@ export function livePlan(today, reservations) {
  * @param {Seat} seat
  * @param {Reservation | undefined} holder
  * @param {boolean} isAreaOpen
- * @returns {import('../../room.js').Shown}
+ * @returns {import('../../shared/ui/seat-plan.js').Shown}
  */
 function shownSeat(seat, holder, isAreaOpen) {
   const from = libraryNow();

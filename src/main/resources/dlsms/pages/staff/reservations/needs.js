@@ -1,10 +1,10 @@
 /** Lists the items that need the desk staff's attention: seat reports, approvals, offline screens and loans. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { isReported } from '../../standing.js';
-import { formatClock, libraryNow, parseTime } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { isReported } from '../../shared/domain/availability.js';
+import { formatClock, libraryNow, parseTime } from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { currentAttention, loanAttention, overdueMax } from '../attention.js';
 import { approvalItems } from './approvals.js';
 import { showChangeDialog } from '../change-dialog.js';
@@ -103,7 +103,10 @@ function description(seat, report) {
 /** @param {Seat} seat @param {Reservation[]} reservations */
 function reportItem({ id, report: openReport }, reservations) {
   const reservation = reservations.filter((each) => each.seat_id === id && each.seat_problem).pop();
-  const button = (/** @type {import('../../words.js').Text} */ action, /** @type {typeof closeForToday} */ act) => html`
+  const button = (
+    /** @type {import('../../shared/base/words.js').Text} */ action,
+    /** @type {typeof closeForToday} */ act,
+  ) => html`
     <button aria-label="${say(action)}: ${seatNameOf(id)}" @click=${() => act(id)}>
       ${say(action)}</button>`;
   return html`<li class="report">${heading(id, openReport)}${openReport && description(id, openReport)}

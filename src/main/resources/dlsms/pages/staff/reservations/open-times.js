@@ -1,10 +1,10 @@
 /** The opening times of the branch and its areas on the day that the "Today" page shows. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { mergedPeriods } from '../../hall/hours.js';
-import { formatDay, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { formatDay, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { areaName, desk, branchPath } from '../desk.js';
 import { dayAndTime } from './reservation.js';
 

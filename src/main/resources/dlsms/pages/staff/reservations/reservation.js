@@ -1,7 +1,7 @@
 /** The dialog for one reservation and its staff actions. Staff can add a reason to actions that notify the user. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import {
   formatClock,
   isoDate,
@@ -12,8 +12,8 @@ import {
   formatShortDay,
   parseTime,
   isoTime,
-} from '../../times.js';
-import { sayCount, say } from '../../words.js';
+} from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, attempt, dismissDialog, desk, showDialog, sayOfSeat, seatKind } from '../desk.js';
 import { field, form, unavailableReason, reasonField, seatChoices, select, unknownPeriodWarning } from '../parts.js';
@@ -207,7 +207,7 @@ export function openReservation(
   };
   const runAction = (
     /** @type {() => Promise<unknown>} */ work,
-    /** @type {import('../../words.js').Text} */ confirmationKey,
+    /** @type {import('../../shared/base/words.js').Text} */ confirmationKey,
   ) =>
     attempt(
       () => closeAfter(work()),

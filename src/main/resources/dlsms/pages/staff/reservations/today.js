@@ -3,10 +3,18 @@
  */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { keepsPosition, offeredSeatId, loanPeriodAt } from '../../standing.js';
-import { formatClock, isoDate, shownDeadline, libraryNow, toInstant, formatShortDay, parseTime } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { keepsPosition, offeredSeatId, loanPeriodAt } from '../../shared/domain/availability.js';
+import {
+  formatClock,
+  isoDate,
+  shownDeadline,
+  libraryNow,
+  toInstant,
+  formatShortDay,
+  parseTime,
+} from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { currentAttention, loadAttention, loadLoanAttention } from '../attention.js';
 import { openBookingForm } from './booking.js';
 import { dayGrid, autoScrollToNow, resetAutoScroll } from './day.js';
@@ -181,7 +189,7 @@ const isPlanShown = () =>
   && desk.areas.length > 0
   && (!state.date || state.date === isoDate(libraryNow()));
 
-/** @param {import('../../words.js').Text} title @param {boolean} isPlan */
+/** @param {import('../../shared/base/words.js').Text} title @param {boolean} isPlan */
 const viewButton = (title, isPlan) => html`
   <button class="chip" aria-pressed=${isPlan === isPlanShown()} @click=${() => {
     setInStoredList(viewStorageKey, 'timeline', !isPlan);
@@ -278,7 +286,7 @@ function collapsibleList(name, rows) {
     }`;
 }
 
-/** @param {Reservation} each @param {import('../../words.js').Text} action */
+/** @param {Reservation} each @param {import('../../shared/base/words.js').Text} action */
 function personRow(each, action) {
   const checkInBy = parseTime(each.check_in_deadline ?? each.start_time);
   const isLate = checkInBy.getTime() < libraryNow().getTime() + 5 * minute;

@@ -1,10 +1,10 @@
 /** Shows the branch's waitlist and daily draws. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { hasOffer, keepsPosition, offeredSeatId } from '../../standing.js';
-import { formatClock, shownDeadline, formatEnd, formatShortDay, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { hasOffer, keepsPosition, offeredSeatId } from '../../shared/domain/availability.js';
+import { formatClock, shownDeadline, formatEnd, formatShortDay, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { openBookingForm } from './booking.js';
 import { dailyDrawsSection, loadDraws } from './daily-draws.js';
 import {

@@ -1,6 +1,6 @@
 /** A plan that is being edited, with its selection and undo history. Positions are in square units. */
 
-import { planExtent, rescaled, apiPlanSize } from '../../plan-picture.js';
+import { planExtent, rescaled, apiPlanSize } from '../../shared/ui/plan-picture.js';
 import {
   cellMax,
   cellMin,
@@ -9,7 +9,7 @@ import {
   seatPosition,
   separateOverlapping,
   typicalDistance,
-} from '../../room.js';
+} from '../../shared/ui/seat-plan.js';
 import { labelAfter } from './labels.js';
 
 /**
@@ -28,9 +28,9 @@ import { labelAfter } from './labels.js';
  */
 
 /** @typedef {'WALL' | 'TABLE' | 'LABEL'} ShapeKind */
-/** @typedef {import('../../plan-picture.js').Picture} Picture */
+/** @typedef {import('../../shared/ui/plan-picture.js').Picture} Picture */
 
-/** @typedef {import('../../room.js').Point} Point */
+/** @typedef {import('../../shared/ui/seat-plan.js').Point} Point */
 
 const undoStepsMax = 200;
 

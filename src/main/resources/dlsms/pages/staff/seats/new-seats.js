@@ -1,7 +1,7 @@
 /** Creates multiple seats atomically. Ids are assigned in label order. */
 
-import { ask, Problem } from '../../api.js';
-import { say } from '../../words.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { say } from '../../shared/base/words.js';
 import { toImportRequest } from '../imports/csv.js';
 import { branchPath } from '../desk.js';
 

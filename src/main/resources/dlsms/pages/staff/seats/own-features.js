@@ -1,14 +1,14 @@
 /** The dialogs that list, add, rename and remove the library's own seat features. */
 
-import { ask } from '../../api.js';
-import { featureName, loadOwnFeatures, ownFeatures, ownPrefix } from '../../features.js';
+import { ask } from '../../shared/api/api.js';
+import { featureName, loadOwnFeatures, ownFeatures, ownPrefix } from '../../shared/api/features.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { languages, say } from '../../words.js';
+import { languages, say } from '../../shared/base/words.js';
 import { attempt, showDialog } from '../desk.js';
 import { field, form } from '../parts.js';
 import { localNames } from './place-forms.js';
 
-/** @typedef {import('../../features.js').OwnFeature} OwnFeature */
+/** @typedef {import('../../shared/api/features.js').OwnFeature} OwnFeature */
 
 const featuresMax = 30;
 const nameCharsMax = 50;

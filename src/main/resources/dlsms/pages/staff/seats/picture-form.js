@@ -1,9 +1,9 @@
 /** The form for an area's picture or a room's photo, and its descriptions. Nothing changes until it is saved. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, Problem } from '../../api.js';
-import { pictureUrl } from '../../plan-picture.js';
-import { languages, say } from '../../words.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { pictureUrl } from '../../shared/ui/plan-picture.js';
+import { languages, say } from '../../shared/base/words.js';
 import {
   areaName,
   dismissDialog,
@@ -32,7 +32,7 @@ import {
  * @property {string} name
  * @property {string} alt
  * @property {string} address where the picture is set
- * @property {import('../../plan-picture.js').Picture} [picture]
+ * @property {import('../../shared/ui/plan-picture.js').Picture} [picture]
  */
 
 const descriptionCharsMax = 300;

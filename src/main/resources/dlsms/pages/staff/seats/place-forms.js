@@ -1,8 +1,8 @@
 /** The forms for adding a branch, and for editing branches and areas. */
 
 import { html } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { comparisonKey, languages, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { comparisonKey, languages, say } from '../../shared/base/words.js';
 import { attempt, branchPath, desk, dismissDialog, refreshAreas, refreshBranches, showDialog } from '../desk.js';
 import { field, form } from '../parts.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';

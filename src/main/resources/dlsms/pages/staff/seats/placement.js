@@ -1,6 +1,6 @@
 /** The state of the editor's "Place seats" tool: which seat comes next, and where it would go. */
 
-/** @typedef {import('../../room.js').Point} Point */
+/** @typedef {import('../../shared/ui/seat-plan.js').Point} Point */
 
 export class Placement {
   /** @param {import('./draft.js').PlanDraft} draft */

@@ -1,10 +1,10 @@
 /** Draws the plan that is being edited. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
-import { apiPlanSize, planBackground } from '../../plan-picture.js';
-import { shortNames } from '../../room.js';
-import { seatLabel, textContext } from '../../standing.js';
-import { say } from '../../words.js';
+import { apiPlanSize, planBackground } from '../../shared/ui/plan-picture.js';
+import { shortNames } from '../../shared/ui/seat-plan.js';
+import { seatLabel, textContext } from '../../shared/domain/availability.js';
+import { say } from '../../shared/base/words.js';
 import { show } from '../desk.js';
 import { isDragging, onKeyDown, onPointerDown } from './plan-moves.js';
 
@@ -82,7 +82,7 @@ function showCursorAfterTab({ key, target, currentTarget }, placement) {
 /** @param {Item} item */
 export const seatNameOf = ({ text, id }) => text || String(id ?? '');
 
-/** @param {string} name @param {import('../../room.js').Point} corner @param {number} cell */
+/** @param {string} name @param {import('../../shared/ui/seat-plan.js').Point} corner @param {number} cell */
 const positionText = (name, { x, y }, cell) =>
   say('staff.stands-at', { name, column: Math.round(x / cell) + 1, row: Math.round(y / cell) + 1 });
 

@@ -1,9 +1,9 @@
 /** The plan editor, in which staff position an area's seats and draw rooms and tables around them. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { cellMin, cellOnPictureMax } from '../../room.js';
-import { labelCharsMax } from '../../standing.js';
-import { sayCount, say } from '../../words.js';
+import { cellMin, cellOnPictureMax } from '../../shared/ui/seat-plan.js';
+import { labelCharsMax } from '../../shared/domain/availability.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import {
   areaName,
   attempt,
@@ -160,7 +160,7 @@ function setZoom(wanted) {
 /** @param {string} selector */
 const focus = (selector) => /** @type {SVGElement | null} */ (document.querySelector(selector))?.focus();
 
-/** @param {import('../../words.js').Text} text @param {() => void} work @param {boolean} [isDisabled] */
+/** @param {import('../../shared/base/words.js').Text} text @param {() => void} work @param {boolean} [isDisabled] */
 const toolButton = (text, work, isDisabled = false) => html`
   <button ?disabled=${isDisabled} @click=${withRender(work)}>${say(text)}</button>`;
 

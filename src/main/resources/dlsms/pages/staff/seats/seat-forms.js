@@ -1,10 +1,18 @@
 /** The forms for adding, editing, closing and retiring seats. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { allFeatures, featureText, isOwnFeature } from '../../features.js';
-import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, parseTime, isoTime } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { allFeatures, featureText, isOwnFeature } from '../../shared/api/features.js';
+import {
+  formatClock,
+  isoDate,
+  libraryNow,
+  toInstant,
+  formatShortDay,
+  parseTime,
+  isoTime,
+} from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../change-dialog.js';
 import {
   areaName,
@@ -23,7 +31,7 @@ import {
 import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
 import { field, form, reasonField } from '../parts.js';
-import { isClosed, isRoom, labelCharsMax } from '../../standing.js';
+import { isClosed, isRoom, labelCharsMax } from '../../shared/domain/availability.js';
 
 /** @typedef {import('../desk.js').Seat} Seat */
 /** @typedef {import('../desk.js').Schemas['SeatClosing']} Closure */
@@ -133,7 +141,7 @@ export function addRooms(onAdded) {
 const nextLabel = (seatList, first) => labelAfter(seatList[seatList.length - 1]?.label ?? '', 1) || first;
 
 /**
- * @param {import('../../words.js').Text} title
+ * @param {import('../../shared/base/words.js').Text} title
  * @param {string} area the suggested area's name
  * @param {string} label
  * @param {OnAdded} [onAdded]

@@ -1,11 +1,11 @@
 /** Shows the seats by area, and lets staff select seats to edit, close or retire. The plan editor is in plan.js. */
 
-import { featureText } from '../../features.js';
-import { floorName } from '../../library.js';
+import { featureText } from '../../shared/api/features.js';
+import { floorName } from '../../shared/ui/library.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isClosed, isRoom, loanPeriodAt } from '../../standing.js';
-import { formatFullDate, formatLastDay, libraryNow, parseTime } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { isClosed, isRoom, loanPeriodAt } from '../../shared/domain/availability.js';
+import { formatFullDate, formatLastDay, libraryNow, parseTime } from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { areaSummary, areaThumbnail, featureIcons } from './area-summary.js';
 import {
   addArea,

@@ -1,9 +1,9 @@
 /** The setup checklist for a new library. It detects completed steps from the library's data. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { fetchAllRules, ask } from '../../api.js';
-import { dayMillis, libraryNow } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { fetchAllRules, ask } from '../../shared/api/api.js';
+import { dayMillis, libraryNow } from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { desk, loadOptional, may, showDialog, branchPath, seatCountText, show } from '../desk.js';
 import { setInStoredList, storedList } from '../kept.js';
 import { checkbox, form, mailOffNotice } from '../parts.js';

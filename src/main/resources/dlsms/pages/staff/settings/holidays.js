@@ -1,9 +1,9 @@
 /** Imports closed days from a calendar file. The preview lists all days by category, likely holidays preselected. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { toInstant, formatShortDay } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { toInstant, formatShortDay } from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../change-dialog.js';
 import { attempt, dismissDialog, show } from '../desk.js';
 import { toBase64 } from '../parts.js';
@@ -12,7 +12,7 @@ import { toBase64 } from '../parts.js';
 
 /**
  * The explanations for days that are not preselected.
- * @type {Record<string, import('../../words.js').Text>}
+ * @type {Record<string, import('../../shared/base/words.js').Text>}
  */
 const kindExplanations = {
   REGIONAL: 'staff.day-regional',

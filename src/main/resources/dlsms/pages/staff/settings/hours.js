@@ -1,7 +1,7 @@
 /** The opening hours page: the regular week, and a calendar of exceptions. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import {
   formatTimesOfDay,
   formatClock,
@@ -13,8 +13,8 @@ import {
   isoTime,
   useZone,
   currentZone,
-} from '../../times.js';
-import { locale, say } from '../../words.js';
+} from '../../shared/base/times.js';
+import { locale, say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../change-dialog.js';
 import { areaName, dismissDialog, desk, refreshInBackground, branchPath, show, zoneOf } from '../desk.js';
 import { importHolidays } from './holidays.js';
@@ -223,7 +223,7 @@ function editDay(each, isSpecial) {
     opens: isoTime(parseTime(one.start_time)),
     closes: isoTime(parseTime(one.end_time)),
   }));
-  const choice = (/** @type {string} */ id, /** @type {import('../../words.js').Text} */ text) => html`
+  const choice = (/** @type {string} */ id, /** @type {import('../../shared/base/words.js').Text} */ text) => html`
     <label class="box"><input type="radio" name="kind" value=${id} .checked=${kind === id}
       @change=${() => {
         choose(id);

@@ -1,9 +1,9 @@
 /** Lets staff edit the library's branding: the name, logo, colour and links that all pages show. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, Problem } from '../../api.js';
-import { nameAndLogo, legalLinks, useLibrary } from '../../library.js';
-import { languages, say } from '../../words.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { nameAndLogo, legalLinks, useLibrary } from '../../shared/ui/library.js';
+import { languages, say } from '../../shared/base/words.js';
 import { attempt, show } from '../desk.js';
 import { field, toBase64, select, inputValue } from '../parts.js';
 import { loadPageData, withPageData } from '../view-state.js';
@@ -25,10 +25,10 @@ const linkNames = /** @type {(keyof typeof titles)[]} */ (Object.keys(titles));
 const state = {
   /**
    * The saved branding plus any unsaved edits.
-   * @type {import('../../library.js').Library}
+   * @type {import('../../shared/ui/library.js').Library}
    */
   draft: {},
-  /** @type {import('../../library.js').Library} */
+  /** @type {import('../../shared/ui/library.js').Library} */
   saved: {},
   /** The id of the user whose draft it is. */
   editor: /** @type {number | undefined} */ (undefined),

@@ -1,9 +1,9 @@
 /** Describes each booking rule: its topic, the values that it accepts, and how to display them. */
 
-import { formatMinutes, formatWeekday } from '../../times.js';
-import { locale, toSearchText, say, texts } from '../../words.js';
+import { formatMinutes, formatWeekday } from '../../shared/base/times.js';
+import { locale, toSearchText, say, texts } from '../../shared/base/words.js';
 
-/** @typedef {import('../../words.js').Text} Text */
+/** @typedef {import('../../shared/base/words.js').Text} Text */
 /** @typedef {string | number | boolean | undefined} Value */
 /** @typedef {'minute' | 'hour' | 'day'} Unit */
 

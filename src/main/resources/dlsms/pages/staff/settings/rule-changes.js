@@ -1,7 +1,7 @@
 /** Validates the unsaved edits of the booking rules and sends them to the API. */
 
-import { fetchAllRules, ask, Problem } from '../../api.js';
-import { say } from '../../words.js';
+import { fetchAllRules, ask, Problem } from '../../shared/api/api.js';
+import { say } from '../../shared/base/words.js';
 import { catalogue, ruleLabel, ruleNames, valueError } from './rule-catalogue.js';
 import {
   draft,

@@ -1,7 +1,7 @@
 /** Holds the saved booking rules and the unsaved edits of every scope (branch, area, group, period and weekdays). */
 
-import { formatDate, weekdayList, weekdayOf, weekdays } from '../../times.js';
-import { say } from '../../words.js';
+import { formatDate, weekdayList, weekdayOf, weekdays } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { areaName, branchName, desk } from '../desk.js';
 import { ruleNames } from './rule-catalogue.js';
 

@@ -1,8 +1,8 @@
 /** Lists the booking rules that apply to the selected scope, and lets staff find the others. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { isoDate, libraryNow } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { isoDate, libraryNow } from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { show } from '../desk.js';
 import { inputValue } from '../parts.js';
 import { catalogue, findRules, ruleLabel, ruleNames, topics, topicTitle } from './rule-catalogue.js';

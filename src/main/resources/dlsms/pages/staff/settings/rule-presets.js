@@ -1,8 +1,8 @@
 /** Copies an example rule set from /presets into the unsaved edits. Staff supply its areas, groups and days. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { say, texts } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { say, texts } from '../../shared/base/words.js';
 import { attempt, dismissDialog, desk, showDialog } from '../desk.js';
 import { areaChoices, field, form, select } from '../parts.js';
 import { ruleLabel, ruleNames, valueText } from './rule-catalogue.js';

@@ -1,10 +1,10 @@
 /** Previews unsaved booking rules: their effect on recent reservations, and the text that students will read. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { Problem } from '../../api.js';
-import { ruleLists } from '../../student/account/rules.js';
-import { formatDate, isoDate, libraryNow } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { Problem } from '../../shared/api/api.js';
+import { ruleLists } from '../../shared/domain/rule-texts.js';
+import { formatDate, isoDate, libraryNow } from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { show } from '../desk.js';
 import { catalogue, ruleLabel, ruleNames, valueError } from './rule-catalogue.js';
 import { runTrial } from './rule-changes.js';
@@ -20,7 +20,7 @@ import {
   unsavedEdits,
 } from './rule-draft.js';
 
-/** @typedef {import('../../words.js').Text} Text */
+/** @typedef {import('../../shared/base/words.js').Text} Text */
 
 const debounceMillis = 400;
 

@@ -1,8 +1,8 @@
 /** Renders one booking rule: its label, its input, and where its value comes from. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { isoDate, formatFullDate, libraryNow, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { isoDate, formatFullDate, libraryNow, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { show } from '../desk.js';
 import { inputValue } from '../parts.js';
 import {

@@ -1,8 +1,8 @@
 /** Lets staff choose whose booking rules they edit: those of a place, a group of users, a period or weekdays. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatWeekday, weekdays } from '../../times.js';
-import { byName, say } from '../../words.js';
+import { formatWeekday, weekdays } from '../../shared/base/times.js';
+import { byName, say } from '../../shared/base/words.js';
 import { branchName, dismissDialog, desk, showDialog, worksEverywhere } from '../desk.js';
 import { areaChoices, checkbox, field, form, select } from '../parts.js';
 import { checkDays } from './rule-changes.js';

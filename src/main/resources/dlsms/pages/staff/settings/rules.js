@@ -1,10 +1,10 @@
 /** The booking rules page. Edits stay unsaved across scopes, branches and pages until staff save or discard them. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { firstDateOn } from '../../student/reservations/slots.js';
-import { isoDate, libraryNow } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { firstDateOn } from '../../shared/domain/slots.js';
+import { isoDate, libraryNow } from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { refreshAttention } from '../attention.js';
 import { attempt, selectBranch, desk, refreshInBackground, branchPath, show } from '../desk.js';
 import { field, submittedValues, inputValue } from '../parts.js';
@@ -135,7 +135,7 @@ const scopeDetails = () => html`
     }
   </section>`;
 
-/** @param {import('../../words.js').Text} label @param {'first_day' | 'last_day' | 'explanation'} name */
+/** @param {import('../../shared/base/words.js').Text} label @param {'first_day' | 'last_day' | 'explanation'} name */
 function textField(label, name) {
   const isDate = name !== 'explanation';
   const onInput = (/** @type {Event} */ event) => {

@@ -1,7 +1,7 @@
 /** The fields for one day's opening periods. A day can have several periods, in any order. */
 
 import { html } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { say } from '../../shared/base/words.js';
 import { show } from '../desk.js';
 import { inputValue } from '../parts.js';
 

@@ -1,8 +1,8 @@
 /** Lets staff publish, correct and remove the terms of use. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, Problem } from '../../api.js';
-import { languageName, languages, say } from '../../words.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { languageName, languages, say } from '../../shared/base/words.js';
 import { attempt, dismissDialog, showDialog, show } from '../desk.js';
 import { field, form, inputValue } from '../parts.js';
 import { loadPageData, withPageData } from '../view-state.js';
@@ -22,7 +22,7 @@ const state = {
   editor: /** @type {number | undefined} */ (undefined),
 };
 
-/** @param {import('../../terms.js').Terms} terms */
+/** @param {import('../../shared/ui/terms.js').Terms} terms */
 function useTerms({ version, text, url, translations }) {
   const emptyTranslations = Object.fromEntries(Object.keys(languages).map((tag) => [tag, '']));
   state.version = version;

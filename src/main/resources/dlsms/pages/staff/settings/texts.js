@@ -1,9 +1,9 @@
 /** Lets staff override the texts of pages and emails, and add languages. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, Problem } from '../../api.js';
-import { saveFile } from '../../save-file.js';
-import { sayCount, language, toSearchText, say } from '../../words.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { saveFile } from '../../shared/base/save-file.js';
+import { sayCount, language, toSearchText, say } from '../../shared/base/words.js';
 import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../desk.js';
 import { field, form, toBase64, inputValue } from '../parts.js';
 import { loadPageData, withPageData } from '../view-state.js';

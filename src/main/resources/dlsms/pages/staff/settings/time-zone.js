@@ -1,8 +1,8 @@
 /** Sets the time zone of new branches, and points out a branch that has none. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../change-dialog.js';
 import {
   fetchAllHours,

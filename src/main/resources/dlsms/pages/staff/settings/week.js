@@ -1,9 +1,9 @@
 /** The form for the regular weekly opening hours. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../api.js';
-import { currentZone } from '../../times.js';
-import { say } from '../../words.js';
+import { ask } from '../../shared/api/api.js';
+import { currentZone } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../change-dialog.js';
 import { dismissDialog, show } from '../desk.js';
 import { reasonField } from '../parts.js';

@@ -1,14 +1,14 @@
 /** Shows the booking rules of the coming week, and of periods that have not begun yet, such as exam weeks. */
 
-import { fetchAllRules, ask } from '../../api.js';
+import { fetchAllRules, ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isoDate, libraryNow, weekdayList, weekdayOf } from '../../times.js';
-import { say } from '../../words.js';
+import { isoDate, libraryNow, weekdayList, weekdayOf } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { page } from '../page.js';
 import { createReader } from '../reads.js';
-import { daysAfter, firstDateOn } from '../reservations/slots.js';
+import { daysAfter, firstDateOn } from '../../shared/domain/slots.js';
 import { rulesOn } from '../reservations/wish.js';
-import { ruleLists } from './rules.js';
+import { ruleLists } from '../../shared/domain/rule-texts.js';
 
 /** @typedef {import('../page.js').BookingRules} BookingRules */
 

@@ -1,19 +1,19 @@
 /** The user's account page: personal data, rules, language, password and calendar. */
 
-import { ask, Problem } from '../../api.js';
+import { ask, Problem } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyableText } from '../../copy.js';
-import { addSecondFactor } from '../../credentials.js';
-import { nameAndLogo, legalLinks, loadLibrary } from '../../library.js';
+import { copyableText } from '../../shared/ui/copy.js';
+import { addSecondFactor } from '../../shared/ui/credentials.js';
+import { nameAndLogo, legalLinks, loadLibrary } from '../../shared/ui/library.js';
 import {
   isFromUniversity,
   signOutOfUniversity,
   newPasswordOptions,
   signInMethods,
   staysSignedIn,
-} from '../../session.js';
-import { whenLoaded } from '../../view-state.js';
-import { sayCount, language, languages, say, switchLanguage } from '../../words.js';
+} from '../../shared/api/session.js';
+import { whenLoaded } from '../../shared/ui/view-state.js';
+import { sayCount, language, languages, say, switchLanguage } from '../../shared/base/words.js';
 import { messageSettings, settingsRead, setEmailLanguage } from '../messages/messages.js';
 import { areaOf, attempt, page, show, clearSession } from '../page.js';
 import { turnOffPush, pushSettingsCard } from '../messages/phone.js';

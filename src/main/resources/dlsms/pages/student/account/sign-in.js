@@ -1,9 +1,9 @@
 /** The sign-in page. Users sign in with a password or a library-issued code, or register. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { nameAndLogo, languageButtons, legalLinks } from '../../library.js';
-import { createPasswordReset } from '../../password-reset.js';
-import { linkedRoom } from '../../room-link.js';
+import { nameAndLogo, languageButtons, legalLinks } from '../../shared/ui/library.js';
+import { createPasswordReset } from '../../shared/ui/password-reset.js';
+import { linkedRoom } from '../../shared/domain/room-link.js';
 import {
   saveReturnFragment,
   accountLinkForm,
@@ -13,8 +13,8 @@ import {
   signInMethods,
   signInWith,
   universityLinks,
-} from '../../session.js';
-import { say } from '../../words.js';
+} from '../../shared/api/session.js';
+import { say } from '../../shared/base/words.js';
 import { loadFirstViewWithRetries } from '../data.js';
 import { attempt, clearOfflineData, page, show } from '../page.js';
 import { freeByArea, totalFreeText, welcomeTitle } from './welcome.js';
@@ -69,7 +69,7 @@ const methodButton = (method, text) => html`
     show();
   }}>${text}</button>`;
 
-/** @param {import('../../session.js').SignInWays} methods */
+/** @param {import('../../shared/api/session.js').SignInWays} methods */
 const startPasswordReset = (methods) =>
   attempt(async () => {
     renderPasswordReset = await createPasswordReset({
@@ -89,7 +89,7 @@ function onStaySignedInChange(event) {
   show();
 }
 
-/** @param {import('../../session.js').SignInWays} methods */
+/** @param {import('../../shared/api/session.js').SignInWays} methods */
 const staySignedInBox = (methods) =>
   methods.stay_signed_in_days
     ? html`
@@ -137,7 +137,7 @@ export function signInPage(notice) {
   </main>`;
 }
 
-/** @param {import('../../session.js').SignInWays} methods */
+/** @param {import('../../shared/api/session.js').SignInWays} methods */
 const passwordForm = (methods) => html`
     <form @submit=${submit}>
       <label>${say('me.student-id')}

@@ -1,12 +1,14 @@
 /** Shows the current terms of use on the account page, so that users can read them again. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { termsText, termsTitle } from '../../terms.js';
+import { termsText, termsTitle } from '../../shared/ui/terms.js';
 import { page } from '../page.js';
 import { createReader } from '../reads.js';
 
-const readTerms = createReader(() => /** @type {Promise<import('../../terms.js').Terms>} */ (ask('/v1/terms')));
+const readTerms = createReader(
+  () => /** @type {Promise<import('../../shared/ui/terms.js').Terms>} */ (ask('/v1/terms')),
+);
 
 export const termsRead = () => readTerms({ version: page.visit });
 

@@ -1,8 +1,8 @@
 /** The information shown before sign-in: the free seats, and the desk whose code was scanned. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { byName, sayCount, say } from '../../words.js';
+import { byName, sayCount, say } from '../../shared/base/words.js';
 import { page, show } from '../page.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['FreePlace']} Place */

@@ -1,16 +1,16 @@
 /** The page for entering the daily draw. It replaces the plan until the day's seats have been drawn. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatClock, isoDate, formatDay, shownDeadline, libraryNow, parseTime } from '../../times.js';
-import { whenLoaded } from '../../view-state.js';
-import { sayCount, say } from '../../words.js';
+import { formatClock, isoDate, formatDay, shownDeadline, libraryNow, parseTime } from '../../shared/base/times.js';
+import { whenLoaded } from '../../shared/ui/view-state.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { act } from '../act.js';
 import { branchPath } from '../overview.js';
 import { drawEntryOn, openingDay, page, show } from '../page.js';
 import { createReader } from '../reads.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
-import { daysAfter } from '../reservations/slots.js';
+import { daysAfter } from '../../shared/domain/slots.js';
 import { rulesAtRequestedStart } from '../reservations/wish.js';
 import { exclusionReason } from '../account/barred.js';
 import { refusalSlot } from '../refusal.js';
@@ -18,7 +18,7 @@ import { timePicker } from '../seats/dock.js';
 import { entryCardFor } from './entries.js';
 import { editPreference, preferenceList, seatsMatching, suggestedPreferences } from './preferences.js';
 
-/** @typedef {import('../../standing.js').Wish} Wish */
+/** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 /** @typedef {import('./preferences.js').Preference} Preference */
 
 const mondayToFriday = [1, 2, 3, 4, 5];
@@ -78,7 +78,7 @@ const submitEntry = (body) =>
 
 /**
  * @param {Wish} wish
- * @param {import('../../room.js').Shown[]} area
+ * @param {import('../../shared/ui/seat-plan.js').Shown[]} area
  * @param {Date} drawTime the time according to the rules, which is shown until the draw has loaded
  */
 export function drawPage(wish, area, drawTime) {

@@ -1,9 +1,9 @@
 /** Cards for the user's entries in the daily draw. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatDeadline, libraryNow, formatPeriod, parseTime, formatWeekday } from '../../times.js';
-import { say } from '../../words.js';
+import { formatDeadline, libraryNow, formatPeriod, parseTime, formatWeekday } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { act } from '../act.js';
 import { refreshMine, showSeatOnPlan } from '../data.js';
 import { drawEntryOn, goToTab, openingDay, page, show, locationText } from '../page.js';

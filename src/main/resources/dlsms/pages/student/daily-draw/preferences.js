@@ -1,11 +1,11 @@
 /** The editable list of seat preferences for the daily draw. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { isRoom } from '../../standing.js';
-import { say } from '../../words.js';
+import { isRoom } from '../../shared/domain/availability.js';
+import { say } from '../../shared/base/words.js';
 import { areaName, seatTextValues, lastSeat, page, show, selectValue, locationText } from '../page.js';
 import { isFavourite } from '../seats/choice.js';
-import { featureName } from '../../features.js';
+import { featureName } from '../../shared/api/features.js';
 import { areasWithSeats, featuresIn } from '../seats/header.js';
 import { seatTitle } from '../seats/rooms.js';
 

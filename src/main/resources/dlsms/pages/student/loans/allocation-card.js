@@ -1,9 +1,9 @@
 /** An allocation's card: its terms, the user's ticket status and the available actions. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyableText } from '../../copy.js';
-import { libraryNow } from '../../times.js';
-import { locale } from '../../words.js';
+import { copyableText } from '../../shared/ui/copy.js';
+import { libraryNow } from '../../shared/base/times.js';
+import { locale } from '../../shared/base/words.js';
 import { confirmingButton, submitChange } from './loan-actions.js';
 import { isForMyGroup } from './loan-hints.js';
 import { choosePreferences } from './loan-wishes.js';

@@ -1,6 +1,6 @@
 /** Sends the user's actions on the loans page, and asks for confirmation before irreversible actions. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html } from '../../lib/lit-html.js';
 import { refreshLoans } from './loan-data.js';
 import { loanText } from './loan-words.js';

@@ -1,7 +1,7 @@
 /** A loan's card: the key status, and buttons to extend the loan or give the place back. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatDate, libraryNow, parseTime, currentZone } from '../../times.js';
+import { formatDate, libraryNow, parseTime, currentZone } from '../../shared/base/times.js';
 import { canMoveUp, keepButton } from './allocation-card.js';
 import { confirmingButton, submitChange } from './loan-actions.js';
 import { hasKey } from './loan-hints.js';

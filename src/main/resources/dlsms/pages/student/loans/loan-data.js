@@ -1,6 +1,6 @@
 /** Loads the allocations and the user's applications and loans. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { page } from '../page.js';
 import { createReader } from '../reads.js';
 import { attentionCount, hintRows } from './loan-hints.js';
@@ -18,7 +18,7 @@ const hintRefreshMillis = 300_000;
 /** The page's state at the time of the latest request, used to decide when to reload. */
 let lastRequest = { user: 0, notice: '', refreshes: 0, at: 0, visit: 0 };
 
-/** @type {import('../../view-state.js').Read<Overview> | undefined} */
+/** @type {import('../../shared/ui/view-state.js').Read<Overview> | undefined} */
 let latestRead;
 
 const readLoans = createReader(async () => {

@@ -1,8 +1,8 @@
 /** Hints on other pages that link to the loans page and say what needs the user's attention there. */
 
 import { html } from '../../lib/lit-html.js';
-import { formatDate } from '../../times.js';
-import { comparisonKey } from '../../words.js';
+import { formatDate } from '../../shared/base/times.js';
+import { comparisonKey } from '../../shared/base/words.js';
 import { formatLoanDeadline, placeName, loanText } from './loan-words.js';
 import { goToTab, page } from '../page.js';
 

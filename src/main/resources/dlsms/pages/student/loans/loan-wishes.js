@@ -3,9 +3,9 @@
  * preference list never shifts the place buttons under the user's finger.
  */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { byName, toSearchText } from '../../words.js';
+import { byName, toSearchText } from '../../shared/base/words.js';
 import { submitChange, showAndFocus, showTop } from './loan-actions.js';
 import { placeName, loanText } from './loan-words.js';
 import { attempt, page, show } from '../page.js';

@@ -1,14 +1,14 @@
 /** Loads the UI strings for loans and allocations, and formats places, dates and times. */
 
-import { Problem } from '../../api.js';
-import { formatDate, shownDeadline, parseTime, currentZone } from '../../times.js';
-import { loadTexts, locale } from '../../words.js';
+import { Problem } from '../../shared/api/api.js';
+import { formatDate, shownDeadline, parseTime, currentZone } from '../../shared/base/times.js';
+import { loadTexts, locale } from '../../shared/base/words.js';
 
-/** @typedef {import('../../words.js').TextOf<'loans'>} Text */
+/** @typedef {import('../../shared/base/words.js').TextOf<'loans'>} Text */
 
 /**
  * Available once the user's loans have been read. Most visits never need these texts.
- * @type {(text: Text, values?: import('../../words.js').Values) => string}
+ * @type {(text: Text, values?: import('../../shared/base/words.js').Values) => string}
  */
 export let loanText = () => '';
 

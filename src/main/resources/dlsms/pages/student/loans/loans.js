@@ -1,8 +1,8 @@
 /** The loans page: the user's offers and loans, and the allocations in which places are drawn. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { failureView, whenLoaded } from '../../view-state.js';
-import { say } from '../../words.js';
+import { failureView, whenLoaded } from '../../shared/ui/view-state.js';
+import { say } from '../../shared/base/words.js';
 import { allocationCard, drawUrl } from './allocation-card.js';
 import { offlineNotice } from '../reservations/card.js';
 import { confirmationText } from './loan-actions.js';

@@ -1,9 +1,9 @@
 /** The user's message settings: the email address and the subscribed topics. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { hasChannel, topics } from '../../message-topics.js';
-import { language, say } from '../../words.js';
+import { hasChannel, topics } from '../../shared/domain/message-topics.js';
+import { language, say } from '../../shared/base/words.js';
 import { attempt, page, show } from '../page.js';
 import { createReader } from '../reads.js';
 
@@ -150,7 +150,7 @@ const bounceNotice = (email) => html`
   <button class="main" @click=${changeAddress}>${say('messages.correct')}</button>
   <button class="quiet" @click=${resume}>${say('messages.resume')}</button>`;
 
-/** @typedef {import('../../message-topics.js').Channel} Channel */
+/** @typedef {import('../../shared/domain/message-topics.js').Channel} Channel */
 
 /**
  * Renders the topic switches for a channel.

@@ -1,8 +1,8 @@
 /** Manages push notifications in this browser. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { say } from '../../shared/base/words.js';
 import { syncMessageLanguage, topicSwitches } from './messages.js';
 import { startWorker } from '../kept.js';
 import { attempt, page, show } from '../page.js';

@@ -1,12 +1,12 @@
 /** The page that opens when a user scans a desk's QR code. It shows the actions available at that seat. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { displayWidth, seatStateText } from '../../room.js';
-import { isReported, isRoom, seatLabel, overlaps, availability } from '../../standing.js';
-import { formatEnd, libraryNow } from '../../times.js';
-import { whenLoaded } from '../../view-state.js';
-import { say } from '../../words.js';
+import { displayWidth, seatStateText } from '../../shared/ui/seat-plan.js';
+import { isReported, isRoom, seatLabel, overlaps, availability } from '../../shared/domain/availability.js';
+import { formatEnd, libraryNow } from '../../shared/base/times.js';
+import { whenLoaded } from '../../shared/ui/view-state.js';
+import { say } from '../../shared/base/words.js';
 import { reserve, sitDown } from '../act.js';
 import { reasonCannotReserve } from '../account/barred.js';
 import { offlineNotice, reservationCard, disabledOfflineNote, refusalMessage } from '../reservations/card.js';
@@ -20,12 +20,12 @@ import { validScanProof } from './proof.js';
 import { createReader } from '../reads.js';
 import { refusalSlot } from '../refusal.js';
 import { reportNote, waitlistButton } from '../reservations/sheet.js';
-import { isWalkInOnly } from '../reservations/slots.js';
+import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { durationChips } from '../reservations/when.js';
 import { canReserve, endForSeat, latestPossibleEnd, requestedPeriod } from '../reservations/wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
-/** @typedef {import('../../standing.js').Wish} Wish */
+/** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 /** @typedef {import('../reservations/card.js').SeatAction} SeatAction */
 
 /** Reads the scanned seat and its actions, and switches to its area. The result is undefined if it doesn't exist. */
@@ -132,7 +132,7 @@ function seatOptions(seat, wish, actions) {
 /**
  * Renders a button that opens the seat on the plan, for areas that require a reservation.
  * @param {Seat} seat
- * @param {import('../../standing.js').Standing} seatState
+ * @param {import('../../shared/domain/availability.js').Standing} seatState
  * @param {string | undefined} refusalText
  */
 function reserveFirstButton(seat, seatState, refusalText) {
@@ -149,7 +149,7 @@ function reserveFirstButton(seat, seatState, refusalText) {
 /**
  * Shows how long the seat is taken, and offers the nearest free seat.
  * @param {Seat} seat
- * @param {import('../../standing.js').Standing} seatState
+ * @param {import('../../shared/domain/availability.js').Standing} seatState
  * @param {Wish} wish
  * @param {import('../page.js').Reservation} [oldReservation] the user's reservation that would have to move
  */

@@ -1,10 +1,10 @@
 /** Lets a user report that a taken seat is empty. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatClock, parseTime } from '../../times.js';
-import { whenLoaded } from '../../view-state.js';
-import { say } from '../../words.js';
+import { formatClock, parseTime } from '../../shared/base/times.js';
+import { whenLoaded } from '../../shared/ui/view-state.js';
+import { say } from '../../shared/base/words.js';
 import { actWithProof } from '../act.js';
 import { refusalMessage } from '../reservations/card.js';
 import { seatTextValues, page } from '../page.js';

@@ -1,9 +1,9 @@
 /** The pages for checking in by scanning or typing the code on a check-in screen. */
 
-import { ask, Problem } from '../../api.js';
-import { digitsForm } from '../../digits.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { digitsForm } from '../../shared/ui/digits.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { say } from '../../words.js';
+import { say } from '../../shared/base/words.js';
 import { reservationCards } from '../reservations/card.js';
 import { invitationList } from '../reservations/invitations.js';
 import { refreshMine, watchBranch, watchArea } from '../data.js';

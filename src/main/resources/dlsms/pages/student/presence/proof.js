@@ -1,9 +1,9 @@
 /** Proves that the user is in the library, with a ticket from scanning a screen or with the screen's digits. */
 
-import { ask, Problem } from '../../api.js';
+import { ask, Problem } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { libraryNow, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { libraryNow, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { page, show } from '../page.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ScanTicket']} Ticket */

@@ -2,10 +2,10 @@
  * Scans the QR code of a desk or screen with the camera, if the browser supports it. Users can also type a seat's name.
  */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { labelCharsMax, seatLabel } from '../../standing.js';
-import { comparisonKey, toSearchText, say } from '../../words.js';
+import { labelCharsMax, seatLabel } from '../../shared/domain/availability.js';
+import { comparisonKey, toSearchText, say } from '../../shared/base/words.js';
 import { openFromUrl, attempt, page, show } from '../page.js';
 import { handleScanUrl } from './proof.js';
 

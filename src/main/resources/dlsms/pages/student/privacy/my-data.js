@@ -1,17 +1,17 @@
 /** Shows users the data that the library stores about them. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { noticeText } from '../../notices.js';
-import { fetchPersonalData, savePersonalData } from '../../personal-file.js';
-import { formatClock, formatEnd, formatMinutes, parseTime, currentZone, weekdayList } from '../../times.js';
-import { whenLoaded } from '../../view-state.js';
-import { languageName, loadTexts, locale, say } from '../../words.js';
+import { noticeText } from '../../shared/domain/notice-texts.js';
+import { fetchPersonalData, savePersonalData } from '../../shared/api/personal-file.js';
+import { formatClock, formatEnd, formatMinutes, parseTime, currentZone, weekdayList } from '../../shared/base/times.js';
+import { whenLoaded } from '../../shared/ui/view-state.js';
+import { languageName, loadTexts, locale, say } from '../../shared/base/words.js';
 import { seatTextValues, rememberSeatName, page } from '../page.js';
 import { createReader } from '../reads.js';
 
-/** @typedef {import('../../personal-file.js').PersonalData} PersonalData */
+/** @typedef {import('../../shared/api/personal-file.js').PersonalData} PersonalData */
 /** @typedef {import('../page.js').Reservation} Reservation */
-/** @typedef {import('../../words.js').TextOf<'data'>} Text */
+/** @typedef {import('../../shared/base/words.js').TextOf<'data'>} Text */
 /** @typedef {[string, string]} Row a heading, and a line in small type below it */
 
 /**

@@ -1,8 +1,8 @@
 /** A reservation's card. The most likely action and check-out are always visible; the others are under "Options". */
 
-import { ask, Problem } from '../../api.js';
+import { ask, Problem } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isReported, overlaps } from '../../standing.js';
+import { isReported, overlaps } from '../../shared/domain/availability.js';
 import {
   formatClock,
   daysUntil,
@@ -15,15 +15,15 @@ import {
   formatMinutes,
   parseTime,
   formatTimeOrDate,
-} from '../../times.js';
-import { sayCount, say } from '../../words.js';
+} from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { changePresence, changeEnd, cancelOrCheckOut, reportProblem } from '../act.js';
 import { rulesAt, showSeatOnPlan } from '../data.js';
 import { groupTextValues, seatTextValues, goToTab, isPending, page, show, locationText } from '../page.js';
 import { refusalSlot } from '../refusal.js';
 import { partySection, pendingText } from './party.js';
 import { entryRow, inSheetIfOpen, toggleCard } from './rows.js';
-import { extensionMinutesFor } from './slots.js';
+import { extensionMinutesFor } from '../../shared/domain/slots.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['SeatAction']} SeatAction */

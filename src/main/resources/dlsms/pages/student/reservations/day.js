@@ -1,9 +1,17 @@
 /** Renders a day as a timeline with a seat's taken times. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
-import { nextClosing, takenPeriods } from '../../standing.js';
-import { formatClock, isoDate, formatHour, libraryNow, toInstant, parseTime, isoTime } from '../../times.js';
-import { say } from '../../words.js';
+import { nextClosing, takenPeriods } from '../../shared/domain/availability.js';
+import {
+  formatClock,
+  isoDate,
+  formatHour,
+  libraryNow,
+  toInstant,
+  parseTime,
+  isoTime,
+} from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { page } from '../page.js';
 
 /** @typedef {{start: number, end: number}} Day */

@@ -1,12 +1,12 @@
 /** Offers a time that would work after the requested time was refused. */
 
-import { ask, Problem } from '../../api.js';
-import { refusalText } from '../../refusals.js';
-import { overlaps } from '../../standing.js';
-import { dayMillis, parseTime } from '../../times.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { refusalText } from '../../shared/api/refusals.js';
+import { overlaps } from '../../shared/domain/availability.js';
+import { dayMillis, parseTime } from '../../shared/base/times.js';
 import { afterAction, page, show } from '../page.js';
 import { currentSelection } from '../refusal.js';
-import { elapsedMillisMax } from './slots.js';
+import { elapsedMillisMax } from '../../shared/domain/slots.js';
 import { endChoices, laterStartAction, rulesForStart } from './wish.js';
 
 /** @typedef {import('../page.js').Wanted} Wanted */

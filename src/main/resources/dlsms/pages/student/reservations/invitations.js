@@ -1,9 +1,9 @@
 /** The cards for the user's invitations to group rooms. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatDeadline, libraryNow, formatPeriod, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { formatDeadline, libraryNow, formatPeriod, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { act, changePresence } from '../act.js';
 import { loadAreaNames } from '../data.js';
 import { isUnanswered } from '../news.js';

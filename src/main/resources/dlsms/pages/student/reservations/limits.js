@@ -1,9 +1,9 @@
 /** Asks the server whether the user has used up a limit, so that the page can say so before they try to reserve. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatClock, formatEnd, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { formatClock, formatEnd, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { page, show } from '../page.js';
 import { createReader } from '../reads.js';
 import { refusalMessage } from './card.js';
@@ -19,7 +19,7 @@ const readActions = createReader(() => ask(path));
 
 /**
  * Returns `refusal` if a limit allows no reservation from the requested start, or `warning` if only a shorter one.
- * @param {import('../../room.js').Shown | undefined} proposal @param {import('../../standing.js').Wish} wish
+ * @param {import('../../shared/ui/seat-plan.js').Shown | undefined} proposal @param {import('../../shared/domain/availability.js').Wish} wish
  */
 export function reachedLimit(proposal, wish) {
   const rules = rulesAtRequestedStart();

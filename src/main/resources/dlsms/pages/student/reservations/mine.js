@@ -1,11 +1,11 @@
 /** The page with the user's current, future and past reservations, and their notices. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { hasOffer } from '../../standing.js';
-import { noticeText } from '../../notices.js';
-import { formatClock, formatDatedPeriod, formatShortDay, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { hasOffer } from '../../shared/domain/availability.js';
+import { noticeText } from '../../shared/domain/notice-texts.js';
+import { formatClock, formatDatedPeriod, formatShortDay, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { offlineNotice, reservationCard, cardsAndRows } from './card.js';
 import { idsOfClosureNotices } from '../closures.js';
 import { awaitResults, drawEntryRows } from '../daily-draw/entries.js';
@@ -30,7 +30,7 @@ const statusTextKeys = /** @type {const} */ ({
  * Maps a notice kind to the key of a text that explains why a reservation ended without the user's action. Only recent
  * notices are loaded, so the cause is unknown for older reservations. These use the texts in `statusTextKeys`, which
  * therefore must not say who ended a reservation.
- * @type {Record<string, import('../../words.js').Text>}
+ * @type {Record<string, import('../../shared/base/words.js').Text>}
  */
 const causeTextKeys = {
   CANCELLED: 'mine.was-cancelled-by-library',

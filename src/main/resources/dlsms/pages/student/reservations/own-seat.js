@@ -1,10 +1,10 @@
 /** Decides what taking a seat means for a user who already has a reservation at that time. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { refusalText } from '../../refusals.js';
-import { isRoom, overlaps, availability } from '../../standing.js';
-import { formatEnd, libraryNow, formatPeriod, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { refusalText } from '../../shared/api/refusals.js';
+import { isRoom, overlaps, availability } from '../../shared/domain/availability.js';
+import { formatEnd, libraryNow, formatPeriod, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { moveTo } from '../act.js';
 import { seatTextValues, page } from '../page.js';
 import { isCheckInDue } from './card.js';

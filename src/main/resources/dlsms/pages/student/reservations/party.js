@@ -1,10 +1,10 @@
 /** Group room guests: the form in which the host adds them, and their replies on the host's card. */
 
-import { ask } from '../../api.js';
+import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isRoom } from '../../standing.js';
-import { formatDeadline } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { isRoom } from '../../shared/domain/availability.js';
+import { formatDeadline } from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { act } from '../act.js';
 import { rulesAt } from '../data.js';
 import { page, show } from '../page.js';

@@ -1,8 +1,8 @@
 /** The rows of "My seats". A row opens its card in a sheet. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatClock, formatEnd, formatShortDay, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { formatClock, formatEnd, formatShortDay, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { page, show } from '../page.js';
 
 /** @param {string} name */
@@ -47,6 +47,6 @@ export function entryRow(name, { start, end, title, details, card, toggle = () =
       ${isOpen ? inSheetIfOpen(name, card) : nothing}</li>`;
 }
 
-/** @param {import('../../words.js').Text} title @param {unknown[]} rows */
+/** @param {import('../../shared/base/words.js').Text} title @param {unknown[]} rows */
 export const rowList = (title, rows) =>
   rows.length ? html`<h2>${say(title)}</h2><ul class="plain entry-list">${rows}</ul>` : nothing;

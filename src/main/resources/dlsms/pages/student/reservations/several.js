@@ -1,11 +1,11 @@
 /** The controls for making several reservations at once: adjacent seats, and repetition every week or two. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { isRoom } from '../../standing.js';
-import { dayMillis, isoDate, endAfter, libraryNow, toInstant, isoTime } from '../../times.js';
-import { say } from '../../words.js';
+import { isRoom } from '../../shared/domain/availability.js';
+import { dayMillis, isoDate, endAfter, libraryNow, toInstant, isoTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { page, show } from '../page.js';
-import { daysAfter } from './slots.js';
+import { daysAfter } from '../../shared/domain/slots.js';
 import { requestedDayDrawTime, rulesAtRequestedStart } from './wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */

@@ -1,13 +1,20 @@
 /** The detail sheet for the selected seat, with the button that reserves it. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { seatStateText } from '../../room.js';
-import { isReported, isRoom, seatLabel, overlaps } from '../../standing.js';
-import { formatClock, shownDeadline, formatEnd, formatMinutes, formatPeriod, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { seatStateText } from '../../shared/ui/seat-plan.js';
+import { isReported, isRoom, seatLabel, overlaps } from '../../shared/domain/availability.js';
+import {
+  formatClock,
+  shownDeadline,
+  formatEnd,
+  formatMinutes,
+  formatPeriod,
+  parseTime,
+} from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../act.js';
 import { isFavourite, anySeatPreferences, toggleFavourite } from '../seats/choice.js';
-import { featureName } from '../../features.js';
+import { featureName } from '../../shared/api/features.js';
 import { toggleTimePicker } from '../seats/header.js';
 import { seatTextValues, page, show } from '../page.js';
 import { dayAxis, dayBar } from './day.js';
@@ -16,14 +23,14 @@ import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } f
 import { roomDetails } from '../seats/pictures.js';
 import { featuresOf, seatTitle } from '../seats/rooms.js';
 import { repetitionText, weeklyReservations, requestedWeeks } from './several.js';
-import { isWalkInOnly } from './slots.js';
+import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { waitlistCards } from './waits.js';
 import { nearestSeatSuggestion } from './ways-out.js';
 import { canReserve, endForSeat, rulesAtRequestedStart } from './wish.js';
 
 /** @typedef {import('../page.js').Seat} Seat */
-/** @typedef {import('../../room.js').Shown} Shown */
-/** @typedef {import('../../standing.js').Wish} Wish */
+/** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
+/** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 
 /** The default check-in deadline in minutes after the start, used if no rule sets one. */
 const graceMinutes = 15;

@@ -1,9 +1,16 @@
 /** Cards for the user's waitlist entries. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { alreadyFreeSeat, nextClosing, offeredSeatId } from '../../standing.js';
-import { formatDeadline, formatEnd, formatTimeLeft, libraryNow, formatPeriod, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { alreadyFreeSeat, nextClosing, offeredSeatId } from '../../shared/domain/availability.js';
+import {
+  formatDeadline,
+  formatEnd,
+  formatTimeLeft,
+  libraryNow,
+  formatPeriod,
+  parseTime,
+} from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { reserve, leaveWaitlist } from '../act.js';
 import { disabledOfflineNote } from './card.js';
 import { rulesAt, showSeatOnPlan } from '../data.js';

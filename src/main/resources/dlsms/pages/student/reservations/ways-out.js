@@ -1,20 +1,20 @@
 /** Suggests alternative seats and times when the selected seat is not available. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { textContext, isReported, isRoom, availability } from '../../standing.js';
-import { formatClock, formatEnd } from '../../times.js';
-import { sayCount, say } from '../../words.js';
+import { textContext, isReported, isRoom, availability } from '../../shared/domain/availability.js';
+import { formatClock, formatEnd } from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { reserve, joinWaitlist } from '../act.js';
 import { nearestTo, adjacencyTest } from '../seats/choice.js';
 import { watchArea } from '../data.js';
 import { areaName, seatTextValues, page, show } from '../page.js';
 import { resolveOverlap, canMove, moveOffer } from './own-seat.js';
 import { asksForPeople } from './party.js';
-import { isWalkInOnly } from './slots.js';
+import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from './wish.js';
 
-/** @typedef {import('../../room.js').Shown} Shown */
-/** @typedef {import('../../standing.js').Wish} Wish */
+/** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
+/** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 
 /** @param {Shown[]} seats */
 const textContextOf = (seats) => ({ context: textContext(seats.every(({ seat }) => isRoom(seat))) });

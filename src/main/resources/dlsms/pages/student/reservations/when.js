@@ -1,11 +1,11 @@
 /** The time picker, a sheet with buttons for the day and drop-down lists for the times. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, isoTime } from '../../times.js';
-import { say } from '../../words.js';
+import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, isoTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { page, show, selectValue } from '../page.js';
 import { weeksPicker } from './several.js';
-import { daysAfter } from './slots.js';
+import { daysAfter } from '../../shared/domain/slots.js';
 import {
   canReserve,
   canStartNow,
@@ -17,7 +17,7 @@ import {
   setStart,
 } from './wish.js';
 
-/** @typedef {import('../../standing.js').Wish} Wish */
+/** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 /** @typedef {Map<string, Date[]>} Days the allowed start times by date */
 
 /** The default start time when the user switches to another day. */
@@ -35,7 +35,7 @@ function startOn(day, days) {
 }
 
 /**
- * @param {Wish} wish @param {() => void} close @param {import('../../room.js').Shown} [chosenSeat] the selected seat
+ * @param {Wish} wish @param {() => void} close @param {import('../../shared/ui/seat-plan.js').Shown} [chosenSeat] the selected seat
  */
 export function timeSheet(wish, close, chosenSeat) {
   if (!document.querySelector('.asks')) {
@@ -81,7 +81,7 @@ function laterDays(chosenDay, days) {
     : nothing;
 }
 
-/** @param {Wish} wish @param {import('../../standing.js').Standing} seatState the state of the selected seat */
+/** @param {Wish} wish @param {import('../../shared/domain/availability.js').Standing} seatState the state of the selected seat */
 export function durationChips(wish, seatState) {
   const end = endForSeat(wish, seatState);
   return html`

@@ -1,6 +1,6 @@
 /** Computes the user's requested period and the available durations. */
 
-import { nextClosing } from '../../standing.js';
+import { nextClosing } from '../../shared/domain/availability.js';
 import {
   formatClock,
   isoDate,
@@ -10,14 +10,20 @@ import {
   formatShortDay,
   formatMinutes,
   parseTime,
-} from '../../times.js';
-import { say } from '../../words.js';
+} from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { drawEntryOn, openingDay, page, show } from '../page.js';
-import { clockShiftMillis, daysAfter, elapsedMillisMax, isWalkInOnly, possibleEnds } from './slots.js';
-import { daysAheadMax, timesOfDay, startsByDate, pickerStep } from './starts.js';
+import {
+  clockShiftMillis,
+  daysAfter,
+  elapsedMillisMax,
+  isWalkInOnly,
+  possibleEnds,
+} from '../../shared/domain/slots.js';
+import { daysAheadMax, timesOfDay, startsByDate, pickerStep } from '../../shared/domain/starts.js';
 
-/** @typedef {import('../../standing.js').Wish} Wish */
-/** @typedef {import('../../standing.js').Standing} Standing */
+/** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
+/** @typedef {import('../../shared/domain/availability.js').Standing} Standing */
 
 const minute = 60_000;
 const dayMinutes = 1440;

@@ -3,8 +3,8 @@
  * server whether such a seat is free.
  */
 
-import { ask } from '../../api.js';
-import { parseTime } from '../../times.js';
+import { ask } from '../../shared/api/api.js';
+import { parseTime } from '../../shared/base/times.js';
 import { branchPath } from '../overview.js';
 import { page } from '../page.js';
 import { createReader } from '../reads.js';
@@ -15,7 +15,7 @@ const readFreeSeats = createReader(async (path) => /** @type {Seat[]} */ ((await
 
 /**
  * Returns the seats of the current area. Those that are free for the period beyond their list get a longer list.
- * @param {Seat[]} seats @param {import('../../standing.js').Wish} wish
+ * @param {Seat[]} seats @param {import('../../shared/domain/availability.js').Wish} wish
  * @returns {Seat[]}
  */
 export function withLaterFreeTime(seats, { from, until }) {

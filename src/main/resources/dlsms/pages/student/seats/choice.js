@@ -1,11 +1,11 @@
 /** Selects the seats that the page suggests, and stores the user's favourites on this device. */
 
-import { planExtent, rescaled } from '../../plan-picture.js';
-import { seatPosition } from '../../room.js';
-import { isRoom } from '../../standing.js';
+import { planExtent, rescaled } from '../../shared/ui/plan-picture.js';
+import { seatPosition } from '../../shared/ui/seat-plan.js';
+import { isRoom } from '../../shared/domain/availability.js';
 import { areaOf, lastSeat, page } from '../page.js';
 
-/** @typedef {import('../../room.js').Shown} Shown */
+/** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../page.js').Seat} Seat */
 
 /**

@@ -1,9 +1,9 @@
 /** The bar below the plan. It holds only the user's next action, and grows into a sheet for a seat or the time. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { hasPressingOffer, overlaps } from '../../standing.js';
-import { formatPeriod, parseTime } from '../../times.js';
-import { say } from '../../words.js';
+import { hasPressingOffer, overlaps } from '../../shared/domain/availability.js';
+import { formatPeriod, parseTime } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import { entryCardFor } from '../daily-draw/entries.js';
 import { seatTextValues, drawEntryOn, goToTab, openingDay, page, show } from '../page.js';
 import { refusalSlot } from '../refusal.js';
@@ -13,8 +13,8 @@ import { waitlistCards } from '../reservations/waits.js';
 import { timeSheet } from '../reservations/when.js';
 import { isPlanningAhead } from '../reservations/wish.js';
 
-/** @typedef {import('../../room.js').Shown} Shown */
-/** @typedef {import('../../standing.js').Wish} Wish */
+/** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
+/** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 
 /** @param {Wish} wish @param {Shown} [chosenSeat] */
 export const timePicker = (wish, chosenSeat) =>

@@ -1,10 +1,10 @@
 /** The header in which users choose the branch, area, time and seat features. */
 
-import { allFeatures, featureName } from '../../features.js';
+import { allFeatures, featureName } from '../../shared/api/features.js';
 import { html } from '../../lib/lit-html.js';
-import { isRoom } from '../../standing.js';
-import { formatEnd, formatTimeOrDate } from '../../times.js';
-import { byName, say } from '../../words.js';
+import { isRoom } from '../../shared/domain/availability.js';
+import { formatEnd, formatTimeOrDate } from '../../shared/base/times.js';
+import { byName, say } from '../../shared/base/words.js';
 import { watchBranch, watchArea } from '../data.js';
 import { favourites } from './choice.js';
 import { page, show, selectValue } from '../page.js';
@@ -37,7 +37,7 @@ export function areasWithSeats() {
 }
 
 /**
- * @param {import('../../standing.js').Wish} wish
+ * @param {import('../../shared/domain/availability.js').Wish} wish
  * @param {'desks' | 'rooms'} kind what the page shows
  */
 export function seatsHeader(wish, kind, showsSeats = true) {

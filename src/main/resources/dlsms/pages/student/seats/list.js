@@ -1,10 +1,10 @@
 /** Shows an area's seats as a list, as a text alternative to the plan. Each group room has a timeline. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { seatStateText } from '../../room.js';
-import { isRoom, seatLabel } from '../../standing.js';
-import { byName, sayCount, say } from '../../words.js';
-import { featureName } from '../../features.js';
+import { seatStateText } from '../../shared/ui/seat-plan.js';
+import { isRoom, seatLabel } from '../../shared/domain/availability.js';
+import { byName, sayCount, say } from '../../shared/base/words.js';
+import { featureName } from '../../shared/api/features.js';
 import { seatTextValues, show } from '../page.js';
 import { dayAxis, dayBar } from '../reservations/day.js';
 import { openSheet } from '../reservations/sheet.js';
@@ -12,8 +12,8 @@ import { canReserve, endForSeat, rulesAtRequestedStart } from '../reservations/w
 import { pictureDescription, roomPhoto } from './pictures.js';
 import { featuresOf } from './rooms.js';
 
-/** @typedef {import('../../room.js').Shown} Shown */
-/** @typedef {import('../../standing.js').Wish} Wish */
+/** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
+/** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 
 /** The number of rows shown initially, and added each time the user asks for more. */
 const rowsPerStep = 60;

@@ -1,6 +1,6 @@
 /** Pans and zooms a plan by touch, mouse, wheel and keyboard. Panning uses native scrolling, which is the smoothest. */
 
-import { coverSmallSeats, onCoverPressed, pressableScaleMin } from '../../room.js';
+import { coverSmallSeats, onCoverPressed, pressableScaleMin } from '../../shared/ui/seat-plan.js';
 
 const zoomMax = 3;
 const zoomStep = 1.25;
@@ -25,7 +25,7 @@ export class PanZoom {
   constructor(viewport, isSheetOpen) {
     this.scroller = viewport;
     this.zoom = 1;
-    /** @type {import('../../room.js').Size | undefined} */
+    /** @type {import('../../shared/ui/seat-plan.js').Size | undefined} */
     this.size = undefined;
     viewport.addEventListener('wheel', (event) => this.onWheel(event), { passive: false });
     viewport.addEventListener('touchstart', (event) => this.onPinch(event), { passive: true });
@@ -43,7 +43,7 @@ export class PanZoom {
   /**
    * Fits the whole plan, or else its width, into the viewport, provided that the seats stay large enough. A picture
    * is fitted even if they don't.
-   * @param {import('../../room.js').Size} [size] undefined if the seats are laid out in rows
+   * @param {import('../../shared/ui/seat-plan.js').Size} [size] undefined if the seats are laid out in rows
    */
   show(size) {
     this.size = size;

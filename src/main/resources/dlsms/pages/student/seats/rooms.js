@@ -1,9 +1,9 @@
 /** Group room titles and the room size filter. */
 
-import { allFeatures } from '../../features.js';
+import { allFeatures } from '../../shared/api/features.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isRoom, seatLabel } from '../../standing.js';
-import { say } from '../../words.js';
+import { isRoom, seatLabel } from '../../shared/domain/availability.js';
+import { say } from '../../shared/base/words.js';
 import { watchArea } from '../data.js';
 import { page, show } from '../page.js';
 

@@ -1,7 +1,7 @@
 /** The seat page, which opens first. It shows an area's seats as a plan or a list, and suggests the best match. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { positionSeats, planView } from '../../room.js';
+import { positionSeats, planView } from '../../shared/ui/seat-plan.js';
 import {
   hasPressingOffer,
   isReported,
@@ -10,12 +10,12 @@ import {
   nextOpening,
   overlaps,
   availability,
-} from '../../standing.js';
-import { formatClock, formatDay } from '../../times.js';
-import { loading } from '../../view-state.js';
-import { sayCount, say } from '../../words.js';
+} from '../../shared/domain/availability.js';
+import { formatClock, formatDay } from '../../shared/base/times.js';
+import { loading } from '../../shared/ui/view-state.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import { reasonCannotReserve } from '../account/barred.js';
-import { areaQuotas } from '../account/rules.js';
+import { areaQuotas } from '../../shared/domain/rule-texts.js';
 import { drawPage, isDrawClosed } from '../daily-draw/enter.js';
 import { awaitResults } from '../daily-draw/entries.js';
 import { offlineNotice } from '../reservations/card.js';
@@ -31,12 +31,12 @@ import { reachedLimit } from '../reservations/limits.js';
 import { asksForPeople } from '../reservations/party.js';
 import { requestedSeatCount, requestedWeeks } from '../reservations/several.js';
 import { anySeatSheet, barredSheet, seatSheet, walkInOnlySheet, offlineSheet } from '../reservations/sheet.js';
-import { isWalkInOnly } from '../reservations/slots.js';
+import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { noFreeSeatView, noAdjacentSeatsView } from '../reservations/ways-out.js';
 import { requestedDayDrawTime, adjustStart, rulesAtRequestedStart, requestedPeriod } from '../reservations/wish.js';
 
-/** @typedef {import('../../room.js').Shown} Shown */
-/** @typedef {import('../../standing.js').Wish} Wish */
+/** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
+/** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 
 /** Returns the user's reservations, excluding the reservation being changed. */
 const otherReservations = () => page.mine.filter((each) => each !== page.changing);

@@ -4,7 +4,7 @@
  * Every page that writes imports this module.
  */
 
-import { ask, onFailedWrite } from './api.js';
+import { ask, onFailedWrite } from '../api/api.js';
 import { retryWithCredentials } from './credentials.js';
 import { askToAcceptTerms } from './terms.js';
 

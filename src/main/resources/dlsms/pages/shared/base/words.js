@@ -4,7 +4,7 @@ import { loadSection, pageSections, preferredLanguages } from './language.js';
 
 export { switchLanguage } from './language.js';
 
-/** @typedef {typeof import('../languages/en.json')} English */
+/** @typedef {typeof import('../../../languages/en.json')} English */
 /**
  * A key without its plural suffix.
  * @template Key

@@ -1,7 +1,7 @@
 /** The features that a seat can have: the built-in ones, and those that the library has defined. */
 
 import { Problem } from './api.js';
-import { byName, localName, say } from './words.js';
+import { byName, localName, say } from '../base/words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['SeatFeature']} OwnFeature */
 
@@ -46,11 +46,11 @@ export const allFeatures = () => [...builtInFeatures, ...ownFeatures.map((each) 
  * Returns a feature's name in the reader's language, or its id if this page doesn't know it.
  * @param {string} id
  * @param {'feature.' | 'staff.has-' | 'hall-'} textPrefix selects the wording of the built-in features
- * @param {import('./words.js').Values} [values]
+ * @param {import('../base/words.js').Values} [values]
  */
 export function featureText(id, textPrefix, values = {}) {
   if (builtInFeatures.includes(id)) {
-    return say(/** @type {import('./words.js').Text} */ (textPrefix + id), values);
+    return say(/** @type {import('../base/words.js').Text} */ (textPrefix + id), values);
   }
   const feature = ownFeatures.find((each) => each.id === id);
   return feature ? nameOf(feature) : id;

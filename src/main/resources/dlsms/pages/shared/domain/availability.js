@@ -1,6 +1,6 @@
 /** Computes a seat's availability for a requested period, and the state of waitlist entries. */
 
-import { libraryNow, parseTime } from './times.js';
+import { libraryNow, parseTime } from '../base/times.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */

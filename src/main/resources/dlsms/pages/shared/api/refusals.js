@@ -3,10 +3,10 @@
  * sentences.
  */
 
-import { formatClock, formatMinutes, isoDate, libraryNow, formatShortDay, parseTime } from './times.js';
-import { locale, say, sayCount, texts } from './words.js';
+import { formatClock, formatMinutes, isoDate, libraryNow, formatShortDay, parseTime } from '../base/times.js';
+import { locale, say, sayCount, texts } from '../base/words.js';
 
-/** @typedef {import('./words.js').Text} Text */
+/** @typedef {import('../base/words.js').Text} Text */
 
 /**
  * An error response of the API.

@@ -1,6 +1,6 @@
 /** Finds a user's current suspensions. */
 
-import { libraryNow, parseTime } from './times.js';
+import { libraryNow, parseTime } from '../base/times.js';
 
 /**
  * Returns the suspensions that have not ended. One without a branch applies to the whole library, and comes first.

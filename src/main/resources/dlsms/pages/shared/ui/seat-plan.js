@@ -1,16 +1,16 @@
 /** Renders the seats of an area: at their positions if every seat has one, otherwise in rows. */
 
-import { html, nothing, svg } from './lib/lit-html.js';
+import { html, nothing, svg } from '../../lib/lit-html.js';
 import { planBackground, planExtent, rescaled } from './plan-picture.js';
-import { isRoom, seatLabel } from './standing.js';
-import { formatClock, formatLastDay, libraryNow, formatShortDay, currentZone } from './times.js';
-import { say } from './words.js';
+import { isRoom, seatLabel } from '../domain/availability.js';
+import { formatClock, formatLastDay, libraryNow, formatShortDay, currentZone } from '../base/times.js';
+import { say } from '../base/words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /**
  * @typedef {object} Shown
  * @property {Seat} seat
- * @property {import('./standing.js').Standing} now
+ * @property {import('../domain/availability.js').Standing} now
  * @property {boolean} fits whether the seat matches the user's filters
  * @property {string} [label] replaces the description for screen readers
  * @property {string} [marks] further classes
@@ -58,7 +58,7 @@ const showDateAfterMillis = 20 * 3_600_000;
 
 /**
  * Describes the state of a seat in words.
- * @param {import('./standing.js').Standing} now
+ * @param {import('../domain/availability.js').Standing} now
  */
 export function seatStateText({ kind, until }) {
   const showsDate = until && until.getTime() - libraryNow().getTime() > showDateAfterMillis;

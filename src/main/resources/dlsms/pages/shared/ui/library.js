@@ -1,8 +1,8 @@
 /** What the public pages have in common: the library's name and logo, its links and the choice of language. */
 
-import { ask } from './api.js';
-import { html, nothing } from './lib/lit-html.js';
-import { language, languages, say, switchLanguage } from './words.js';
+import { ask } from '../api/api.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { language, languages, say, switchLanguage } from '../base/words.js';
 
 /** @typedef {Partial<import('dlsms/api').components['schemas']['Library']>} Library */
 

@@ -1,16 +1,16 @@
 /** The forms for a forgotten password, which both sign-in pages use. */
 
-import { ask } from './api.js';
-import { html, nothing } from './lib/lit-html.js';
-import { newPasswordOptions, signInWith } from './session.js';
-import { loadTexts, say } from './words.js';
+import { ask } from '../api/api.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { newPasswordOptions, signInWith } from '../api/session.js';
+import { loadTexts, say } from '../base/words.js';
 
 const accountText = await loadTexts('account');
 
 /**
  * The sign-in page that shows the forms.
  * @typedef {object} Host
- * @property {import('./session.js').SignInWays} ways
+ * @property {import('../api/session.js').SignInWays} ways
  * @property {string} idLabel
  * @property {boolean} [isForStaff] staff get no codes by email
  * @property {(work: () => Promise<void>) => Promise<void>} attempt runs work, renders the page and shows any refusal
@@ -45,7 +45,7 @@ function focusFirstEmptyField() {
 /** Moves the focus after the next frame, in which the page renders. */
 const focusAfterRender = () => requestAnimationFrame(() => setTimeout(focusFirstEmptyField));
 
-/** @param {import('./api.js').Problem} error @returns {never} */
+/** @param {import('../api/api.js').Problem} error @returns {never} */
 function explainRefusal(error) {
   if (error.reason === 'CREDENTIALS_WRONG') {
     error.message = accountText('reset.wrong');

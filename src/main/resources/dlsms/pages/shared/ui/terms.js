@@ -1,9 +1,9 @@
 /** The dialog in which users read and accept the library's terms of use. */
 
-import { ask, Problem } from './api.js';
-import { html, nothing, render } from './lib/lit-html.js';
-import { closeDialog, openDialog } from './staff/dialog.js';
-import { loadTexts, localName } from './words.js';
+import { ask, Problem } from '../api/api.js';
+import { html, nothing, render } from '../../lib/lit-html.js';
+import { closeDialog, openDialog } from './dialog.js';
+import { loadTexts, localName } from '../base/words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['TermsOfUse']} Terms */
 

@@ -1,13 +1,13 @@
 /** Turns a notice into a sentence. */
 
-import { formatClock, formatDay, shownDeadline, formatEnd, parseTime } from './times.js';
-import { say } from './words.js';
+import { formatClock, formatDay, shownDeadline, formatEnd, parseTime } from '../base/times.js';
+import { say } from '../base/words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
 
 /**
  * @param {Notice} notice
- * @param {import('./words.js').Values} seatValues the values that name the seat or room
+ * @param {import('../base/words.js').Values} seatValues the values that name the seat or room
  */
 export function noticeText(notice, seatValues) {
   const from = `${formatDay(parseTime(notice.start_time))}, ${formatClock(parseTime(notice.start_time))}`;

@@ -1,8 +1,8 @@
 /** Computes the end times that the rules `slots` and `length_step_minutes` allow. */
 
-import { isoDate, toInstant, isoTime, weekdayOf } from '../../times.js';
+import { isoDate, toInstant, isoTime, weekdayOf } from '../base/times.js';
 
-/** @typedef {import('../page.js').BookingRules} BookingRules */
+/** @typedef {import('../../student/page.js').BookingRules} BookingRules */
 
 const minute = 60_000;
 const dayMinutes = 1440;

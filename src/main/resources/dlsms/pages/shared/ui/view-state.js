@@ -4,9 +4,9 @@
  * `student/reads.js` decide when a read starts.
  */
 
-import { Problem } from './api.js';
-import { html } from './lib/lit-html.js';
-import { say } from './words.js';
+import { Problem } from '../api/api.js';
+import { html } from '../../lib/lit-html.js';
+import { say } from '../base/words.js';
 
 /**
  * The callbacks that a page provides to a `Read`.

@@ -1,7 +1,7 @@
 /** Shows a key, code or address with a button that copies it. */
 
-import { html } from './lib/lit-html.js';
-import { loadTexts } from './words.js';
+import { html } from '../../lib/lit-html.js';
+import { loadTexts } from '../base/words.js';
 
 const accountText = await loadTexts('account');
 

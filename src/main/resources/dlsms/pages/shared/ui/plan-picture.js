@@ -3,7 +3,7 @@
  * in "square units" instead, which have the same scale on both axes: the picture's longer side is 10,000 units.
  */
 
-import { svg } from './lib/lit-html.js';
+import { svg } from '../../lib/lit-html.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Picture']} Picture */
 /** @typedef {{width: number, height: number}} Size */

@@ -1,11 +1,11 @@
 /** Describes each of the user's booking rules in a sentence, with the rule's start date and reason. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatTimesOfDay, isoDate, formatMinutes, parseTime, formatWeekday, weekdayList } from '../../times.js';
-import { sayCount, locale, say } from '../../words.js';
-import { isWalkInOnly, splitList } from '../reservations/slots.js';
+import { formatTimesOfDay, isoDate, formatMinutes, parseTime, formatWeekday, weekdayList } from '../base/times.js';
+import { sayCount, locale, say } from '../base/words.js';
+import { isWalkInOnly, splitList } from './slots.js';
 
-/** @typedef {import('../page.js').BookingRules} BookingRules */
+/** @typedef {import('../../student/page.js').BookingRules} BookingRules */
 
 /**
  * The sentences by rule name. A rule without a sentence is not shown.
@@ -44,13 +44,13 @@ const proofTextKeys = /** @type {const} */ ({
   desk: 'rule.presence-desk',
 });
 
-/** @param {import('../../words.js').Text} text @param {number | undefined} minutes */
+/** @param {import('../base/words.js').Text} text @param {number | undefined} minutes */
 const durationSentence = (text, minutes) => minutes && say(text, { span: formatMinutes(minutes) });
 
-/** @param {import('../../words.js').Text} text @param {number} [number] */
+/** @param {import('../base/words.js').Text} text @param {number} [number] */
 const countSentence = (text, number) => number && sayCount(text, number);
 
-/** @param {import('../../words.js').Text} text @param {number} minutes */
+/** @param {import('../base/words.js').Text} text @param {number} minutes */
 const inMinutes = (text, minutes) => sayCount(text, minutes, { minutes });
 
 /** @param {string} day such as `2026-12-24` @param {'numeric'} [year] */
@@ -146,7 +146,7 @@ function limitSentences(rules) {
 
 /** @param {BookingRules} rules @returns {Sentences} */
 function presenceSentences(rules) {
-  const proof = /** @type {import('../../words.js').Text | undefined} */ (
+  const proof = /** @type {import('../base/words.js').Text | undefined} */ (
     proofTextKeys[/** @type {'code'} */ (rules.presence)]
   );
   const mealMinutes = rules.meal_away_minutes;

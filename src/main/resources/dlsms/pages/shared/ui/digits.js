@@ -1,7 +1,7 @@
 /** The form for entering the six-digit presence code shown on an area's screen. Used on phones and the kiosk. */
 
-import { html } from './lib/lit-html.js';
-import { say } from './words.js';
+import { html } from '../../lib/lit-html.js';
+import { say } from '../base/words.js';
 
 /** @param {(digits: string) => unknown} send @param {() => unknown} cancel */
 export function digitsForm(send, cancel) {

@@ -3,8 +3,8 @@
  * differ from the URL that the printing computer uses.
  */
 
-import { html, nothing } from '../lib/lit-html.js';
-import { say } from '../words.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { say } from '../base/words.js';
 
 const addressStorageKey = 'dlsms.codes-address';
 

@@ -1,9 +1,9 @@
 /** Computes a reservation's allowed start times. The rules set the interval, counted from local midnight. */
 
-import { isoDate, toInstant, parseTime, isoTime } from '../../times.js';
+import { isoDate, toInstant, parseTime, isoTime } from '../base/times.js';
 import { daysAfter, slotsOn } from './slots.js';
 
-/** @typedef {import('../page.js').BookingRules} BookingRules */
+/** @typedef {import('../../student/page.js').BookingRules} BookingRules */
 
 const minute = 60_000;
 const dayMinutes = 1440;
