@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { exclusionReason } from '/student/account/barred.js';
-import { isForMyGroup } from '/student/loans/loan-hints.js';
-import { page } from '/student/page.js';
+import { isForMyGroup } from '/student/state/loan-hints.js';
+import { page } from '/student/state/page.js';
 import { findByName } from '/student/presence/scan.js';
 
 test('only the server decides whether the booking rules admit a group', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import { page, rememberSeat } from '/student/page.js';
+import { page, rememberSeat } from '/student/state/page.js';
 import {
   bestSeat,
   favourites,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import { page } from '/student/page.js';
+import { page } from '/student/state/page.js';
 import { extensionMinutesFor, possibleEnds } from '/shared/domain/slots.js';
 import { startsByDate } from '/shared/domain/starts.js';
 import {
@@ -10,7 +10,7 @@ import {
   possibleDurations,
   rulesOn,
   requestedPeriod,
-} from '/student/reservations/wish.js';
+} from '/student/state/requested-period.js';
 import { isoTime, useZone } from '/shared/base/times.js';
 import { setNow } from './environment.js';
 

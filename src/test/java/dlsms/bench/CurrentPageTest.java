@@ -53,7 +53,7 @@ class CurrentPageTest {
 
     /** Waits for the work that the page postpones until after its first view. */
     private static final String SETTLE = """
-            const { page } = await import('/modules/student/page.js');
+            const { page } = await import('/modules/student/state/page.js');
             while (!page.isSettled || page.isBusy) {
               await new Promise((resolve) => setTimeout(resolve, 20));
             }

@@ -12,7 +12,7 @@ import java.util.Map;
 public final class CachedPages implements Handler<RoutingContext> {
 
     private static final Map<String, String> ENTRY_POINTS =
-            Map.of("student.js", "/modules/app.js", "staff.js", "/modules/staff/main.js");
+            Map.of("student.js", "/modules/student/main.js", "staff.js", "/modules/staff/main.js");
 
     private volatile boolean isOff;
     private volatile boolean isUnbundled;

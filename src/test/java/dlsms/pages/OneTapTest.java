@@ -64,7 +64,7 @@ class OneTapTest {
     /** Returns the path or a header of each request, including those that the page postpones. */
     private List<String> calls(String part) {
         Object all = browser.run("""
-                const { page } = await import('/modules/student/page.js');
+                const { page } = await import('/modules/student/state/page.js');
                 while (!page.isSettled || page.isBusy) await new Promise(requestAnimationFrame);
                 (await import('/modules/student/messages/phone.js')).syncPushSubscription();
                 await new Promise(requestAnimationFrame);
@@ -157,7 +157,7 @@ class OneTapTest {
                 if (window.isCut) { await send(path, how); throw new TypeError('Failed to fetch'); }
                 """);
         browser.run("""
-                (await import('/modules/student/page.js')).page.live.close();
+                (await import('/modules/student/state/page.js')).page.live.close();
                 window.isCut = true;
                 Object.defineProperty(navigator, 'onLine', { get: () => !isCut });
                 """);
@@ -170,7 +170,7 @@ class OneTapTest {
         browser.run("""
                 window.isCut = false;
                 (await import('/modules/shared/base/times.js')).setClock(new Date(Date.now() + 61_000).toUTCString());
-                (await import('/modules/student/page.js')).show();
+                (await import('/modules/student/state/page.js')).show();
                 await new Promise(requestAnimationFrame);
                 """);
         browser.press(".any .main");

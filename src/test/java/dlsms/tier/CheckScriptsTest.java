@@ -36,7 +36,7 @@ class CheckScriptsTest {
         "src/main/java/dlsms/core/rules/LibraryRules.java, arch core/rules release",
         "src/main/java/dlsms/core/rules/context/Stays.java, arch core/rules release",
         "src/test/java/dlsms/sim/ControlledCluster.java, arch release sim",
-        "src/main/resources/dlsms/pages/app.js, arch pages release",
+        "src/main/resources/dlsms/pages/student/main.js, arch pages release",
         "nginx.conf, arch front release",
         "docs/api/api.md, arch release",
         "proto/seats.proto, * arch release",

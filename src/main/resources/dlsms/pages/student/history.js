@@ -3,8 +3,8 @@
  * time across a reload.
  */
 
-import { page } from './page.js';
-import { isPlanningAhead } from './reservations/wish.js';
+import { page } from './state/page.js';
+import { isPlanningAhead } from './state/requested-period.js';
 import { closeSheet } from './seats/dock.js';
 
 const timeKey = 'dlsms.chosen-time';

@@ -3,7 +3,7 @@
 import { currentSuspensions } from '../../shared/domain/suspensions.js';
 import { formatClock, formatDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page } from '../page.js';
+import { page } from '../state/page.js';
 
 /**
  * Returns one sentence if the user is blocked, and one for each current suspension.
@@ -22,7 +22,7 @@ export function suspensionTexts(isRelevant = () => true) {
 
 /**
  * Returns why a student can never reserve under these rules, or undefined. Staff may be exempt.
- * @param {import('../page.js').BookingRules} rules
+ * @param {import('../state/page.js').BookingRules} rules
  */
 export function exclusionReason({ group_refusal: refusal, groups_only: groups = '' }) {
   const { role, blocked, group = '' } = page.user ?? {};
@@ -37,7 +37,7 @@ export function exclusionReason({ group_refusal: refusal, groups_only: groups = 
 
 /**
  * Returns why a student can't make another reservation in the current area now, or undefined.
- * @param {import('../page.js').BookingRules} rules
+ * @param {import('../state/page.js').BookingRules} rules
  */
 export function reasonCannotReserve(rules) {
   const isHere = (/** @type {{branch?: string, area?: string}} */ { branch, area }) =>

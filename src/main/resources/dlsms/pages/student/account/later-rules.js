@@ -4,13 +4,13 @@ import { fetchAllRules, ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { isoDate, libraryNow, weekdayList, weekdayOf } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page } from '../page.js';
-import { createReader } from '../reads.js';
+import { page } from '../state/page.js';
+import { createReader } from '../state/reads.js';
 import { daysAfter, firstDateOn } from '../../shared/domain/slots.js';
-import { rulesOn } from '../reservations/wish.js';
+import { rulesOn } from '../state/requested-period.js';
 import { ruleLists } from '../../shared/domain/rule-texts.js';
 
-/** @typedef {import('../page.js').BookingRules} BookingRules */
+/** @typedef {import('../state/page.js').BookingRules} BookingRules */
 
 /** The maximum number of periods shown, nearest first. */
 const periodsMax = 10;

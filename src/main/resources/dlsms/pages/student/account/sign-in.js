@@ -15,8 +15,8 @@ import {
   universityLinks,
 } from '../../shared/api/session.js';
 import { say } from '../../shared/base/words.js';
-import { loadFirstViewWithRetries } from '../data.js';
-import { attempt, clearOfflineData, page, show } from '../page.js';
+import { loadFirstViewWithRetries } from '../state/load.js';
+import { attempt, clearOfflineData, page, show } from '../state/page.js';
 import { freeByArea, totalFreeText, welcomeTitle } from './welcome.js';
 
 /** @typedef {'password' | 'code' | 'new'} Way */

@@ -3,8 +3,8 @@
 import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { termsText, termsTitle } from '../../shared/ui/terms.js';
-import { page } from '../page.js';
-import { createReader } from '../reads.js';
+import { page } from '../state/page.js';
+import { createReader } from '../state/reads.js';
 
 const readTerms = createReader(
   () => /** @type {Promise<import('../../shared/ui/terms.js').Terms>} */ (ask('/v1/terms')),

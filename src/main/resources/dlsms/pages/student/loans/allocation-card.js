@@ -5,14 +5,21 @@ import { copyableText } from '../../shared/ui/copy.js';
 import { libraryNow } from '../../shared/base/times.js';
 import { locale } from '../../shared/base/words.js';
 import { confirmingButton, submitChange } from './loan-actions.js';
-import { isForMyGroup } from './loan-hints.js';
+import { isForMyGroup } from '../state/loan-hints.js';
 import { choosePreferences } from './loan-wishes.js';
-import { formatAmount, formatTerm, formatLoanDeadline, formatDateTime, placeName, loanText } from './loan-words.js';
-import { locationText } from '../page.js';
+import {
+  formatAmount,
+  formatTerm,
+  formatLoanDeadline,
+  formatDateTime,
+  placeName,
+  loanText,
+} from '../state/loan-words.js';
+import { locationText } from '../state/page.js';
 
-/** @typedef {import('./loan-data.js').Allocation} Allocation */
-/** @typedef {import('./loan-data.js').Application} Application */
-/** @typedef {[import('./loan-words.js').Text, unknown]} Fact a label and its value; omitted if the value is empty */
+/** @typedef {import('../state/loan-data.js').Allocation} Allocation */
+/** @typedef {import('../state/loan-data.js').Application} Application */
+/** @typedef {[import('../state/loan-words.js').Text, unknown]} Fact a label and its value; omitted if the value is empty */
 
 /**
  * Returns the URL of the public draw page, with the user's ticket as the fragment.

@@ -2,9 +2,9 @@
 
 import { ask } from '../../shared/api/api.js';
 import { html } from '../../lib/lit-html.js';
-import { refreshLoans } from './loan-data.js';
-import { loanText } from './loan-words.js';
-import { attempt, page, show } from '../page.js';
+import { refreshLoans } from '../state/loan-data.js';
+import { loanText } from '../state/loan-words.js';
+import { attempt, page, show } from '../state/page.js';
 
 /**
  * Renders the page and focuses the first element found, trying the selectors in order.

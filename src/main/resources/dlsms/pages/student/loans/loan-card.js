@@ -4,16 +4,16 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { formatDate, libraryNow, parseTime, currentZone } from '../../shared/base/times.js';
 import { canMoveUp, keepButton } from './allocation-card.js';
 import { confirmingButton, submitChange } from './loan-actions.js';
-import { hasKey } from './loan-hints.js';
-import { formatTerm, formatDateTime, placeName, loanText } from './loan-words.js';
-import { locationText } from '../page.js';
+import { hasKey } from '../state/loan-hints.js';
+import { formatTerm, formatDateTime, placeName, loanText } from '../state/loan-words.js';
+import { locationText } from '../state/page.js';
 
-/** @typedef {import('./loan-data.js').Loan} Loan */
+/** @typedef {import('../state/loan-data.js').Loan} Loan */
 
 /**
  * @param {Loan} loan
- * @param {import('./loan-data.js').Allocation} [allocation] the allocation that assigned the place
- * @param {import('./loan-data.js').Application} [application] the user's application in that allocation
+ * @param {import('../state/loan-data.js').Allocation} [allocation] the allocation that assigned the place
+ * @param {import('../state/loan-data.js').Application} [application] the user's application in that allocation
  */
 export function loanCard(loan, allocation, application) {
   const zone = allocation?.time_zone ?? currentZone();

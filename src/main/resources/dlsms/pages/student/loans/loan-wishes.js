@@ -7,11 +7,11 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { byName, toSearchText } from '../../shared/base/words.js';
 import { submitChange, showAndFocus, showTop } from './loan-actions.js';
-import { placeName, loanText } from './loan-words.js';
-import { attempt, page, show } from '../page.js';
+import { placeName, loanText } from '../state/loan-words.js';
+import { attempt, page, show } from '../state/page.js';
 
-/** @typedef {import('./loan-data.js').Allocation} Allocation */
-/** @typedef {import('./loan-data.js').Place} Place */
+/** @typedef {import('../state/loan-data.js').Allocation} Allocation */
+/** @typedef {import('../state/loan-data.js').Place} Place */
 
 const preferencesMax = 20;
 
@@ -34,7 +34,7 @@ const draft = {
   from: 0,
 };
 
-/** @param {Allocation} allocation @param {import('./loan-data.js').Application} [application] */
+/** @param {Allocation} allocation @param {import('../state/loan-data.js').Application} [application] */
 export const choosePreferences = ({ id }, application) =>
   attempt(async () => {
     const { places } = /** @type {Allocation} */ (await ask(`/v1/allocations/${id}`));
@@ -68,7 +68,7 @@ function close() {
 
 /**
  * Renders the application form, or returns undefined if the form is not open.
- * @param {import('./loan-data.js').Overview} all
+ * @param {import('../state/loan-data.js').Overview} all
  */
 export function preferencesPage({ allocations, applications }) {
   const allocation = allocations.find(({ id }) => id === draft.allocation && id === history.state?.wishesFor);

@@ -7,13 +7,13 @@ import { allocationCard, drawUrl } from './allocation-card.js';
 import { offlineNotice } from '../reservations/card.js';
 import { confirmationText } from './loan-actions.js';
 import { loanCard, pastLoan } from './loan-card.js';
-import { loansRead } from './loan-data.js';
-import { hasKey } from './loan-hints.js';
+import { loansRead } from '../state/loan-data.js';
+import { hasKey } from '../state/loan-hints.js';
 import { preferencesPage } from './loan-wishes.js';
-import { formatTerm, loanText } from './loan-words.js';
-import { page } from '../page.js';
+import { formatTerm, loanText } from '../state/loan-words.js';
+import { page } from '../state/page.js';
 
-/** @typedef {import('./loan-data.js').Allocation} Allocation */
+/** @typedef {import('../state/loan-data.js').Allocation} Allocation */
 
 export function loansPage() {
   const read = loansRead();
@@ -32,7 +32,7 @@ export function loansPage() {
   );
 }
 
-/** @param {import('./loan-data.js').Overview} all */
+/** @param {import('../state/loan-data.js').Overview} all */
 function sections({ allocations, applications, loans, lacksMail }) {
   const applicationFor = (/** @type {Allocation} */ { id }) => applications.find((each) => each.allocation_id === id);
   const card = (/** @type {Allocation} */ each) => allocationCard(each, applicationFor(each));
@@ -69,7 +69,7 @@ function sections({ allocations, applications, loans, lacksMail }) {
     ${section('others', list(allocationsIn('others').map(otherAllocationItem)))}`;
 }
 
-/** @param {Allocation} allocation @param {import('./loan-data.js').Application | undefined} application */
+/** @param {Allocation} allocation @param {import('../state/loan-data.js').Application | undefined} application */
 function sectionOf({ stage }, application) {
   if (!application) {
     return stage === 'OPEN' ? 'current' : 'others';
@@ -77,7 +77,7 @@ function sectionOf({ stage }, application) {
   return application.status === 'OFFERED' ? 'offers' : stage === 'OVER' || stage === 'ARCHIVED' ? 'earlier' : 'current';
 }
 
-/** @param {import('./loan-words.js').Text} title @param {unknown[]} parts */
+/** @param {import('../state/loan-words.js').Text} title @param {unknown[]} parts */
 const section = (title, parts) => (parts.length ? html`<h2>${loanText(title)}</h2>${parts}` : nothing);
 
 /** @param {unknown[]} items */

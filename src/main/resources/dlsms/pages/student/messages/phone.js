@@ -4,8 +4,8 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
 import { syncMessageLanguage, topicSwitches } from './messages.js';
-import { startWorker } from '../kept.js';
-import { attempt, page, show } from '../page.js';
+import { startWorker } from '../state/offline.js';
+import { attempt, page, show } from '../state/page.js';
 
 /** Storage key for the user who enabled push notifications here. The next user to sign in must not receive them. */
 const subscriberKey = 'dlsms.notified';

@@ -7,24 +7,24 @@ import { isReported, isRoom, seatLabel, overlaps, availability } from '../../sha
 import { formatEnd, libraryNow } from '../../shared/base/times.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { say } from '../../shared/base/words.js';
-import { reserve, sitDown } from '../act.js';
+import { reserve, sitDown } from '../actions/actions.js';
 import { reasonCannotReserve } from '../account/barred.js';
 import { offlineNotice, reservationCard, disabledOfflineNote, refusalMessage } from '../reservations/card.js';
 import { invitationList } from '../reservations/invitations.js';
 import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
 import { nearestTo } from '../seats/choice.js';
-import { rulesAt, watchBranch } from '../data.js';
+import { rulesAt, watchBranch } from '../state/load.js';
 import { reportButton } from './empty.js';
-import { areaName, seatTextValues, goToTab, rememberSeatName, page, locationText } from '../page.js';
-import { validScanProof } from './proof.js';
-import { createReader } from '../reads.js';
-import { refusalSlot } from '../refusal.js';
-import { reportNote, waitlistButton } from '../reservations/sheet.js';
+import { areaName, seatTextValues, goToTab, rememberSeatName, page, locationText } from '../state/page.js';
+import { validScanProof } from '../state/proof.js';
+import { createReader } from '../state/reads.js';
+import { refusalSlot } from '../state/refusal.js';
+import { reportNote, waitlistButton } from '../seats/sheet.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
-import { durationChips } from '../reservations/when.js';
-import { canReserve, endForSeat, latestPossibleEnd, requestedPeriod } from '../reservations/wish.js';
+import { durationChips } from '../seats/when.js';
+import { canReserve, endForSeat, latestPossibleEnd, requestedPeriod } from '../state/requested-period.js';
 
-/** @typedef {import('../page.js').Seat} Seat */
+/** @typedef {import('../state/page.js').Seat} Seat */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 /** @typedef {import('../reservations/card.js').SeatAction} SeatAction */
 
@@ -59,7 +59,7 @@ export function scannedSeatPage() {
   }
   const wish = requestedPeriod();
   const inOneHour = new Date(libraryNow().getTime() + 3.6e6);
-  const isHere = (/** @type {import('../page.js').Reservation} */ each) =>
+  const isHere = (/** @type {import('../state/page.js').Reservation} */ each) =>
     each.seat_id === id && overlaps(each, libraryNow(), inOneHour);
   const ownReservation = page.mine.find(isHere);
   return html`
@@ -151,7 +151,7 @@ function reserveFirstButton(seat, seatState, refusalText) {
  * @param {Seat} seat
  * @param {import('../../shared/domain/availability.js').Standing} seatState
  * @param {Wish} wish
- * @param {import('../page.js').Reservation} [oldReservation] the user's reservation that would have to move
+ * @param {import('../state/page.js').Reservation} [oldReservation] the user's reservation that would have to move
  */
 function takenNotice(seat, seatState, wish, oldReservation) {
   const freeSeats = [...(page.live?.seats.values() ?? [])]

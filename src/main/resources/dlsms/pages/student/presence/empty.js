@@ -5,10 +5,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, parseTime } from '../../shared/base/times.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { say } from '../../shared/base/words.js';
-import { actWithProof } from '../act.js';
+import { actWithProof } from '../actions/actions.js';
 import { refusalMessage } from '../reservations/card.js';
-import { seatTextValues, page } from '../page.js';
-import { createReader } from '../reads.js';
+import { seatTextValues, page } from '../state/page.js';
+import { createReader } from '../state/reads.js';
 
 /**
  * @typedef {object} Report

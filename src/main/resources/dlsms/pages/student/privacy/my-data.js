@@ -6,11 +6,11 @@ import { fetchPersonalData, savePersonalData } from '../../shared/api/personal-f
 import { formatClock, formatEnd, formatMinutes, parseTime, currentZone, weekdayList } from '../../shared/base/times.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { languageName, loadTexts, locale, say } from '../../shared/base/words.js';
-import { seatTextValues, rememberSeatName, page } from '../page.js';
-import { createReader } from '../reads.js';
+import { seatTextValues, rememberSeatName, page } from '../state/page.js';
+import { createReader } from '../state/reads.js';
 
 /** @typedef {import('../../shared/api/personal-file.js').PersonalData} PersonalData */
-/** @typedef {import('../page.js').Reservation} Reservation */
+/** @typedef {import('../state/page.js').Reservation} Reservation */
 /** @typedef {import('../../shared/base/words.js').TextOf<'data'>} Text */
 /** @typedef {[string, string]} Row a heading, and a line in small type below it */
 

@@ -17,15 +17,15 @@ import {
   formatTimeOrDate,
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { changePresence, changeEnd, cancelOrCheckOut, reportProblem } from '../act.js';
-import { rulesAt, showSeatOnPlan } from '../data.js';
-import { groupTextValues, seatTextValues, goToTab, isPending, page, show, locationText } from '../page.js';
-import { refusalSlot } from '../refusal.js';
+import { changePresence, changeEnd, cancelOrCheckOut, reportProblem } from '../actions/actions.js';
+import { rulesAt, showSeatOnPlan } from '../state/load.js';
+import { groupTextValues, seatTextValues, goToTab, isPending, page, show, locationText } from '../state/page.js';
+import { refusalSlot } from '../state/refusal.js';
 import { partySection, pendingText } from './party.js';
 import { entryRow, inSheetIfOpen, toggleCard } from './rows.js';
 import { extensionMinutesFor } from '../../shared/domain/slots.js';
 
-/** @typedef {import('../page.js').Reservation} Reservation */
+/** @typedef {import('../state/page.js').Reservation} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['SeatAction']} SeatAction */
 /**
  * @typedef {object} Choice

@@ -4,14 +4,14 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatDeadline, libraryNow, formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { act, changePresence } from '../act.js';
-import { loadAreaNames } from '../data.js';
-import { isUnanswered } from '../news.js';
-import { isPending, page, locationText } from '../page.js';
-import { refusalSlot } from '../refusal.js';
+import { act, changePresence } from '../actions/actions.js';
+import { loadAreaNames } from '../state/load.js';
+import { isUnanswered } from '../state/unread-notices.js';
+import { isPending, page, locationText } from '../state/page.js';
+import { refusalSlot } from '../state/refusal.js';
 import { laterDates } from './card.js';
 
-/** @typedef {import('../page.js').Reservation} Reservation */
+/** @typedef {import('../state/page.js').Reservation} Reservation */
 
 /** The check-in button appears this long before the start. The server refuses a check-in that is still too early. */
 const checkInAheadMillis = 15 * 60_000;

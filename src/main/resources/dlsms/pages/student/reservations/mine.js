@@ -7,18 +7,26 @@ import { noticeText } from '../../shared/domain/notice-texts.js';
 import { formatClock, formatDatedPeriod, formatShortDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { offlineNotice, reservationCard, cardsAndRows } from './card.js';
-import { idsOfClosureNotices } from '../closures.js';
-import { awaitResults, drawEntryRows } from '../daily-draw/entries.js';
-import { loadAreaNames, noticesMax } from '../data.js';
+import { idsOfClosureNotices } from '../state/closures.js';
+import { awaitResults, drawEntryRows } from './draw-entries.js';
+import { loadAreaNames, noticesMax } from '../state/load.js';
 import { invitationList } from './invitations.js';
-import { loanRows, loansRead } from '../loans/loan-data.js';
-import { markRead, currentNotices, lastReadTime, noticesUnreadSince } from '../news.js';
-import { seatTextValues, goToTab, rememberSeatName, linkedStayId, page, seatAndArea, locationText } from '../page.js';
-import { createReader, loadingStatus } from '../reads.js';
+import { loanRows, loansRead } from '../state/loan-data.js';
+import { markRead, currentNotices, lastReadTime, noticesUnreadSince } from '../state/unread-notices.js';
+import {
+  seatTextValues,
+  goToTab,
+  rememberSeatName,
+  linkedStayId,
+  page,
+  seatAndArea,
+  locationText,
+} from '../state/page.js';
+import { createReader, loadingStatus } from '../state/reads.js';
 import { rowList } from './rows.js';
 import { freeSeatCard, waitlistCards, waitlistRow } from './waits.js';
 
-/** @typedef {import('../page.js').Reservation} Reservation */
+/** @typedef {import('../state/page.js').Reservation} Reservation */
 
 const statusTextKeys = /** @type {const} */ ({
   COMPLETED: 'mine.was-completed',
@@ -136,7 +144,7 @@ function allStaysView() {
 }
 
 /**
- * @param {import('../page.js').Notice[]} notices @param {string[]} closureNoticeIds see {@link idsOfClosureNotices}
+ * @param {import('../state/page.js').Notice[]} notices @param {string[]} closureNoticeIds see {@link idsOfClosureNotices}
  */
 const noticeList = (notices, closureNoticeIds) => html`
   <ul class="plain news">${notices.slice(0, noticesMax).map(

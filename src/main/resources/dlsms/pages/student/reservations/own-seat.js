@@ -5,14 +5,14 @@ import { refusalText } from '../../shared/api/refusals.js';
 import { isRoom, overlaps, availability } from '../../shared/domain/availability.js';
 import { formatEnd, libraryNow, formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { moveTo } from '../act.js';
-import { seatTextValues, page } from '../page.js';
+import { moveTo } from '../actions/actions.js';
+import { seatTextValues, page } from '../state/page.js';
 import { isCheckInDue } from './card.js';
 import { approvalWarning, peopleMin } from './party.js';
-import { endChoices, notBeforeNow, rulesAtRequestedStart } from './wish.js';
+import { endChoices, notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
 
-/** @typedef {import('../page.js').Reservation} Reservation */
-/** @typedef {import('../page.js').Seat} Seat */
+/** @typedef {import('../state/page.js').Reservation} Reservation */
+/** @typedef {import('../state/page.js').Seat} Seat */
 
 /** @param {Seat} seat @param {Reservation} ownReservation */
 export const hasSpace = (seat, ownReservation) => (ownReservation.party?.people ?? 1) <= (seat.people ?? 1);

@@ -5,15 +5,15 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../shared/domain/availability.js';
 import { formatDeadline } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { act } from '../act.js';
-import { rulesAt } from '../data.js';
-import { page, show } from '../page.js';
+import { act } from '../actions/actions.js';
+import { rulesAt } from '../state/load.js';
+import { page, show } from '../state/page.js';
 
-/** @typedef {import('../page.js').BookingRules} BookingRules */
-/** @typedef {import('../page.js').Reservation} Reservation */
-/** @typedef {import('../page.js').Seat} Seat */
+/** @typedef {import('../state/page.js').BookingRules} BookingRules */
+/** @typedef {import('../state/page.js').Reservation} Reservation */
+/** @typedef {import('../state/page.js').Seat} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Guest']} Guest */
-/** @typedef {import('../page.js').People} People */
+/** @typedef {import('../state/page.js').People} People */
 
 const peopleMax = 1_000;
 const answerCharsMax = 200;
@@ -40,7 +40,7 @@ export const approvalHint = (rules) =>
 
 /**
  * Warns that an approval applies only to the current room and time.
- * @param {import('../page.js').Reservation} old the reservation that would be moved
+ * @param {import('../state/page.js').Reservation} old the reservation that would be moved
  */
 export const approvalWarning = ({ party }) =>
   party?.approved ? html`<p class="small loses-approval" role="note">${say('party.loses-approval')}</p>` : nothing;

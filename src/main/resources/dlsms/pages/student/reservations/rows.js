@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, formatEnd, formatShortDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page, show } from '../page.js';
+import { page, show } from '../state/page.js';
 
 /** @param {string} name */
 export function toggleCard(name) {

@@ -4,9 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { overlaps } from '../../shared/domain/availability.js';
 import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page, show } from '../page.js';
+import { page, show } from '../state/page.js';
 
-/** @param {import('../page.js').Reservation} freed */
+/** @param {import('../state/page.js').Reservation} freed */
 const isOfferedToWaitlist = ({ seat_id: seat, start_time: start, end_time: end }) =>
   page.live?.seats.get(seat)?.taken?.some((each) => each.offered && overlaps(each, parseTime(start), parseTime(end)));
 

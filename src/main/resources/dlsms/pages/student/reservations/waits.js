@@ -11,17 +11,17 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { reserve, leaveWaitlist } from '../act.js';
+import { reserve, leaveWaitlist } from '../actions/actions.js';
 import { disabledOfflineNote } from './card.js';
-import { rulesAt, showSeatOnPlan } from '../data.js';
+import { rulesAt, showSeatOnPlan } from '../state/load.js';
 import { enablePushButton } from '../messages/phone.js';
-import { goToTab, seatTextValues, page, locationText } from '../page.js';
-import { refusalSlot } from '../refusal.js';
+import { goToTab, seatTextValues, page, locationText } from '../state/page.js';
+import { refusalSlot } from '../state/refusal.js';
 import { asksForPeople, peopleForm } from './party.js';
 import { entryRow } from './rows.js';
-import { notBeforeNow, requestedPeriod } from './wish.js';
+import { notBeforeNow, requestedPeriod } from '../state/requested-period.js';
 
-/** @typedef {import('../page.js').WaitlistEntry} WaitlistEntry */
+/** @typedef {import('../state/page.js').WaitlistEntry} WaitlistEntry */
 
 export const waitlistCards = (entries = page.waiting) =>
   entries.map((each) => (offeredSeatId(each) ? offerCard(each) : [freeSeatCard(each), waitingCard(each)]));

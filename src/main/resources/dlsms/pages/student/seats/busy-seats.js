@@ -5,11 +5,11 @@
 
 import { ask } from '../../shared/api/api.js';
 import { parseTime } from '../../shared/base/times.js';
-import { branchPath } from '../overview.js';
-import { page } from '../page.js';
-import { createReader } from '../reads.js';
+import { branchPath } from '../state/overview.js';
+import { page } from '../state/page.js';
+import { createReader } from '../state/reads.js';
 
-/** @typedef {import('../page.js').Seat} Seat */
+/** @typedef {import('../state/page.js').Seat} Seat */
 
 const readFreeSeats = createReader(async (path) => /** @type {Seat[]} */ ((await ask(path)).seats));
 

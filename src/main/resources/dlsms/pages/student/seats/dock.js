@@ -4,14 +4,14 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { hasPressingOffer, overlaps } from '../../shared/domain/availability.js';
 import { formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { entryCardFor } from '../daily-draw/entries.js';
-import { seatTextValues, drawEntryOn, goToTab, openingDay, page, show } from '../page.js';
-import { refusalSlot } from '../refusal.js';
+import { entryCardFor } from '../reservations/draw-entries.js';
+import { seatTextValues, drawEntryOn, goToTab, openingDay, page, show } from '../state/page.js';
+import { refusalSlot } from '../state/refusal.js';
 import { reservationCard, isCheckInDue } from '../reservations/card.js';
-import { requestedSeatCount } from '../reservations/several.js';
+import { requestedSeatCount } from './series-controls.js';
 import { waitlistCards } from '../reservations/waits.js';
-import { timeSheet } from '../reservations/when.js';
-import { isPlanningAhead } from '../reservations/wish.js';
+import { timeSheet } from './when.js';
+import { isPlanningAhead } from '../state/requested-period.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
@@ -88,7 +88,7 @@ function ownCard(wish, area) {
 
 /**
  * Whether a waitlist entry is for the area and time on the page.
- * @param {import('../page.js').WaitlistEntry} entry @param {Wish} wish
+ * @param {import('../state/page.js').WaitlistEntry} entry @param {Wish} wish
  */
 function isWaitingFor({ branch, area, seat_id: seat, desired_time: start, desired_end_time: end }, { from, until }) {
   return (
@@ -98,7 +98,7 @@ function isWaitingFor({ branch, area, seat_id: seat, desired_time: start, desire
   );
 }
 
-/** @param {import('../page.js').Reservation} old */
+/** @param {import('../state/page.js').Reservation} old */
 const changeBanner = ({ seat_id: seat, start_time: start, end_time: end }) => html`
   <section class="row changing" aria-label=${say('change.act')}>
     <p class="grow">${say('change.title', {

@@ -5,19 +5,19 @@ import { html } from '../../lib/lit-html.js';
 import { isRoom } from '../../shared/domain/availability.js';
 import { formatEnd, formatTimeOrDate } from '../../shared/base/times.js';
 import { byName, say } from '../../shared/base/words.js';
-import { watchBranch, watchArea } from '../data.js';
+import { watchBranch, watchArea } from '../state/load.js';
 import { favourites } from './choice.js';
-import { page, show, selectValue } from '../page.js';
+import { page, show, selectValue } from '../state/page.js';
 import { areaDescription } from './pictures.js';
 import { sizeFilter } from './rooms.js';
-import { seatCountFilter } from '../reservations/several.js';
+import { seatCountFilter } from './series-controls.js';
 
 export function toggleTimePicker() {
   page.isPickingTime = !page.isPickingTime;
   show();
 }
 
-/** @param {import('../page.js').Seat[]} seats */
+/** @param {import('../state/page.js').Seat[]} seats */
 export const featuresIn = (seats) =>
   allFeatures().filter((each) => seats.some((seat) => seat.features?.includes(each)));
 

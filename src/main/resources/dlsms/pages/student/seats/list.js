@@ -5,10 +5,10 @@ import { seatStateText } from '../../shared/ui/seat-plan.js';
 import { isRoom, seatLabel } from '../../shared/domain/availability.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
 import { featureName } from '../../shared/api/features.js';
-import { seatTextValues, show } from '../page.js';
-import { dayAxis, dayBar } from '../reservations/day.js';
-import { openSheet } from '../reservations/sheet.js';
-import { canReserve, endForSeat, rulesAtRequestedStart } from '../reservations/wish.js';
+import { seatTextValues, show } from '../state/page.js';
+import { dayAxis, dayBar } from './day.js';
+import { openSheet } from './sheet.js';
+import { canReserve, endForSeat, rulesAtRequestedStart } from '../state/requested-period.js';
 import { pictureDescription, roomPhoto } from './pictures.js';
 import { featuresOf } from './rooms.js';
 

@@ -4,10 +4,10 @@ import { allFeatures } from '../../shared/api/features.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom, seatLabel } from '../../shared/domain/availability.js';
 import { say } from '../../shared/base/words.js';
-import { watchArea } from '../data.js';
-import { page, show } from '../page.js';
+import { watchArea } from '../state/load.js';
+import { page, show } from '../state/page.js';
 
-/** @typedef {import('../page.js').Seat} Seat */
+/** @typedef {import('../state/page.js').Seat} Seat */
 
 /**
  * Returns a seat's title, such as “Seat 38” or “Room G3, for 8”.

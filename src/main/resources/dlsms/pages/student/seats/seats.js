@@ -16,8 +16,8 @@ import { loading } from '../../shared/ui/view-state.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { reasonCannotReserve } from '../account/barred.js';
 import { areaQuotas } from '../../shared/domain/rule-texts.js';
-import { drawPage, isDrawClosed } from '../daily-draw/enter.js';
-import { awaitResults } from '../daily-draw/entries.js';
+import { drawPage, isDrawClosed } from './draw-entry.js';
+import { awaitResults } from '../reservations/draw-entries.js';
 import { offlineNotice } from '../reservations/card.js';
 import { withLaterFreeTime } from './busy-seats.js';
 import { bestSeat, favourites, nearestTo, adjacentFreeSeats } from './choice.js';
@@ -25,15 +25,20 @@ import { dock } from './dock.js';
 import { seatsHeader } from './header.js';
 import { seatList } from './list.js';
 import { PanZoom } from './moves.js';
-import { areaOf, drawEntryOn, openingDay, page, show } from '../page.js';
+import { areaOf, drawEntryOn, openingDay, page, show } from '../state/page.js';
 import { requestedRoomSize } from './rooms.js';
-import { reachedLimit } from '../reservations/limits.js';
+import { reachedLimit } from './limits.js';
 import { asksForPeople } from '../reservations/party.js';
-import { requestedSeatCount, requestedWeeks } from '../reservations/several.js';
-import { anySeatSheet, barredSheet, seatSheet, walkInOnlySheet, offlineSheet } from '../reservations/sheet.js';
+import { requestedSeatCount, requestedWeeks } from './series-controls.js';
+import { anySeatSheet, barredSheet, seatSheet, walkInOnlySheet, offlineSheet } from './sheet.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
-import { noFreeSeatView, noAdjacentSeatsView } from '../reservations/ways-out.js';
-import { requestedDayDrawTime, adjustStart, rulesAtRequestedStart, requestedPeriod } from '../reservations/wish.js';
+import { noFreeSeatView, noAdjacentSeatsView } from './alternatives.js';
+import {
+  requestedDayDrawTime,
+  adjustStart,
+  rulesAtRequestedStart,
+  requestedPeriod,
+} from '../state/requested-period.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
@@ -43,7 +48,7 @@ const otherReservations = () => page.mine.filter((each) => each !== page.changin
 
 /**
  * @param {import('dlsms/api').components['schemas']['Taken']} turnover
- * @param {import('../page.js').Reservation} [reservation]
+ * @param {import('../state/page.js').Reservation} [reservation]
  */
 const isTurnoverOf = (turnover, reservation) =>
   turnover.turnover_after
@@ -54,7 +59,7 @@ const isTurnoverOf = (turnover, reservation) =>
  * Returns the seat without the reservation that is being changed, so that the reservation can't conflict with itself.
  * Also clears `more_taken_from`, the time from which the seat's list of taken periods is incomplete, because the
  * reservation may be in the unlisted part.
- * @param {import('../page.js').Seat} seat
+ * @param {import('../state/page.js').Seat} seat
  */
 const withoutChangedReservation = (seat) =>
   seat.id !== page.changing?.seat_id

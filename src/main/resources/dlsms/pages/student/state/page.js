@@ -1,17 +1,17 @@
 /** The state of the student pages. */
 
-import { Problem } from '../shared/api/api.js';
-import { floorName, rememberLanguage } from '../shared/ui/library.js';
-import { markSignedIn, markSignedOut } from '../shared/api/session.js';
-import { textContext, isRoom, seatLabel } from '../shared/domain/availability.js';
-import { isoDate, parseTime } from '../shared/base/times.js';
+import { Problem } from '../../shared/api/api.js';
+import { floorName, rememberLanguage } from '../../shared/ui/library.js';
+import { markSignedIn, markSignedOut } from '../../shared/api/session.js';
+import { textContext, isRoom, seatLabel } from '../../shared/domain/availability.js';
+import { isoDate, parseTime } from '../../shared/base/times.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['WaitlistEntry']} WaitlistEntry */
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
 /** @typedef {Partial<import('dlsms/api').components['schemas']['BookingRules']>} BookingRules */
-/** @typedef {import('dlsms/api').components['schemas']['Area'] & {plan?: import('../shared/ui/seat-plan.js').Plan}} Area */
+/** @typedef {import('dlsms/api').components['schemas']['Area'] & {plan?: import('../../shared/ui/seat-plan.js').Plan}} Area */
 /** @typedef {import('dlsms/api').components['schemas']['Overview']} Overview */
 /** @typedef {{seat_id?: number, start_time: Date, end_time: Date}} Wanted */
 /** @typedef {{people: number, guests: string[], room_answer?: string}} People the host counts as one of the people */
@@ -41,11 +41,11 @@ export const page = {
   areas: [],
   branch: '',
   area: '',
-  /** @type {import('../shared/api/live.js').LiveSeats | undefined} */
+  /** @type {import('../../shared/api/live.js').LiveSeats | undefined} */
   live: undefined,
   /**
    * The area's opening periods, or undefined if not loaded yet.
-   * @type {import('../shared/domain/availability.js').Period[] | undefined}
+   * @type {import('../../shared/domain/availability.js').Period[] | undefined}
    */
   open: undefined,
   /**

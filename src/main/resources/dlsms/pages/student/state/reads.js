@@ -1,12 +1,12 @@
 /** Loads the data of the student views. Each view calls its reader on every render. */
 
-import { nothing } from '../lib/lit-html.js';
-import { whenLoaded, Read } from '../shared/ui/view-state.js';
+import { nothing } from '../../lib/lit-html.js';
+import { whenLoaded, Read } from '../../shared/ui/view-state.js';
 import { page, show, showProblem, clearSession } from './page.js';
 
 /** @param {unknown} error */
 function escalate(error) {
-  const problem = /** @type {import('../shared/api/api.js').Problem} */ (error);
+  const problem = /** @type {import('../../shared/api/api.js').Problem} */ (error);
   if (!problem.isSignedOut) {
     throw error;
   }

@@ -4,7 +4,7 @@ import { html } from '../../lib/lit-html.js';
 import { formatDate } from '../../shared/base/times.js';
 import { comparisonKey } from '../../shared/base/words.js';
 import { formatLoanDeadline, placeName, loanText } from './loan-words.js';
-import { goToTab, page } from '../page.js';
+import { goToTab, page } from './page.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Allocation']} Allocation */
 /** @typedef {import('dlsms/api').components['schemas']['Application']} Application */

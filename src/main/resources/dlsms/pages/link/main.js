@@ -3,14 +3,14 @@
  * Opening the page changes nothing, because email scanners open every link.
  */
 
-import { ask, Problem } from './shared/api/api.js';
-import './shared/ui/prompts.js';
-import { html, nothing, render } from './lib/lit-html.js';
-import { nameAndLogo, legalLinks, loadLibrary } from './shared/ui/library.js';
-import { refusalText } from './shared/api/refusals.js';
-import { textContext } from './shared/domain/availability.js';
-import { formatEnd, parseTime, useZone, formatTimeOrDate } from './shared/base/times.js';
-import { localName, say } from './shared/base/words.js';
+import { ask, Problem } from '../shared/api/api.js';
+import '../shared/ui/prompts.js';
+import { html, nothing, render } from '../lib/lit-html.js';
+import { nameAndLogo, legalLinks, loadLibrary } from '../shared/ui/library.js';
+import { refusalText } from '../shared/api/refusals.js';
+import { textContext } from '../shared/domain/availability.js';
+import { formatEnd, parseTime, useZone, formatTimeOrDate } from '../shared/base/times.js';
+import { localName, say } from '../shared/base/words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ActionLink']} ActionLink */
 
@@ -84,7 +84,7 @@ const title = () => html`<h1 class="title">${say('seats.title')}</h1>`;
 /** @param {ActionLink} shown */
 function linkView({ action, state, reason, text, details, whole_series: isForSeries, ...seat }) {
   const [promptKey, buttonKey, confirmationKey] = texts[/** @type {keyof typeof texts} */ (action)];
-  /** @type {import('./shared/base/words.js').Values} */
+  /** @type {import('../shared/base/words.js').Values} */
   const values = seat.start_time
     ? {
         from: formatTimeOrDate(parseTime(seat.start_time)),

@@ -1,12 +1,12 @@
 /** Loads data for the student pages. */
 
-import { ask, Problem } from '../shared/api/api.js';
-import { useOwnFeatures } from '../shared/api/features.js';
-import { useLibraryExceptLogo } from '../shared/ui/library.js';
-import { LiveSeats } from '../shared/api/live.js';
-import { noticeText } from '../shared/domain/notice-texts.js';
-import { linkedRoom } from '../shared/domain/room-link.js';
-import { mayHaveSession } from '../shared/api/session.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { useOwnFeatures } from '../../shared/api/features.js';
+import { useLibraryExceptLogo } from '../../shared/ui/library.js';
+import { LiveSeats } from '../../shared/api/live.js';
+import { noticeText } from '../../shared/domain/notice-texts.js';
+import { linkedRoom } from '../../shared/domain/room-link.js';
+import { mayHaveSession } from '../../shared/api/session.js';
 import {
   availability,
   hasOffer,
@@ -15,11 +15,11 @@ import {
   seatLabel,
   offersFingerprint,
   isStillWaiting,
-} from '../shared/domain/availability.js';
-import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../shared/base/times.js';
-import { say } from '../shared/base/words.js';
-import { saveForOffline } from './kept.js';
-import { currentNotices } from './news.js';
+} from '../../shared/domain/availability.js';
+import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
+import { saveForOffline } from './offline.js';
+import { currentNotices } from './unread-notices.js';
 import { askOverview, fetchOpenDays, branchPath } from './overview.js';
 import {
   areasByBranch,
@@ -32,9 +32,9 @@ import {
   show,
   startSession,
 } from './page.js';
-import { daysAfter, slotAt } from '../shared/domain/slots.js';
-import { daysAheadMax } from '../shared/domain/starts.js';
-import { adjustStart, endForSeat, notBeforeNow, requestedPeriod, rulesForStart } from './reservations/wish.js';
+import { daysAfter, slotAt } from '../../shared/domain/slots.js';
+import { daysAheadMax } from '../../shared/domain/starts.js';
+import { adjustStart, endForSeat, notBeforeNow, requestedPeriod, rulesForStart } from './requested-period.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */

@@ -12,7 +12,7 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { drawEntryOn, openingDay, page, show } from '../page.js';
+import { drawEntryOn, openingDay, page, show } from './page.js';
 import {
   clockShiftMillis,
   daysAfter,

@@ -1,8 +1,8 @@
 /** Loads the allocations and the user's applications and loans. */
 
 import { ask } from '../../shared/api/api.js';
-import { page } from '../page.js';
-import { createReader } from '../reads.js';
+import { page } from './page.js';
+import { createReader } from './reads.js';
 import { attentionCount, hintRows } from './loan-hints.js';
 import { loadLoanTexts } from './loan-words.js';
 

@@ -3,13 +3,13 @@
  * cancelled, so the page checks the opening hours instead.
  */
 
-import { ask } from '../shared/api/api.js';
-import { overlaps } from '../shared/domain/availability.js';
-import { isoDate, parseTime } from '../shared/base/times.js';
+import { ask } from '../../shared/api/api.js';
+import { overlaps } from '../../shared/domain/availability.js';
+import { isoDate, parseTime } from '../../shared/base/times.js';
 import { branchPath } from './overview.js';
 import { page } from './page.js';
 import { createReader } from './reads.js';
-import { daysAfter } from '../shared/domain/slots.js';
+import { daysAfter } from '../../shared/domain/slots.js';
 
 /** @typedef {import('./page.js').Notice} Notice */
 

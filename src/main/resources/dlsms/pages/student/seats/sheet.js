@@ -12,23 +12,23 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../act.js';
-import { isFavourite, anySeatPreferences, toggleFavourite } from '../seats/choice.js';
+import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../actions/actions.js';
+import { isFavourite, anySeatPreferences, toggleFavourite } from './choice.js';
 import { featureName } from '../../shared/api/features.js';
-import { toggleTimePicker } from '../seats/header.js';
-import { seatTextValues, page, show } from '../page.js';
+import { toggleTimePicker } from './header.js';
+import { seatTextValues, page, show } from '../state/page.js';
 import { dayAxis, dayBar } from './day.js';
-import { hasSpace, moveOffer, resolveOverlap, tooSmallNote } from './own-seat.js';
-import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from './party.js';
-import { roomDetails } from '../seats/pictures.js';
-import { featuresOf, seatTitle } from '../seats/rooms.js';
-import { repetitionText, weeklyReservations, requestedWeeks } from './several.js';
+import { hasSpace, moveOffer, resolveOverlap, tooSmallNote } from '../reservations/own-seat.js';
+import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from '../reservations/party.js';
+import { roomDetails } from './pictures.js';
+import { featuresOf, seatTitle } from './rooms.js';
+import { repetitionText, weeklyReservations, requestedWeeks } from './series-controls.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
-import { waitlistCards } from './waits.js';
-import { nearestSeatSuggestion } from './ways-out.js';
-import { canReserve, endForSeat, rulesAtRequestedStart } from './wish.js';
+import { waitlistCards } from '../reservations/waits.js';
+import { nearestSeatSuggestion } from './alternatives.js';
+import { canReserve, endForSeat, rulesAtRequestedStart } from '../state/requested-period.js';
 
-/** @typedef {import('../page.js').Seat} Seat */
+/** @typedef {import('../state/page.js').Seat} Seat */
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 
@@ -212,7 +212,7 @@ function favouriteButton(seat) {
 }
 
 /**
- * @param {import('../page.js').Reservation} oldReservation @param {Seat} seat @param {Date} from @param {Date} until
+ * @param {import('../state/page.js').Reservation} oldReservation @param {Seat} seat @param {Date} from @param {Date} until
  */
 function changeButton(oldReservation, seat, from, until) {
   if (!hasSpace(seat, oldReservation)) {
@@ -262,7 +262,7 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
   const text = page.start
     ? say('seats.reserve', { when: formatPeriod(from, until) })
     : say('seats.reserve-now', { time: formatEnd(until) });
-  const send = (/** @type {import('./party.js').People | undefined} */ people) =>
+  const send = (/** @type {import('../reservations/party.js').People | undefined} */ people) =>
     reserveAll(weeklyReservations(seats, from, until), people);
   return html`
     ${approvalHint(rules)}
@@ -278,7 +278,7 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
     })}</p>`;
 }
 
-/** Explains the time that the bar keeps free around reservations. @param {import('../page.js').Seat} seat */
+/** Explains the time that the bar keeps free around reservations. @param {import('../state/page.js').Seat} seat */
 function turnoverNote(seat) {
   const minutes = seat.turnovers?.length && rulesAtRequestedStart().turnover_minutes;
   return minutes ? html`<p class="small">${say('rule.turnover', { span: formatMinutes(minutes) })}</p>` : nothing;

@@ -1,11 +1,18 @@
 /** The student actions. Each calls the API and then updates the page. */
 
-import { ask, Problem } from '../shared/api/api.js';
-import { refusalText } from '../shared/api/refusals.js';
-import { formatEnd, libraryNow, formatPeriod, formatShortDay, formatMinutes, parseTime } from '../shared/base/times.js';
-import { say } from '../shared/base/words.js';
-import { areaQuotas } from '../shared/domain/rule-texts.js';
-import { addOwnRecords, refreshAfterAction, rulesAt, showSeatOnPlan } from './data.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { refusalText } from '../../shared/api/refusals.js';
+import {
+  formatEnd,
+  libraryNow,
+  formatPeriod,
+  formatShortDay,
+  formatMinutes,
+  parseTime,
+} from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
+import { areaQuotas } from '../../shared/domain/rule-texts.js';
+import { addOwnRecords, refreshAfterAction, rulesAt, showSeatOnPlan } from '../state/load.js';
 import {
   groupTextValues,
   areaName,
@@ -16,17 +23,17 @@ import {
   page,
   rememberSeat,
   seatName,
-} from './page.js';
-import { withProof } from './presence/proof.js';
-import { isTaken, alternativeOfferHandler } from './reservations/instead.js';
-import { extensionMinutesFor } from '../shared/domain/slots.js';
-import { notBeforeNow, rulesAtRequestedStart } from './reservations/wish.js';
+} from '../state/page.js';
+import { withProof } from '../state/proof.js';
+import { isTaken, alternativeOfferHandler } from './other-time.js';
+import { extensionMinutesFor } from '../../shared/domain/slots.js';
+import { notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
 
-/** @typedef {import('./page.js').Seat} Seat */
-/** @typedef {import('./page.js').Reservation} Reservation */
-/** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
-/** @typedef {import('./page.js').People} People */
-/** @typedef {import('./page.js').Wanted} Wanted */
+/** @typedef {import('../state/page.js').Seat} Seat */
+/** @typedef {import('../state/page.js').Reservation} Reservation */
+/** @typedef {import('../state/page.js').WaitlistEntry} WaitlistEntry */
+/** @typedef {import('../state/page.js').People} People */
+/** @typedef {import('../state/page.js').Wanted} Wanted */
 /** @typedef {{start_time: Date, end_time: Date, preferences: object[], together: number}} AnySeats */
 
 /** @param {string} path @param {object} [body] */

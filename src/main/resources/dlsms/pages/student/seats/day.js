@@ -12,7 +12,7 @@ import {
   isoTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page } from '../page.js';
+import { page } from '../state/page.js';
 
 /** @typedef {{start: number, end: number}} Day */
 
@@ -68,7 +68,7 @@ export function dayAxis(from) {
 }
 
 /**
- * @param {import('../page.js').Seat} seat
+ * @param {import('../state/page.js').Seat} seat
  * @param {Date} from
  * @param {Date} until the end of the highlighted period
  */

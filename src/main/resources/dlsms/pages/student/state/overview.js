@@ -1,7 +1,7 @@
 /** Requests the overview, which has all data of the seat page except the seats. */
 
-import { ask, resetLogIndex, Problem } from '../shared/api/api.js';
-import { daysAheadMax } from '../shared/domain/starts.js';
+import { ask, resetLogIndex, Problem } from '../../shared/api/api.js';
+import { daysAheadMax } from '../../shared/domain/starts.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Overview']} Overview */
 /** @typedef {{branch?: string, area?: string, prefer_reserved?: boolean, own_only?: boolean}} Query */

@@ -4,11 +4,11 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatDeadline, libraryNow, formatPeriod, parseTime, formatWeekday } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { act } from '../act.js';
-import { refreshMine, showSeatOnPlan } from '../data.js';
-import { drawEntryOn, goToTab, openingDay, page, show, locationText } from '../page.js';
-import { refusalSlot } from '../refusal.js';
-import { entryRow } from '../reservations/rows.js';
+import { act } from '../actions/actions.js';
+import { refreshMine, showSeatOnPlan } from '../state/load.js';
+import { drawEntryOn, goToTab, openingDay, page, show, locationText } from '../state/page.js';
+import { refusalSlot } from '../state/refusal.js';
+import { entryRow } from './rows.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['DailyDrawEntry']} Entry */
 

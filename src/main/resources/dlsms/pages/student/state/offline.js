@@ -1,7 +1,7 @@
 /** Saves the pages and the user's reservations for offline use. */
 
-import { textsAddress } from '../shared/base/language.js';
-import { staysSignedIn } from '../shared/api/session.js';
+import { textsAddress } from '../../shared/base/language.js';
+import { staysSignedIn } from '../../shared/api/session.js';
 import { areasByBranch, offlineDataKey, rememberSeatName, otherSeatNames, page, seatName } from './page.js';
 
 /** A cookie that expires when the browser closes, like the session of a user who didn't choose to stay signed in. */

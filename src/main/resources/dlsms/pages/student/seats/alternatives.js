@@ -4,14 +4,14 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { textContext, isReported, isRoom, availability } from '../../shared/domain/availability.js';
 import { formatClock, formatEnd } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { reserve, joinWaitlist } from '../act.js';
-import { nearestTo, adjacencyTest } from '../seats/choice.js';
-import { watchArea } from '../data.js';
-import { areaName, seatTextValues, page, show } from '../page.js';
-import { resolveOverlap, canMove, moveOffer } from './own-seat.js';
-import { asksForPeople } from './party.js';
+import { reserve, joinWaitlist } from '../actions/actions.js';
+import { nearestTo, adjacencyTest } from './choice.js';
+import { watchArea } from '../state/load.js';
+import { areaName, seatTextValues, page, show } from '../state/page.js';
+import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
+import { asksForPeople } from '../reservations/party.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
-import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from './wish.js';
+import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from '../state/requested-period.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */

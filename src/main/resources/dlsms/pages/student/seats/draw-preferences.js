@@ -3,11 +3,11 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../shared/domain/availability.js';
 import { say } from '../../shared/base/words.js';
-import { areaName, seatTextValues, lastSeat, page, show, selectValue, locationText } from '../page.js';
-import { isFavourite } from '../seats/choice.js';
+import { areaName, seatTextValues, lastSeat, page, show, selectValue, locationText } from '../state/page.js';
+import { isFavourite } from './choice.js';
 import { featureName } from '../../shared/api/features.js';
-import { areasWithSeats, featuresIn } from '../seats/header.js';
-import { seatTitle } from '../seats/rooms.js';
+import { areasWithSeats, featuresIn } from './header.js';
+import { seatTitle } from './rooms.js';
 
 /** @typedef {{branch: string, area: string, features: string[], seat_id?: number}} Preference */
 
@@ -27,7 +27,7 @@ export const seatsMatching = ({ seat_id: id, area, features }) =>
 
 /**
  * Suggests the selected, favourite or last seat, then the area with the selected features, then the whole branch.
- * @param {import('../page.js').Seat[]} seats the seats of the area that match the filters
+ * @param {import('../state/page.js').Seat[]} seats the seats of the area that match the filters
  * @returns {Preference[]}
  */
 export function suggestedPreferences(seats) {

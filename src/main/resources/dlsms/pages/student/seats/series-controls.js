@@ -4,11 +4,11 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../shared/domain/availability.js';
 import { dayMillis, isoDate, endAfter, libraryNow, toInstant, isoTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page, show } from '../page.js';
+import { page, show } from '../state/page.js';
 import { daysAfter } from '../../shared/domain/slots.js';
-import { requestedDayDrawTime, rulesAtRequestedStart } from './wish.js';
+import { requestedDayDrawTime, rulesAtRequestedStart } from '../state/requested-period.js';
 
-/** @typedef {import('../page.js').Seat} Seat */
+/** @typedef {import('../state/page.js').Seat} Seat */
 
 const adjacentSeatsMax = 4;
 
@@ -112,7 +112,7 @@ export function weeksPicker() {
  * @param {Seat[]} seats
  * @param {Date} from
  * @param {Date} until
- * @returns {import('../act.js').Wanted[]}
+ * @returns {import('../actions/actions.js').Wanted[]}
  */
 export function weeklyReservations(seats, from, until) {
   const { weeks, intervalWeeks } = requestedRepetition();

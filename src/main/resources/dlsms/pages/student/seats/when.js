@@ -3,8 +3,8 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, isoTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page, show, selectValue } from '../page.js';
-import { weeksPicker } from './several.js';
+import { page, show, selectValue } from '../state/page.js';
+import { weeksPicker } from './series-controls.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 import {
   canReserve,
@@ -15,7 +15,7 @@ import {
   possibleDurations,
   possibleStarts,
   setStart,
-} from './wish.js';
+} from '../state/requested-period.js';
 
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 /** @typedef {Map<string, Date[]>} Days the allowed start times by date */

@@ -1,8 +1,8 @@
 /** Determines which notices still apply, and which of those are unread. */
 
-import { hasOffer, offeredSeatId, overlaps } from '../shared/domain/availability.js';
-import { isoDate, dayMillis, libraryNow, parseTime } from '../shared/base/times.js';
-import { knownLoans } from './loans/loan-data.js';
+import { hasOffer, offeredSeatId, overlaps } from '../../shared/domain/availability.js';
+import { isoDate, dayMillis, libraryNow, parseTime } from '../../shared/base/times.js';
+import { knownLoans } from './loan-data.js';
 import { page } from './page.js';
 
 /** @typedef {import('./page.js').Notice} Notice */

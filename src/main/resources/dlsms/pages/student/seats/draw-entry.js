@@ -5,21 +5,21 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, isoDate, formatDay, shownDeadline, libraryNow, parseTime } from '../../shared/base/times.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { act } from '../act.js';
-import { branchPath } from '../overview.js';
-import { drawEntryOn, openingDay, page, show } from '../page.js';
-import { createReader } from '../reads.js';
+import { act } from '../actions/actions.js';
+import { branchPath } from '../state/overview.js';
+import { drawEntryOn, openingDay, page, show } from '../state/page.js';
+import { createReader } from '../state/reads.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
 import { daysAfter } from '../../shared/domain/slots.js';
-import { rulesAtRequestedStart } from '../reservations/wish.js';
+import { rulesAtRequestedStart } from '../state/requested-period.js';
 import { exclusionReason } from '../account/barred.js';
-import { refusalSlot } from '../refusal.js';
-import { timePicker } from '../seats/dock.js';
-import { entryCardFor } from './entries.js';
-import { editPreference, preferenceList, seatsMatching, suggestedPreferences } from './preferences.js';
+import { refusalSlot } from '../state/refusal.js';
+import { timePicker } from './dock.js';
+import { entryCardFor } from '../reservations/draw-entries.js';
+import { editPreference, preferenceList, seatsMatching, suggestedPreferences } from './draw-preferences.js';
 
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
-/** @typedef {import('./preferences.js').Preference} Preference */
+/** @typedef {import('./draw-preferences.js').Preference} Preference */
 
 const mondayToFriday = [1, 2, 3, 4, 5];
 
