@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import { toCsv, toImportRequest } from '/staff/imports/csv.js';
+import { toCsv, toImportRequest } from '/staff/common/csv.js';
 import * as figures from '/staff/reports/report-figures.js';
 import { checkDays } from '/staff/settings/rule-changes.js';
 import { changedFields, draft, editRule, editedRulesOf, layersOn, unsavedEdits } from '/staff/settings/rule-draft.js';

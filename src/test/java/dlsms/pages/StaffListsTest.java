@@ -67,7 +67,7 @@ class StaffListsTest {
     @Test
     void exportedWorkbookKeepsCellsAsText() {
         String file = (String) browser.run("""
-                const { toXlsx } = await import('/modules/staff/imports/xlsx.js');
+                const { toXlsx } = await import('/modules/staff/common/xlsx.js');
                 const file = toXlsx([['student_id', 'name'], ['0042', '=1+1 <Zoë> & "Z"']]);
                 return btoa(String.fromCharCode(...new Uint8Array(await file.arrayBuffer())));""");
         Column id = Column.of("student_id");

@@ -221,7 +221,7 @@ class StaffSetupTest {
                 let file;
                 const make = URL.createObjectURL;
                 URL.createObjectURL = (blob) => make(file = blob);
-                (await import('/modules/staff/parts.js')).saveTable('a.csv', [['a', 'b']]);
+                (await import('/modules/staff/common/components.js')).saveTable('a.csv', [['a', 'b']]);
                 return file.text();
                 """)).asString().contains("\"a\",\"b\"");
         assertThat(browser.complaints()).isEmpty();

@@ -9,7 +9,7 @@ import { idleWarning } from './account/idle-warning.js';
 import { signInPage } from './account/sign-in.js';
 import { formatClock } from '../shared/base/times.js';
 import { languages, language, say, switchLanguage } from '../shared/base/words.js';
-import { refreshAttention } from './attention.js';
+import { refreshAttention } from './common/attention.js';
 import { capacityNotice, refreshCapacity } from './cluster/capacity.js';
 import { healthNotice, refreshHealth } from './cluster/health.js';
 import {
@@ -25,18 +25,18 @@ import {
   may,
   show,
   clearSession,
-} from './desk.js';
+} from './common/desk.js';
 import { openDialog } from '../shared/ui/dialog.js';
 import { firstStepsPage, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
-import { errorAlert, tabs, inputValue } from './parts.js';
+import { errorAlert, tabs, inputValue } from './common/components.js';
 import { attentionCount } from './reservations/needs.js';
 import { todayPage } from './reservations/today.js';
-import { zoneNotice } from './settings/time-zone.js';
-import { hasFailedWith } from './view-state.js';
+import { zoneNotice } from './common/time-zone.js';
+import { hasFailedWith } from './common/view-state.js';
 
 watchActivity();
 
-/** @typedef {import('./desk.js').Page} Page */
+/** @typedef {import('./common/desk.js').Page} Page */
 
 /** After this time without a response, the page reports that the server is slow. */
 const slowResponseMillis = 1_500;
@@ -50,7 +50,7 @@ const groups = /** @type {const} */ (['desk', 'insights', 'setup']);
  * @typedef {object} Entry
  * @property {import('../shared/base/words.js').Text} title
  * @property {() => Page | Promise<Page>} page
- * @property {import('./desk.js').Permission[]} needs the permissions of which the user must have one
+ * @property {import('./common/desk.js').Permission[]} needs the permissions of which the user must have one
  * @property {boolean} [isOfLibrary] whether the page needs at least one branch
  * @property {boolean} [isUnlisted] whether the menu lists it only while it is open
  * @property {string} [tabOf] the entry under which it is a tab
@@ -239,7 +239,7 @@ const signOut = () =>
     signOutOfUniversity();
   });
 
-/** @param {import('./desk.js').User} user */
+/** @param {import('./common/desk.js').User} user */
 async function onSignedIn(user) {
   await startSession(user);
   await showRequestedPage(); // this user may have a different start page

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class RuleReferenceTest {
     private static final Path PAGE = Path.of("docs/using/rule-reference.md");
     private static final Path API = Path.of("proto/dlsms/v1/booking_rules.proto");
-    private static final Path CATALOGUE = Path.of("src/main/resources/dlsms/pages/staff/settings/rule-catalogue.js");
+    private static final Path CATALOGUE = Path.of("src/main/resources/dlsms/pages/staff/common/rule-catalogue.js");
     private static final Path TEXTS = Path.of("src/main/resources/dlsms/languages/en.json");
 
     /** A topic in the catalogue: its name and its rules. */

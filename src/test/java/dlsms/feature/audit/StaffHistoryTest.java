@@ -124,7 +124,7 @@ class StaffHistoryTest {
         String missing = """
                 const [language, needed, records, rows] = arguments;
                 const { texts } = (await import(`/texts/${language}/staff.js`)).default;
-                const { recordKinds, unlistedFields } = await import('/modules/staff/audit/happened.js');
+                const { recordKinds, unlistedFields } = await import('/modules/staff/audit/entry-texts.js');
                 const fields = rows.flatMap(row => Object.keys(JSON.parse(row)))
                   .filter(name => !unlistedFields.includes(name) && !name.startsWith('name_'));
                 return [...needed.filter(name => !texts[`did.${name}`]), ...records.filter(kind => !recordKinds[kind]),
@@ -150,7 +150,7 @@ class StaffHistoryTest {
         }
         open("log", "en");
         String told = browser.run("""
-                const { describeEntry } = await import('/modules/staff/audit/happened.js');
+                const { describeEntry } = await import('/modules/staff/audit/entry-texts.js');
                 return JSON.parse(arguments[0]).entries.map(entry => describeEntry(entry, String))
                   .map(({ parts, details }) => [parts.map(part => part.text).join(''), ...details].join(' | '))
                   .join('\\n');

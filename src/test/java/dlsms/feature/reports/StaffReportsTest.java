@@ -186,7 +186,7 @@ class StaffReportsTest {
         browser.enter();
         browser.awaitThat("return window.savedAs === 'Lane %s %s%s'"
                 .formatted(history.monday, history.monday.plusDays(6), ending));
-        Object file = browser.run("return (await import('/modules/staff/parts.js')).toBase64(saved)");
+        Object file = browser.run("return (await import('/modules/staff/common/components.js')).toBase64(saved)");
         byte[] bytes = Base64.getDecoder().decode(file.toString());
         Files.write(Files.createDirectories(Librarian.PICTURES).resolve("annual-report" + ending), bytes);
         return bytes;

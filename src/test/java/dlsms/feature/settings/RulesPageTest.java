@@ -271,7 +271,7 @@ class RulesPageTest {
         browser.pressText("Show all rules");
         assertThat(shownRules()).hasSize(BookingRule.values().length).noneMatch(label -> label.contains("rules."));
         Object ranges = browser.run("""
-                const { catalogue } = await import('/modules/staff/settings/rule-catalogue.js');
+                const { catalogue } = await import('/modules/staff/common/rule-catalogue.js');
                 return Object.entries(catalogue).filter(([, rule]) => rule.kind === 'number')
                   .map(([name, rule]) => `${name} ${rule.min} ${rule.max}`).sort();""");
         assertThat(ranges)
@@ -327,7 +327,7 @@ class RulesPageTest {
         browser.fill("[name=password]", "password123");
         browser.press("button.main");
         browser.find(".rule-editor");
-        browser.awaitThat("return import('/modules/staff/desk.js').then(({ desk }) => !desk.isBusy)");
+        browser.awaitThat("return import('/modules/staff/common/desk.js').then(({ desk }) => !desk.isBusy)");
     }
 
     private static List<String> shownRules() {
@@ -354,7 +354,7 @@ class RulesPageTest {
     private static void save() {
         browser.pressText("Save");
         browser.await(".effect", "No unsaved changes");
-        browser.awaitThat("return import('/modules/staff/desk.js').then(({ desk }) => !desk.isBusy)");
+        browser.awaitThat("return import('/modules/staff/common/desk.js').then(({ desk }) => !desk.isBusy)");
         assertThat(browser.texts(".alert")).isEmpty();
     }
 

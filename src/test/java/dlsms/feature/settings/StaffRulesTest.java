@@ -64,7 +64,7 @@ class StaffRulesTest {
         checkLayout("today-screens-off");
         JsonObject code = call(node.request("/v1/presence:code"), "{'key':'%s'}".formatted(key));
         assertThat(code.get("area").getAsString()).isEqualTo(SILENT);
-        browser.run("await (await import('/modules/staff/attention.js')).refreshAttention();");
+        browser.run("await (await import('/modules/staff/common/attention.js')).refreshAttention();");
         browser.awaitNo(".screens-off");
         checkInAtTheDesk();
         withdraw(key);
@@ -282,7 +282,7 @@ class StaffRulesTest {
     /** Saves and waits for the request to finish, because the message from an earlier save may still be visible. */
     private static void save() {
         browser.pressText("Save");
-        browser.awaitThat("return import('/modules/staff/desk.js').then(({ desk }) => !desk.isBusy)");
+        browser.awaitThat("return import('/modules/staff/common/desk.js').then(({ desk }) => !desk.isBusy)");
         assertThat(browser.texts(".alert")).isEmpty();
     }
 

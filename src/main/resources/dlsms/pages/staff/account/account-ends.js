@@ -7,13 +7,13 @@ import { ask } from '../../shared/api/api.js';
 import { formatDay, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { capacity, formatNumber, usageTextValues } from '../cluster/capacity.js';
-import { attempt, dismissDialog, desk, refreshInBackground, showDialog, show } from '../desk.js';
-import { submittedValues, form, saveTable, select } from '../parts.js';
+import { attempt, dismissDialog, desk, refreshInBackground, showDialog, show } from '../common/desk.js';
+import { submittedValues, form, saveTable, select } from '../common/components.js';
 import { progressBar, readTable, upload } from '../imports/upload.js';
-import { loadPageData, withPageData } from '../view-state.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').User} User */
-/** @typedef {import('../desk.js').Schemas['AccountEnds']} AccountEnds */
+/** @typedef {import('../common/desk.js').User} User */
+/** @typedef {import('../common/desk.js').Schemas['AccountEnds']} AccountEnds */
 
 const visibleRowsMax = 200;
 const monthChoices = [6, 12, 18, 24, 36, 48];
@@ -32,7 +32,7 @@ async function read() {
 
 const refresh = () => refreshInBackground(read);
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const accountExpiryPage = {
   enter: () => loadPageData(read),
   view: () => html`

@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { idleMillis, idleMinutes } from '../../shared/api/session.js';
 import { say } from '../../shared/base/words.js';
-import { desk, refreshInBackground, show } from '../desk.js';
+import { desk, refreshInBackground, show } from '../common/desk.js';
 
 /** One minute, plus the 30 seconds by which the server's last renewal can precede the last activity. */
 const warningMillis = 90_000;

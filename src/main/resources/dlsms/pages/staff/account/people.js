@@ -4,17 +4,17 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { currentSuspensions } from '../../shared/domain/suspensions.js';
 import { say } from '../../shared/base/words.js';
-import { toImportRequest } from '../imports/csv.js';
-import { dismissDialog, desk, loadOptional, may, show, showDialog } from '../desk.js';
-import { field, form, formValues } from '../parts.js';
-import { codesView, hasCodes, showCodes } from './codes.js';
+import { toImportRequest } from '../common/csv.js';
+import { dismissDialog, desk, loadOptional, may, show, showDialog } from '../common/desk.js';
+import { field, form, formValues } from '../common/components.js';
+import { codesView, hasCodes, showCodes } from '../common/codes.js';
 import { openPerson } from './person.js';
 import { allRoles, staffRoleName, roleFields } from './roles.js';
 import { importTable } from '../imports/tables.js';
-import { loadPageData, withPageData, loading, updatePageData } from '../view-state.js';
+import { loadPageData, withPageData, loading, updatePageData } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').User} User */
-/** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
+/** @typedef {import('../common/desk.js').User} User */
+/** @typedef {import('../common/desk.js').Schemas['NewAccount']} NewAccount */
 
 const debounceMillis = 120;
 const pageSize = 50;
@@ -52,7 +52,7 @@ async function loadUsers(pageToken = '') {
 
 const refresh = (pageToken = '') => updatePageData(() => loadUsers(pageToken));
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const peoplePage = {
   enter: () =>
     loadPageData(() => {

@@ -17,8 +17,8 @@ import {
   showDialog,
   seatKind,
   seatNameOf,
-} from '../desk.js';
-import { checkbox, field, form, reasonField, select } from '../parts.js';
+} from '../common/desk.js';
+import { checkbox, field, form, reasonField, select } from '../common/components.js';
 import { staffRoleName, mayChangeAccount, roleFields } from './roles.js';
 import { userLoanLists, loadUserLoans } from '../loans/person-loans.js';
 import {
@@ -30,10 +30,10 @@ import {
   periodText,
   statusText,
 } from '../reservations/reservation.js';
-import { loading, reloadPageData } from '../view-state.js';
+import { loading, reloadPageData } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').User} User */
-/** @typedef {import('../desk.js').Reservation} Reservation */
+/** @typedef {import('../common/desk.js').User} User */
+/** @typedef {import('../common/desk.js').Reservation} Reservation */
 
 const reservationsShownMax = 6;
 const apiAccountsMax = 1_000;

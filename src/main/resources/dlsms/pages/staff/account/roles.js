@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
-import { desk, may, show } from '../desk.js';
-import { checkbox, select, inputValue } from '../parts.js';
+import { desk, may, show } from '../common/desk.js';
+import { checkbox, select, inputValue } from '../common/components.js';
 
-/** @typedef {import('../desk.js').User} User */
+/** @typedef {import('../common/desk.js').User} User */
 
 const branchRoles = ['DESK', 'ANALYST', 'MANAGER'];
 const libraryRoles = [...branchRoles, 'ADMINISTRATOR'];

@@ -13,8 +13,8 @@ import {
   universityLinks,
 } from '../../shared/api/session.js';
 import { say } from '../../shared/base/words.js';
-import { attempt, show } from '../desk.js';
-import { submittedValues, errorAlert } from '../parts.js';
+import { attempt, show } from '../common/desk.js';
+import { submittedValues, errorAlert } from '../common/components.js';
 
 /** @typedef {import('../../shared/api/session.js').SignInWays} SignInWays */
 /** @typedef {import('../../shared/ui/password-reset.js').Host['enter']} Enter */

@@ -14,14 +14,14 @@ import {
   isoTime,
 } from '../../shared/base/times.js';
 import { sayCount, toSearchText, say } from '../../shared/base/words.js';
-import { areaName, attempt, desk, may, branchPath, seatName, branchSeats } from '../desk.js';
-import { describeEntry } from './happened.js';
-import { field, submittedValues, findPeople, saveTable } from '../parts.js';
+import { areaName, attempt, desk, may, branchPath, seatName, branchSeats } from '../common/desk.js';
+import { describeEntry } from './entry-texts.js';
+import { field, submittedValues, findPeople, saveTable } from '../common/components.js';
 import { serverLogPage } from './server-log.js';
-import { isLoaded, loadPageData, withPageData } from '../view-state.js';
+import { isLoaded, loadPageData, withPageData } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Schemas['AuditEntry']} Entry */
-/** @typedef {import('./happened.js').Told & {entry: Entry}} Line */
+/** @typedef {import('../common/desk.js').Schemas['AuditEntry']} Entry */
+/** @typedef {import('./entry-texts.js').Told & {entry: Entry}} Line */
 /** @typedef {{id: number, text: string}} Choice */
 
 const pageSize = 200;
@@ -66,7 +66,7 @@ const state = {
   areas: new Map(),
 };
 
-/** @type {import('./happened.js').PlaceName} */
+/** @type {import('./entry-texts.js').PlaceName} */
 const placeName = (branch, area) =>
   [
     area && (state.areas.get(branch)?.find((each) => each.id === area)?.name ?? area),
@@ -302,7 +302,7 @@ const exportRows = () => [
   ]),
 ];
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const auditLogPage = {
   enter() {
     if (!may('administer')) {

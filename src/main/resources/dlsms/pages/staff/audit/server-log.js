@@ -4,9 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatClock, formatShortDay, parseTime } from '../../shared/base/times.js';
 import { toSearchText, say } from '../../shared/base/words.js';
-import { refreshInBackground, show } from '../desk.js';
-import { saveTable, inputValue } from '../parts.js';
-import { loadPageData, withPageData } from '../view-state.js';
+import { refreshInBackground, show } from '../common/desk.js';
+import { saveTable, inputValue } from '../common/components.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
 
 const [smallPageSize, largePageSize] = [200, 1000];
 
@@ -36,7 +36,7 @@ const exportRows = (entries) => [
   ...entries.map((each) => [each.index ?? '', each.create_time ?? '', each.text ?? '']),
 ];
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const serverLogPage = {
   enter: () => loadPageData(() => read(smallPageSize)),
   view() {

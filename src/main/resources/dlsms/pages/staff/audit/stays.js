@@ -15,11 +15,11 @@ import {
   isoTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { areaName, desk, refreshInBackground, showDialog, seatName, show } from '../desk.js';
-import { personName } from './happened.js';
-import { form, inputValue } from '../parts.js';
+import { areaName, desk, refreshInBackground, showDialog, seatName, show } from '../common/desk.js';
+import { personName } from './entry-texts.js';
+import { form, inputValue } from '../common/components.js';
 
-/** @typedef {import('../desk.js').Schemas['SeatStay']} Stay */
+/** @typedef {import('../common/desk.js').Schemas['SeatStay']} Stay */
 /** @typedef {{start_time: string, end_time: string}} Period */
 
 const minuteMillis = 60_000;
@@ -45,7 +45,7 @@ const stayPeriod = (stay) =>
     ? { start_time: stay.start_time, end_time: new Date(libraryNow().getTime() + minuteMillis).toISOString() }
     : stay;
 
-/** @param {import('../desk.js').Seat} seat */
+/** @param {import('../common/desk.js').Seat} seat */
 export function openSeatHistory(seat) {
   const selection = { day: isoDate(libraryNow()), time: isoTime(libraryNow()) };
   // Render the fields from this unchanging copy, because setting a date field from a script would discard a half-typed
@@ -110,7 +110,7 @@ export function openSeatHistory(seat) {
   chooseDay(selection.day);
 }
 
-/** @param {import('../desk.js').Seat} seat @param {{stays: Stay[], incomplete: boolean}} found @param {Date} at */
+/** @param {import('../common/desk.js').Seat} seat @param {{stays: Stay[], incomplete: boolean}} found @param {Date} at */
 function staysAroundTime(seat, { stays, incomplete: isIncomplete }, at) {
   const staysAtTime = stays.filter((stay) => overlapsMinute(stayPeriod(stay), at));
   const others = stays.filter((stay) => !staysAtTime.includes(stay));

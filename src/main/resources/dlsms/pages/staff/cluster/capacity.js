@@ -3,9 +3,9 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { locale, say } from '../../shared/base/words.js';
-import { loadOptional, may } from '../desk.js';
+import { loadOptional, may } from '../common/desk.js';
 
-/** @typedef {import('../desk.js').Schemas['AccountEnds']} AccountEnds */
+/** @typedef {import('../common/desk.js').Schemas['AccountEnds']} AccountEnds */
 
 const pollMillis = 600_000;
 

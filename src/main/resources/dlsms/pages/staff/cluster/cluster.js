@@ -4,13 +4,13 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { idleMinutes } from '../../shared/api/session.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { attempt, desk, refreshInBackground } from '../desk.js';
-import { nameRetentionForm } from '../privacy/keep-names.js';
-import { field, submittedValues } from '../parts.js';
+import { attempt, desk, refreshInBackground } from '../common/desk.js';
+import { nameRetentionForm } from './keep-names.js';
+import { field, submittedValues } from '../common/components.js';
 import { diagnose, diagnosisView } from './doctor.js';
-import { isLoaded, loadPageData, withPageData } from '../view-state.js';
+import { isLoaded, loadPageData, withPageData } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('../common/desk.js').Schemas} Schemas */
 
 const pollMillis = 5_000;
 
@@ -54,7 +54,7 @@ const refresh = () => refreshInBackground(read);
 
 setInterval(() => desk.page === clusterPage && !document.hidden && !desk.isBusy && refresh(), pollMillis);
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const clusterPage = {
   enter: () => {
     loadPageData(read);

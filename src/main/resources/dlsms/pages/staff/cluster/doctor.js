@@ -4,10 +4,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatClock, libraryNow } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { refreshInBackground, show } from '../desk.js';
+import { refreshInBackground, show } from '../common/desk.js';
 import { health, doctorText } from './health.js';
 
-/** @typedef {import('../desk.js').Schemas['Finding']} Finding */
+/** @typedef {import('../common/desk.js').Schemas['Finding']} Finding */
 
 /** The request timeout. It allows for the up to eight seconds that a node waits for responses from the other nodes. */
 const requestMillisMax = 12_000;

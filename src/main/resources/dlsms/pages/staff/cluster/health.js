@@ -3,9 +3,9 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
-import { loadOptional, may } from '../desk.js';
+import { loadOptional, may } from '../common/desk.js';
 
-/** @typedef {import('../desk.js').Schemas['Finding']} Finding */
+/** @typedef {import('../common/desk.js').Schemas['Finding']} Finding */
 
 const pollMillis = 300_000;
 

@@ -6,10 +6,10 @@
 import { featureName, isOwnFeature } from '../../shared/api/features.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
-import { inputValue } from '../parts.js';
-import { weekdayName, weekdays } from '../weekdays.js';
+import { inputValue } from '../common/components.js';
+import { weekdayName, weekdays } from '../common/weekdays.js';
 
-/** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
+/** @typedef {import('../common/desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {{column: string, word: string, meaning: string}} Word */
 /**
  * The mapping that staff have chosen. Each change creates a new object.

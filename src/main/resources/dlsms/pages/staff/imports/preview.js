@@ -2,13 +2,13 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { effectsText, effectsView } from '../change-preview.js';
-import { saveTable } from '../parts.js';
-import { ruleLabel } from '../settings/rule-catalogue.js';
+import { effectsText, effectsView } from '../common/change-preview.js';
+import { saveTable } from '../common/components.js';
+import { ruleLabel } from '../common/rule-catalogue.js';
 import { allowedValues, columnTitle, isBooleanColumn } from './mapping.js';
 import { importSummary } from './recent.js';
 
-/** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
+/** @typedef {import('../common/desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {{row?: number, title?: string, effect: string, details?: string}} Line */
 
 const rowsShownMax = 200;
@@ -47,7 +47,7 @@ export const changeList = (kind, { rows = [] }) =>
 
 /**
  * Describes a row's values with the names that the other pages use.
- * @param {string} kind @param {import('../desk.js').Schemas['ImportedRow']} row
+ * @param {string} kind @param {import('../common/desk.js').Schemas['ImportedRow']} row
  */
 function describeRow(kind, { change, fields = [], remark = '', details: text = '' }) {
   const descriptions = fields

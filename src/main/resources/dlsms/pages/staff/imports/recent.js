@@ -6,10 +6,10 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { sayCount, locale, say } from '../../shared/base/words.js';
-import { attempt, desk, show } from '../desk.js';
+import { attempt, desk, show } from '../common/desk.js';
 import { isRunning, awaitNextPoll, progressBar, fetchProgress } from './upload.js';
 
-/** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
+/** @typedef {import('../common/desk.js').Schemas['NewAccount']} NewAccount */
 /** @typedef {{added?: number, changed?: number, unchanged?: number, skipped_count?: number}} Counts */
 
 /**

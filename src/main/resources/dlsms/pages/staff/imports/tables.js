@@ -4,9 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { newIdempotencyKey } from '../../shared/api/api.js';
 import { saveFile } from '../../shared/base/save-file.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { actionWithEffect } from '../change-preview.js';
-import { attempt, dismissDialog, desk, showDialog, refreshBranches, show, worksEverywhere } from '../desk.js';
-import { checkbox, form } from '../parts.js';
+import { actionWithEffect } from '../common/change-preview.js';
+import { attempt, dismissDialog, desk, showDialog, refreshBranches, show, worksEverywhere } from '../common/desk.js';
+import { checkbox, form } from '../common/components.js';
 import { mappingChoices, mappingFields, noMapping } from './mapping.js';
 import {
   changeList,
@@ -19,9 +19,9 @@ import {
 } from './preview.js';
 import { mappingOfSkippedRows, recentImports, recordImportEnd, recordImportStart, importSummary } from './recent.js';
 import { progressBar, readTable, upload } from './upload.js';
-import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
+import { proposedZone, setUpNewBranches, zoneField } from '../common/time-zone.js';
 
-/** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
+/** @typedef {import('../common/desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {'users' | 'seats' | 'openingHours' | 'bookingRules' | 'loans' | 'reservations'} Kind */
 /**
  * @typedef {{skip_conflicts?: boolean, skip_invalid_rows?: boolean,

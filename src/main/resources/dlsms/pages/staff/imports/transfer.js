@@ -2,8 +2,8 @@
 
 import { html } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
-import { codesView, hasCodes, showCodes } from '../account/codes.js';
-import { desk, show } from '../desk.js';
+import { codesView, hasCodes, showCodes } from '../common/codes.js';
+import { desk, show } from '../common/desk.js';
 import { exportReservations } from './export.js';
 import { lastFinishedImport, importSummary } from './recent.js';
 import { importTable } from './tables.js';
@@ -29,7 +29,7 @@ function nextStep() {
   return steps.slice(lastDoneIndex + 1).find((step) => !step.isOptional);
 }
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const importExportPage = {
   view: () =>
     hasCodes()

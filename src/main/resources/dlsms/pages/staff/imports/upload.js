@@ -4,10 +4,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, newIdempotencyKey, Problem } from '../../shared/api/api.js';
 import { trackWrite } from '../../shared/base/taps.js';
 import { locale, say } from '../../shared/base/words.js';
-import { desk, show } from '../desk.js';
-import { toBase64 } from '../parts.js';
+import { desk, show } from '../common/desk.js';
+import { toBase64 } from '../common/components.js';
 
-/** @typedef {import('../desk.js').Schemas['Import']} Progress */
+/** @typedef {import('../common/desk.js').Schemas['Import']} Progress */
 
 const fileBytesMax = 32 << 20;
 const pollMillis = 1_000;

@@ -6,7 +6,7 @@ import { ask } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
 import { termFacts } from './allocations.js';
 import { acceptAction, applicationState, removeAction } from './application.js';
-import { areaName, selectBranch, desk, loadOptional, showDialog } from '../desk.js';
+import { areaName, selectBranch, desk, loadOptional, showDialog } from '../common/desk.js';
 import { actionButton } from './loan.js';
 import {
   submitChange,
@@ -24,10 +24,10 @@ import {
   enumLabel,
 } from './loan-parts.js';
 import { publicNumberForm } from './number-entry.js';
-import { form, select } from '../parts.js';
-import { withPageData } from '../view-state.js';
+import { form, select } from '../common/components.js';
+import { withPageData } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
+/** @typedef {import('../common/desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('./application.js').Application} Application */
 
 const pollMillis = 15_000;

@@ -3,12 +3,12 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { desk } from '../desk.js';
+import { desk } from '../common/desk.js';
 import { formatLoanDeadline, table, formatTerm, enumLabel } from './loan-parts.js';
 import { sourceFact } from './number-source.js';
-import { withPageData } from '../view-state.js';
+import { withPageData } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
+/** @typedef {import('../common/desk.js').Schemas['Allocation']} Allocation */
 
 /**
  * The allocations of all branches.
@@ -50,7 +50,7 @@ const row = (each) => html`<tr>
 /**
  * Returns an allocation's terms as label-value pairs, for the pre-announcement summary and the allocation page.
  * @param {Allocation['terms']} terms
- * @returns {[import('../../shared/base/words.js').Text, import('../desk.js').Drawn | string][]}
+ * @returns {[import('../../shared/base/words.js').Text, import('../common/desk.js').Drawn | string][]}
  */
 export const termFacts = (terms) => [
   ['lending.term', formatTerm(terms)],

@@ -3,12 +3,12 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
-import { loadAllPages, desk, branchPath, show } from '../desk.js';
+import { loadAllPages, desk, branchPath, show } from '../common/desk.js';
 import { fetchPlaces } from './lend.js';
 import { groupPlaces } from './loan-parts.js';
-import { checkbox } from '../parts.js';
+import { checkbox } from '../common/components.js';
 
-/** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
+/** @typedef {import('../common/desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('./loan-parts.js').Place} Place */
 /** @typedef {import('./loan-parts.js').Group} Group */
 /** @typedef {{first_day: string, last_day: string}} Term */

@@ -8,14 +8,14 @@ import { isoDate, dayMillis, libraryNow, toInstant, parseTime, currentZone } fro
 import { comparisonKey, say } from '../../shared/base/words.js';
 import { termFacts } from './allocations.js';
 import { chosenGroups, resetPlaces, loadPlaces, placePicker } from './announce-places.js';
-import { showChangeDialog } from '../change-dialog.js';
-import { dismissDialog, desk, show } from '../desk.js';
+import { showChangeDialog } from '../common/change-dialog.js';
+import { dismissDialog, desk, show } from '../common/desk.js';
 import { daysAfter, extensionField, factList, numberField, post, termFields, termError } from './loan-parts.js';
 import { dateTimeField, parseDateTime, sourceFields, parseSource } from './number-source.js';
-import { field, submittedValues, select, formValues } from '../parts.js';
-import { withPageData } from '../view-state.js';
+import { field, submittedValues, select, formValues } from '../common/components.js';
+import { withPageData } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Schemas['AllocationTerms']} Terms */
+/** @typedef {import('../common/desk.js').Schemas['AllocationTerms']} Terms */
 /** @typedef {import('./loan-parts.js').Group} Group */
 /** @typedef {Record<string, string>} Values */
 

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
-import { showDialog } from '../desk.js';
+import { showDialog } from '../common/desk.js';
 import {
   submitChange,
   formatLoanDeadline,
@@ -12,9 +12,9 @@ import {
   publicReasonField,
   enumLabel,
 } from './loan-parts.js';
-import { form } from '../parts.js';
+import { form } from '../common/components.js';
 
-/** @typedef {import('../desk.js').Schemas['Application']} Application */
+/** @typedef {import('../common/desk.js').Schemas['Application']} Application */
 /** @typedef {import('./loan.js').Action} Action */
 
 /** @param {Application} application */

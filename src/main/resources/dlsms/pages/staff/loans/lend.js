@@ -4,8 +4,8 @@ import { html } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { isoDate, libraryNow } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { showChangeDialog } from '../change-dialog.js';
-import { attempt, desk, branchPath } from '../desk.js';
+import { showChangeDialog } from '../common/change-dialog.js';
+import { attempt, desk, branchPath } from '../common/desk.js';
 import {
   submitChange,
   extensionField,
@@ -15,8 +15,8 @@ import {
   termFields,
   termError,
 } from './loan-parts.js';
-import { reasonField } from '../parts.js';
-import { choosePerson, chosenPerson, personPicker } from '../who.js';
+import { reasonField } from '../common/components.js';
+import { choosePerson, chosenPerson, personPicker } from '../common/user-picker.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
 

@@ -5,11 +5,11 @@ import { say } from '../../shared/base/words.js';
 import { allocationPage } from './allocation.js';
 import { allocationsPage } from './allocations.js';
 import { announcementPage } from './announce.js';
-import { dismissDialog, desk, may } from '../desk.js';
+import { dismissDialog, desk, may } from '../common/desk.js';
 import { loanPlacesPage } from './loan-places.js';
 import { loansPage } from './loans.js';
-import { tabs } from '../parts.js';
-import { loadPageData } from '../view-state.js';
+import { tabs } from '../common/components.js';
+import { loadPageData } from '../common/view-state.js';
 
 /** @typedef {import('./part.js').Part} Part */
 
@@ -58,7 +58,7 @@ addEventListener('hashchange', () => {
   }
 });
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const lendingPage = {
   enter,
   view: () => html`

@@ -4,13 +4,13 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatDate, formatClock, isoDate, dayMillis, shownDeadline, parseTime } from '../../shared/base/times.js';
 import { byName, say } from '../../shared/base/words.js';
-import { refreshAttention } from '../attention.js';
-import { areaName, dismissDialog, desk, show } from '../desk.js';
-import { field, inputValue } from '../parts.js';
-import { reloadPageData, updatePageData } from '../view-state.js';
+import { refreshAttention } from '../common/attention.js';
+import { areaName, dismissDialog, desk, show } from '../common/desk.js';
+import { field, inputValue } from '../common/components.js';
+import { reloadPageData, updatePageData } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Schemas} Schemas */
-/** @typedef {import('../desk.js').Drawn} Drawn */
+/** @typedef {import('../common/desk.js').Schemas} Schemas */
+/** @typedef {import('../common/desk.js').Drawn} Drawn */
 /** @typedef {import('../../shared/base/words.js').Text} Text */
 /** @typedef {Schemas['LoanPlace']} Place */
 /** @typedef {{name: string, places: Place[]}} Group the places of one kind in one area */

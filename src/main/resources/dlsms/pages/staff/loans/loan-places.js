@@ -3,7 +3,17 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { sayCount, toSearchText, say } from '../../shared/base/words.js';
-import { loadAllPages, areaName, attempt, desk, showDialog, branchPath, seatName, branchSeats, show } from '../desk.js';
+import {
+  loadAllPages,
+  areaName,
+  attempt,
+  desk,
+  showDialog,
+  branchPath,
+  seatName,
+  branchSeats,
+  show,
+} from '../common/desk.js';
 import { fetchPlaces, openLendingForm, placeState } from './lend.js';
 import { allocationLink, openLoan } from './loan.js';
 import {
@@ -18,8 +28,8 @@ import {
   formatTerm,
   enumLabel,
 } from './loan-parts.js';
-import { areaChoices, checkbox, form, select, inputValue } from '../parts.js';
-import { withPageData } from '../view-state.js';
+import { areaChoices, checkbox, form, select, inputValue } from '../common/components.js';
+import { withPageData } from '../common/view-state.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
 /** @typedef {import('./loan-parts.js').Group} Group */
@@ -270,7 +280,7 @@ const labelFields = (areas) => html`
   <label class="field">${say('lending.labels')} <small>${say('lending.labels-how')}</small>
     <textarea name="labels" required rows="3" placeholder="L001-L900"></textarea></label>`;
 
-/** @param {import('../desk.js').Seat[]} seatList */
+/** @param {import('../common/desk.js').Seat[]} seatList */
 const seatBoxes = (seatList) => html`
   <p class="small">${say('lending.seats-how')}</p>
   <fieldset class="singles"><legend>${enumLabel('kinds', 'SEAT')}</legend>

@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatDate, isoDate, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { attempt, desk, may, showDialog, show } from '../desk.js';
+import { attempt, desk, may, showDialog, show } from '../common/desk.js';
 import {
   submitChange,
   daysAfter,
@@ -16,9 +16,9 @@ import {
   formatTerm,
   enumLabel,
 } from './loan-parts.js';
-import { checkbox, field, form } from '../parts.js';
+import { checkbox, field, form } from '../common/components.js';
 
-/** @typedef {import('../desk.js').Schemas['Loan']} Loan */
+/** @typedef {import('../common/desk.js').Schemas['Loan']} Loan */
 
 /**
  * @typedef {object} Action

@@ -3,13 +3,13 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { attempt, desk } from '../desk.js';
+import { attempt, desk } from '../common/desk.js';
 import { submitChange, formatDateTime } from './loan-parts.js';
 import { isOtherRound, sourceLink } from './number-source.js';
-import { submittedValues } from '../parts.js';
+import { submittedValues } from '../common/components.js';
 
-/** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
-/** @typedef {import('../desk.js').Schemas['NumberEntries']['entries']} Entries */
+/** @typedef {import('../common/desk.js').Schemas['Allocation']} Allocation */
+/** @typedef {import('../common/desk.js').Schemas['NumberEntries']['entries']} Entries */
 
 /** @param {Allocation} allocation */
 const decidingSource = ({ terms, substituted }) => (substituted ? terms.substitute : terms.number);

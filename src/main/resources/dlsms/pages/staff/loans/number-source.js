@@ -4,9 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { isoDate, toInstant, isoTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { formatDateTime, numberField } from './loan-parts.js';
-import { field, select } from '../parts.js';
+import { field, select } from '../common/components.js';
 
-/** @typedef {import('../desk.js').Schemas['NumberSource']} Source */
+/** @typedef {import('../common/desk.js').Schemas['NumberSource']} Source */
 
 /**
  * The League of Entropy's "default" chain, as described at https://drand.love/developer/http-api/. Round 1 is at the

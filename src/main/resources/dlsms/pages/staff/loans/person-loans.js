@@ -17,7 +17,7 @@ import { placeInArea, placeName, formatTerm } from './loan-parts.js';
  */
 const loansShownMax = 3;
 
-/** @param {import('../desk.js').User} user @returns {Promise<Lent>} */
+/** @param {import('../common/desk.js').User} user @returns {Promise<Lent>} */
 export async function loadUserLoans(user) {
   /** @type {[Lent, Lent, {allocations: import('./allocations.js').Allocation[]}]} */
   const [{ loans }, { applications }, { allocations }] = await Promise.all([

@@ -4,10 +4,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { hasChannel, topics } from '../../shared/domain/message-topics.js';
 import { say } from '../../shared/base/words.js';
-import { attempt, show } from '../desk.js';
-import { checkbox, field, mailOffNotice } from '../parts.js';
-import { mergeDraft } from '../settings/draft.js';
-import { loadPageData, withPageData } from '../view-state.js';
+import { attempt, show } from '../common/desk.js';
+import { checkbox, field, mailOffNotice } from '../common/components.js';
+import { mergeDraft } from '../common/draft.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
 
 /** @typedef {Record<string, string | boolean>} Fields `hours`, and a field such as `OFFERS-mail` for each box */
 
@@ -24,7 +24,7 @@ const state = {
   editor: /** @type {number | undefined} */ (undefined),
 };
 
-/** @param {import('../desk.js').Schemas['MessageDefaults']} defaults */
+/** @param {import('../common/desk.js').Schemas['MessageDefaults']} defaults */
 function useDefaults({ choices = [], early_reminder_hours: hours, sends_mail: sendsMail }) {
   const boxes = choices.flatMap((choice) =>
     channels.map((channel) => [`${choice.topic}-${channel}`, Boolean(choice[channel])]),
@@ -35,7 +35,7 @@ function useDefaults({ choices = [], early_reminder_hours: hours, sends_mail: se
 
 const read = async () => useDefaults(await ask('/v1/messageDefaults'));
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const messageDefaultsPage = {
   enter: () => loadPageData(read),
   view: () => html`

@@ -5,11 +5,11 @@ import { copyableText } from '../../shared/ui/copy.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { formatClock, toInstant, formatShortDay, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../desk.js';
-import { checkbox, field, form, mailOffNotice } from '../parts.js';
-import { loadPageData, withPageData } from '../view-state.js';
+import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
+import { checkbox, field, form, mailOffNotice } from '../common/components.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('../common/desk.js').Schemas} Schemas */
 /** @typedef {Schemas['Webhook']} Webhook */
 
 const state = {
@@ -42,7 +42,7 @@ async function checkMail() {
   show();
 }
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const messagesPage = {
   enter: () => {
     loadPageData(read);

@@ -4,9 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatClock, formatShortDay, parseTime } from '../../shared/base/times.js';
 import { locale, say } from '../../shared/base/words.js';
-import { desk, refreshInBackground, show } from '../desk.js';
+import { desk, refreshInBackground, show } from '../common/desk.js';
 
-/** @typedef {import('../desk.js').Schemas['Announcement']} Announcement */
+/** @typedef {import('../common/desk.js').Schemas['Announcement']} Announcement */
 
 const path = '/v1/announcements';
 const pollMillis = 3_000;
@@ -30,7 +30,7 @@ export function watchNotificationCounts() {
   });
 }
 
-/** @param {import('../desk.js').Page | undefined} page */
+/** @param {import('../common/desk.js').Page | undefined} page */
 function schedulePoll(page) {
   if (page !== desk.page) {
     return;

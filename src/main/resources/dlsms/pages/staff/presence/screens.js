@@ -6,12 +6,12 @@ import { copyableText } from '../../shared/ui/copy.js';
 import { isRoom } from '../../shared/domain/availability.js';
 import { formatLastDay, parseTime } from '../../shared/base/times.js';
 import { language, say } from '../../shared/base/words.js';
-import { areaName, attempt, desk, may, refreshBranches, showDialog, branchPath, show } from '../desk.js';
-import { areaChoices, checkbox, field, form, seatChoices, select, inputValue } from '../parts.js';
+import { areaName, attempt, desk, may, refreshBranches, showDialog, branchPath, show } from '../common/desk.js';
+import { areaChoices, checkbox, field, form, seatChoices, select, inputValue } from '../common/components.js';
 import { dayAndTime } from '../reservations/reservation.js';
-import { loadPageData, withPageData } from '../view-state.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('../common/desk.js').Schemas} Schemas */
 
 /** @type {Schemas['PresenceStatus'] | undefined} */
 let status;
@@ -27,7 +27,7 @@ async function refresh() {
   }
 }
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const screensPage = {
   enter() {
     displayedArea = '';

@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, formatDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { areaName } from '../desk.js';
+import { areaName } from '../common/desk.js';
 import { bar, barTable, dayChart, heatMap, reportSection } from './report-charts.js';
 import {
   dayName,
@@ -21,7 +21,7 @@ import {
   wasOpen,
   hourlyTotals,
 } from './report-figures.js';
-import { weekdayName } from '../weekdays.js';
+import { weekdayName } from '../common/weekdays.js';
 
 /** @typedef {import('./report-figures.js').Report} Report */
 /** @typedef {import('./report-figures.js').Minutes & {name: string, seats: number}} Place */
@@ -214,7 +214,7 @@ export function noShowsSection(report) {
   const hasNames = !report.nameless_reservations;
   const groups = hasNames && report.groups.some((each) => each.group) ? [...report.groups].sort(byNoShowRate) : [];
   const rateMax = Math.max(...[...areas, ...groups].map(noShowRate));
-  /** @param {Due} each @returns {[import('../desk.js').Drawn, string, string]} */
+  /** @param {Due} each @returns {[import('../common/desk.js').Drawn, string, string]} */
   const cells = (each) => [
     bar(noShowRate(each), formatPercent(noShowRate(each)), rateMax),
     formatNumber(each.no_shows),

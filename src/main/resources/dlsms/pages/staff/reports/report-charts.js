@@ -11,9 +11,9 @@ import {
   occupancyOf,
   wasOpen,
 } from './report-figures.js';
-import { weekdayName } from '../weekdays.js';
+import { weekdayName } from '../common/weekdays.js';
 
-/** @typedef {import('../desk.js').Drawn} Drawn */
+/** @typedef {import('../common/desk.js').Drawn} Drawn */
 /** @typedef {ReturnType<typeof import('./report-figures.js').dailyTotals>} Days */
 /** @typedef {ReturnType<typeof import('./report-figures.js').hourlyTotals>} Week */
 

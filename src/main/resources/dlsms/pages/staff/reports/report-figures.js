@@ -3,7 +3,7 @@
 import { dayMillis } from '../../shared/base/times.js';
 import { sayCount, locale } from '../../shared/base/words.js';
 
-/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('../common/desk.js').Schemas} Schemas */
 /** @typedef {Schemas['BranchReport']} Report */
 /** @typedef {Schemas['AreaReport']} Area */
 /** @typedef {string | number | undefined} Figure a number from the API, which sends large numbers as strings */

@@ -2,11 +2,11 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
-import { areaName } from '../desk.js';
+import { areaName } from '../common/desk.js';
 import { bar, barTable, reportSection } from './report-charts.js';
 import { formatHours, formatNumber, fraction, sum } from './report-figures.js';
 
-/** @param {import('./report-figures.js').Report} report @param {import('../desk.js').Drawn[]} downloadLinks */
+/** @param {import('./report-figures.js').Report} report @param {import('../common/desk.js').Drawn[]} downloadLinks */
 export function loansSection({ loans, areas }, downloadLinks) {
   const lentAreas = areas.filter((each) => each.lent_seats);
   const answer = say('report.lent-answer', {
@@ -26,7 +26,7 @@ export function loansSection({ loans, areas }, downloadLinks) {
     : nothing;
 }
 
-/** @param {import('../desk.js').Schemas['LoanReport'][]} loans */
+/** @param {import('../common/desk.js').Schemas['LoanReport'][]} loans */
 const kindTable = (loans) =>
   barTable(
     say('report.lent-now'),

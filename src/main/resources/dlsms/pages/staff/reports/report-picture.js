@@ -3,11 +3,11 @@
 import { html } from '../../lib/lit-html.js';
 import { saveFile } from '../../shared/base/save-file.js';
 import { locale, say } from '../../shared/base/words.js';
-import { attempt, branchName, desk } from '../desk.js';
+import { attempt, branchName, desk } from '../common/desk.js';
 import { missingDataWarning, mainFigures, peakText, rankedAreas } from './report-answers.js';
 import { dayScale, reportSection, weekGrid } from './report-charts.js';
 import { dailyTotals, formatPercent, reportPeriod, shortDayName, occupancyOf, hourlyTotals } from './report-figures.js';
-import { weekdayName } from '../weekdays.js';
+import { weekdayName } from '../common/weekdays.js';
 
 /** @typedef {import('./report-figures.js').Report} Report */
 /** @typedef {import('../../shared/ui/library.js').Library} Library */

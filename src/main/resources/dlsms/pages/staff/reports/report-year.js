@@ -5,8 +5,8 @@ import { locale, say } from '../../shared/base/words.js';
 import { bar, barTable, reportSection } from './report-charts.js';
 import { formatHours, formatNumber, reportPeriod } from './report-figures.js';
 
-/** @typedef {import('../desk.js').Drawn} Drawn */
-/** @typedef {import('../desk.js').Schemas['UseSummary']} Summary */
+/** @typedef {import('../common/desk.js').Drawn} Drawn */
+/** @typedef {import('../common/desk.js').Schemas['UseSummary']} Summary */
 
 const monthName = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', month: 'long', year: 'numeric' }).format;
 

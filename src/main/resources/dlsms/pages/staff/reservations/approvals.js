@@ -2,9 +2,9 @@
 
 import { html } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
-import { currentAttention } from '../attention.js';
-import { areaName, dismissDialog, showDialog, sayOfSeat } from '../desk.js';
-import { field, form } from '../parts.js';
+import { currentAttention } from '../common/attention.js';
+import { areaName, dismissDialog, showDialog, sayOfSeat } from '../common/desk.js';
+import { field, form } from '../common/components.js';
 import {
   dayAndDeadline,
   decideApproval,
@@ -14,7 +14,7 @@ import {
   periodText,
 } from './reservation.js';
 
-/** @typedef {import('../desk.js').Reservation} Reservation */
+/** @typedef {import('../common/desk.js').Reservation} Reservation */
 
 /** Returns a list item for each reservation or series. */
 export const approvalItems = () => groupBySeries(currentAttention().approvals ?? []).map(approvalItem);

@@ -15,7 +15,7 @@ import {
   seatName,
   branchSeats,
   show,
-} from '../desk.js';
+} from '../common/desk.js';
 import {
   checkbox,
   field,
@@ -26,12 +26,12 @@ import {
   select,
   unknownPeriodWarning,
   inputValue,
-} from '../parts.js';
+} from '../common/components.js';
 import { closeSeatButton } from '../seats/seat-forms.js';
-import { choosePerson, chosenPerson, personPicker } from '../who.js';
+import { choosePerson, chosenPerson, personPicker } from '../common/user-picker.js';
 
-/** @typedef {import('../desk.js').User} User */
-/** @typedef {import('../desk.js').Seat} Seat */
+/** @typedef {import('../common/desk.js').User} User */
+/** @typedef {import('../common/desk.js').Seat} Seat */
 
 /**
  * @typedef {object} Wish the values to prefill

@@ -4,7 +4,7 @@ import { html } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatDate, parseTime, formatTimeOrDate } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { desk, branchPath } from '../desk.js';
+import { desk, branchPath } from '../common/desk.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['DailyDraw']} Draw */
 

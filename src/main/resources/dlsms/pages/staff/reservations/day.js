@@ -13,14 +13,14 @@ import {
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { openBookingForm } from './booking.js';
-import { areaName, desk, sayOfSeat, seatCountText, seatName, branchSeats, show } from '../desk.js';
-import { setInStoredList, storedList } from '../kept.js';
+import { areaName, desk, sayOfSeat, seatCountText, seatName, branchSeats, show } from '../common/desk.js';
+import { setInStoredList, storedList } from '../common/stored-lists.js';
 import { openPeriodsOn } from './open-times.js';
 import { openReservation, userName } from './reservation.js';
 
-/** @typedef {import('../desk.js').Reservation} Reservation */
-/** @typedef {import('../desk.js').Seat} Seat */
-/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('../common/desk.js').Reservation} Reservation */
+/** @typedef {import('../common/desk.js').Seat} Seat */
+/** @typedef {import('../common/desk.js').Schemas} Schemas */
 
 const minute = 60_000;
 const hour = 60 * minute;

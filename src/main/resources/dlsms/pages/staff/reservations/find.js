@@ -4,13 +4,23 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { sayCount, toSearchText, say } from '../../shared/base/words.js';
-import { areaName, attempt, desk, refreshInBackground, may, sayOfSeat, seatName, branchSeats, show } from '../desk.js';
+import {
+  areaName,
+  attempt,
+  desk,
+  refreshInBackground,
+  may,
+  sayOfSeat,
+  seatName,
+  branchSeats,
+  show,
+} from '../common/desk.js';
 import { openSeat } from './live-plan.js';
-import { findPeople, moreMatchesHint, inputValue } from '../parts.js';
+import { findPeople, moreMatchesHint, inputValue } from '../common/components.js';
 import { openPerson } from '../account/person.js';
 
-/** @typedef {import('../desk.js').User} User */
-/** @typedef {import('../desk.js').Seat} Seat */
+/** @typedef {import('../common/desk.js').User} User */
+/** @typedef {import('../common/desk.js').Seat} Seat */
 /** @typedef {{key: string, name: string, more: string, go: () => void}} Found */
 
 const debounceMillis = 120;
@@ -28,7 +38,7 @@ const state = {
   people: [],
   /** @type {Seat[]} */
   seats: [],
-  /** @type {import('../desk.js').Reservation[]} */
+  /** @type {import('../common/desk.js').Reservation[]} */
   current: [],
   at: -1,
   /** The query that produced the current results. */
@@ -194,7 +204,7 @@ addEventListener('keydown', (event) => {
   }
 });
 
-/** @param {import('../desk.js').Reservation[]} currentReservations the current reservations */
+/** @param {import('../common/desk.js').Reservation[]} currentReservations the current reservations */
 export function searchBox(currentReservations) {
   if (!document.getElementById('find')) {
     resetSearch(); // a newly rendered search box is empty

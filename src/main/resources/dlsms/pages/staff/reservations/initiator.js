@@ -30,7 +30,7 @@ const option = (initiator) => html`
     <span>${say(`staff.initiator-${initiator}`)}<br>
       <span class="small">${say(`staff.initiator-${initiator}-hint`)}</span></span></label>`;
 
-/** @param {import('../desk.js').Drawn} reasonInput */
+/** @param {import('../common/desk.js').Drawn} reasonInput */
 export const initiatorFields = (reasonInput) => html`
   <fieldset class="initiator" @input=${onInput}><legend>${say('staff.initiator')}</legend>
     ${option('user')}${option('library')}${reasonInput}</fieldset>`;

@@ -6,13 +6,13 @@ import { isClosed, isReported, isRoom, availability, loanPeriodAt } from '../../
 import { formatClock, shownDeadline, libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { openBookingForm } from './booking.js';
-import { areaName, desk, sayOfSeat, branchSeats, show } from '../desk.js';
+import { areaName, desk, sayOfSeat, branchSeats, show } from '../common/desk.js';
 import { openPeriodsOn } from './open-times.js';
-import { inputValue } from '../parts.js';
+import { inputValue } from '../common/components.js';
 import { isActive, openReservation, userName } from './reservation.js';
 
-/** @typedef {import('../desk.js').Reservation} Reservation */
-/** @typedef {import('../desk.js').Seat} Seat */
+/** @typedef {import('../common/desk.js').Reservation} Reservation */
+/** @typedef {import('../common/desk.js').Seat} Seat */
 
 /** A free seat is marked if it is reserved or closed within this time. */
 const soonMillis = 30 * 60_000;
@@ -77,7 +77,7 @@ export function openSeat(seat, reservations) {
   return holder ? openReservation(holder) : openBookingForm({ seat });
 }
 
-/** @param {import('../desk.js').Schemas['OpenDay']} today @param {Reservation[]} reservations */
+/** @param {import('../common/desk.js').Schemas['OpenDay']} today @param {Reservation[]} reservations */
 export function livePlan(today, reservations) {
   const area = shownArea();
   const now = libraryNow();

@@ -5,16 +5,16 @@ import { ask } from '../../shared/api/api.js';
 import { isReported } from '../../shared/domain/availability.js';
 import { formatClock, libraryNow, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { currentAttention, loanAttention, overdueMax } from '../attention.js';
+import { currentAttention, loanAttention, overdueMax } from '../common/attention.js';
 import { approvalItems } from './approvals.js';
-import { showChangeDialog } from '../change-dialog.js';
-import { areaName, attempt, desk, dismissDialog, loadOptional, sayOfSeat, seatNameOf } from '../desk.js';
+import { showChangeDialog } from '../common/change-dialog.js';
+import { areaName, attempt, desk, dismissDialog, loadOptional, sayOfSeat, seatNameOf } from '../common/desk.js';
 import { dayAndTime, openReservation } from './reservation.js';
-import { reasonField } from '../parts.js';
-import { withSeats } from '../view-state.js';
+import { reasonField } from '../common/components.js';
+import { withSeats } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Reservation} Reservation */
-/** @typedef {import('../desk.js').Seat} Seat */
+/** @typedef {import('../common/desk.js').Reservation} Reservation */
+/** @typedef {import('../common/desk.js').Seat} Seat */
 
 /** @param {Reservation[]} reservations today's reservations, used to find who reported a seat */
 export function attentionCard(reservations) {

@@ -5,10 +5,10 @@ import { ask } from '../../shared/api/api.js';
 import { mergedPeriods } from '../../hall/hours.js';
 import { formatDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { areaName, desk, branchPath } from '../desk.js';
+import { areaName, desk, branchPath } from '../common/desk.js';
 import { dayAndTime } from './reservation.js';
 
-/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('../common/desk.js').Schemas} Schemas */
 /** @typedef {{start: number, end: number}} Period */
 
 /** The number of days to search for the next opening. */

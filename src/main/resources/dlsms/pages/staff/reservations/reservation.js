@@ -14,13 +14,21 @@ import {
   isoTime,
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { refreshAttention } from '../attention.js';
-import { areaName, attempt, dismissDialog, desk, showDialog, sayOfSeat, seatKind } from '../desk.js';
-import { field, form, unavailableReason, reasonField, seatChoices, select, unknownPeriodWarning } from '../parts.js';
+import { refreshAttention } from '../common/attention.js';
+import { areaName, attempt, dismissDialog, desk, showDialog, sayOfSeat, seatKind } from '../common/desk.js';
+import {
+  field,
+  form,
+  unavailableReason,
+  reasonField,
+  seatChoices,
+  select,
+  unknownPeriodWarning,
+} from '../common/components.js';
 import { closeSeatButton } from '../seats/seat-forms.js';
 import { initiatorFields, reasonForCut, typedReason } from './initiator.js';
 
-/** @typedef {import('../desk.js').Reservation} Reservation */
+/** @typedef {import('../common/desk.js').Reservation} Reservation */
 
 /** @param {Reservation} reservation @param {string} method @param {object} [body] @returns {Promise<Reservation>} */
 const postAction = (reservation, method, body = {}) =>
@@ -190,9 +198,9 @@ export function openReservation(
   prefill = { seat: reservation.seat_id ?? 0, until: parseTime(reservation.end_time) },
 ) {
   const isHere = reservation.status === 'CHECKED_IN' && !reservation.away;
-  const isSelectable = (/** @type {import('../desk.js').Seat} */ seat) =>
+  const isSelectable = (/** @type {import('../common/desk.js').Seat} */ seat) =>
     seat.id === prefill.seat || (seat.people || 1) >= (reservation.party?.people ?? 1);
-  const note = (/** @type {import('../desk.js').Seat} */ seat) =>
+  const note = (/** @type {import('../common/desk.js').Seat} */ seat) =>
     seat.id === reservation.seat_id
       ? ''
       : unavailableReason(

@@ -15,7 +15,7 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { currentAttention, loadAttention, loadLoanAttention } from '../attention.js';
+import { currentAttention, loadAttention, loadLoanAttention } from '../common/attention.js';
 import { openBookingForm } from './booking.js';
 import { dayGrid, autoScrollToNow, resetAutoScroll } from './day.js';
 import {
@@ -27,17 +27,17 @@ import {
   seatNameOf,
   branchSeats,
   show,
-} from '../desk.js';
+} from '../common/desk.js';
 import { searchBox, searchAgain } from './find.js';
-import { setInStoredList, storedList } from '../kept.js';
+import { setInStoredList, storedList } from '../common/stored-lists.js';
 import { areaPicker, fitPlan, livePlan, usableSeatCount } from './live-plan.js';
 import { attentionCard } from './needs.js';
 import { closedNotice, invalidateOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
 import { checkIn, openReservation } from './reservation.js';
-import { loadPageData, withPageData, loading, withSeats } from '../view-state.js';
+import { loadPageData, withPageData, loading, withSeats } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Reservation} Reservation */
-/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('../common/desk.js').Reservation} Reservation */
+/** @typedef {import('../common/desk.js').Schemas} Schemas */
 
 const minute = 60_000;
 const hour = 60 * minute;
@@ -132,7 +132,7 @@ function refreshSoon() {
 // Poll as well: the seat stream doesn't report breaks or new waitlist entries, and deadlines pass without an event.
 setInterval(() => desk.page === todayPage && !document.hidden && refresh(), pollMillis);
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const todayPage = {
   enter() {
     state.day = undefined;

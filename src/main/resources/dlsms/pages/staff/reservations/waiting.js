@@ -16,8 +16,8 @@ import {
   branchPath,
   sayOfSeat,
   seatNameOf,
-} from '../desk.js';
-import { loadPageData, withPageData } from '../view-state.js';
+} from '../common/desk.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
 
 const reloadDelayMillis = 500;
 
@@ -47,7 +47,7 @@ async function read() {
 
 const refresh = () => refreshInBackground(read);
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const waitlistPage = {
   enter: () => loadPageData(read),
   seatsChanged() {

@@ -8,8 +8,8 @@ import { isClosed } from '../../shared/domain/availability.js';
 import { say, sayCount } from '../../shared/base/words.js';
 import { seatNamesText } from './seat-forms.js';
 
-/** @typedef {import('../desk.js').Seat} Seat */
-/** @typedef {import('../desk.js').Schemas['Area']} Area */
+/** @typedef {import('../common/desk.js').Seat} Seat */
+/** @typedef {import('../common/desk.js').Schemas['Area']} Area */
 
 /**
  * SVG paths on a grid of 16 units. Fonts have no reliable symbols for these features.

@@ -41,8 +41,8 @@ const byNumber = new Intl.Collator(undefined, { numeric: true });
 
 export class PlanDraft {
   /**
-   * @param {import('../desk.js').Seat[]} seats
-   * @param {import('../desk.js').Schemas['PlanShape'][]} shapes
+   * @param {import('../common/desk.js').Seat[]} seats
+   * @param {import('../common/desk.js').Schemas['PlanShape'][]} shapes
    * @param {Picture} [picture]
    */
   constructor(seats, shapes, picture) {
@@ -122,7 +122,7 @@ export class PlanDraft {
     return { x: corner(x, this.extent.width), y: corner(y, this.extent.height) };
   }
 
-  /** @param {(Point & {seat: import('../desk.js').Seat})[]} row */
+  /** @param {(Point & {seat: import('../common/desk.js').Seat})[]} row */
   place(row) {
     this.setItems([...this.items, ...row.map(({ seat, x, y }) => this.clampToPlan(this.seatItem(seat, x, y)))]);
   }
@@ -185,7 +185,7 @@ export class PlanDraft {
     return `i${this.keyCount}`;
   }
 
-  /** @param {Partial<import('../desk.js').Seat>} seat @param {number} x @param {number} y @returns {Item} */
+  /** @param {Partial<import('../common/desk.js').Seat>} seat @param {number} x @param {number} y @returns {Item} */
   seatItem(seat, x, y) {
     return {
       key: this.newKey(),
@@ -460,7 +460,7 @@ function seatSize(placedSeats, /** @type {number} */ count) {
  * Returns the seat size for a plan with a background picture. This is the size that the student pages use, reduced if
  * necessary to leave room for the seats that have no position yet.
  * @param {Picture} picture
- * @param {import('../desk.js').Seat[]} placedSeats
+ * @param {import('../common/desk.js').Seat[]} placedSeats
  * @param {number} count
  */
 function seatSizeOnPicture(picture, placedSeats, count) {

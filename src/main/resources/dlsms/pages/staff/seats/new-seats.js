@@ -2,10 +2,10 @@
 
 import { ask, Problem } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
-import { toImportRequest } from '../imports/csv.js';
-import { branchPath } from '../desk.js';
+import { toImportRequest } from '../common/csv.js';
+import { branchPath } from '../common/desk.js';
 
-/** @typedef {import('../desk.js').Seat} Seat */
+/** @typedef {import('../common/desk.js').Seat} Seat */
 
 /**
  * @param {{branch: string, area: string}} place the ids, or the names of a new branch or area

@@ -4,8 +4,8 @@ import { ask } from '../../shared/api/api.js';
 import { featureName, loadOwnFeatures, ownFeatures, ownPrefix } from '../../shared/api/features.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { languages, say } from '../../shared/base/words.js';
-import { attempt, showDialog } from '../desk.js';
-import { field, form } from '../parts.js';
+import { attempt, showDialog } from '../common/desk.js';
+import { field, form } from '../common/components.js';
 import { localNames } from './place-forms.js';
 
 /** @typedef {import('../../shared/api/features.js').OwnFeature} OwnFeature */

@@ -1,6 +1,6 @@
 /** Turns a file that staff have chosen into a picture that is small enough to upload. */
 
-import { toBase64 } from '../parts.js';
+import { toBase64 } from '../common/components.js';
 
 /** @typedef {{pixels: number, bytes: number}} Budget */
 

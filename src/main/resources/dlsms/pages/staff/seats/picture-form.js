@@ -14,8 +14,8 @@ import {
   sayOfSeat,
   seatName,
   show,
-} from '../desk.js';
-import { form, toBase64 } from '../parts.js';
+} from '../common/desk.js';
+import { form, toBase64 } from '../common/components.js';
 import {
   sizeLimits,
   dataUrl,
@@ -47,7 +47,7 @@ export const editAreaPicture = (id) =>
     picture: desk.areas.find((each) => each.id === id)?.picture,
   });
 
-/** @param {import('../desk.js').Seat} room */
+/** @param {import('../common/desk.js').Seat} room */
 export const editRoomPhoto = (room) =>
   edit({
     kind: 'photo',

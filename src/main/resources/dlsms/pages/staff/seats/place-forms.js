@@ -3,9 +3,9 @@
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { comparisonKey, languages, say } from '../../shared/base/words.js';
-import { attempt, branchPath, desk, dismissDialog, refreshAreas, refreshBranches, showDialog } from '../desk.js';
-import { field, form } from '../parts.js';
-import { proposedZone, setUpNewBranches, zoneField } from '../settings/time-zone.js';
+import { attempt, branchPath, desk, dismissDialog, refreshAreas, refreshBranches, showDialog } from '../common/desk.js';
+import { field, form } from '../common/components.js';
+import { proposedZone, setUpNewBranches, zoneField } from '../common/time-zone.js';
 import { createSeatsFromForm, defaultName, newSeatFields } from './seat-forms.js';
 
 export const addBranch = () =>

@@ -5,7 +5,7 @@ import { apiPlanSize, planBackground } from '../../shared/ui/plan-picture.js';
 import { shortNames } from '../../shared/ui/seat-plan.js';
 import { seatLabel, textContext } from '../../shared/domain/availability.js';
 import { say } from '../../shared/base/words.js';
-import { show } from '../desk.js';
+import { show } from '../common/desk.js';
 import { isDragging, onKeyDown, onPointerDown } from './plan-moves.js';
 
 /** @typedef {import('./draft.js').Item} Item */

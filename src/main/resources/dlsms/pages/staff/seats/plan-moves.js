@@ -1,6 +1,6 @@
 /** Places and moves the items of a plan with a pointer or the keyboard. */
 
-import { show } from '../desk.js';
+import { show } from '../common/desk.js';
 
 /** @typedef {import('./draft.js').PlanDraft} PlanDraft */
 /** @typedef {import('./placement.js').Placement} Placement */

@@ -14,8 +14,8 @@ import {
   branchSeats,
   seatName,
   show,
-} from '../desk.js';
-import { field, form, inputValue } from '../parts.js';
+} from '../common/desk.js';
+import { field, form, inputValue } from '../common/components.js';
 import { PlanDraft } from './draft.js';
 import { editAreaPicture } from './picture-form.js';
 import { Placement } from './placement.js';
@@ -69,7 +69,7 @@ export function openPlan(id) {
 /**
  * Returns whether somebody else has placed or removed a seat. The seats' stream can lag behind a save, so a seat counts
  * only if it differs both from its previous report and from the saved plan.
- * @param {PlanDraft} plan @param {import('../desk.js').Seat[]} seats
+ * @param {PlanDraft} plan @param {import('../common/desk.js').Seat[]} seats
  */
 function isOutdated(plan, seats) {
   const [before, now] = [plan.seats, seats].map(
@@ -253,7 +253,7 @@ function onSeatSizeInput(event) {
   show();
 }
 
-/** @param {import('../desk.js').Seat} seat @param {boolean} isNext */
+/** @param {import('../common/desk.js').Seat} seat @param {boolean} isNext */
 function trayItem(seat, isNext) {
   const choose = withRender(() => {
     placement.chosenSeatId = seat.id;

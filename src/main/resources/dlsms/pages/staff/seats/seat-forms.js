@@ -13,7 +13,7 @@ import {
   isoTime,
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { showChangeDialog } from '../change-dialog.js';
+import { showChangeDialog } from '../common/change-dialog.js';
 import {
   areaName,
   attempt,
@@ -27,14 +27,14 @@ import {
   seatName,
   branchSeats,
   show,
-} from '../desk.js';
+} from '../common/desk.js';
 import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
-import { field, form, reasonField } from '../parts.js';
+import { field, form, reasonField } from '../common/components.js';
 import { isClosed, isRoom, labelCharsMax } from '../../shared/domain/availability.js';
 
-/** @typedef {import('../desk.js').Seat} Seat */
-/** @typedef {import('../desk.js').Schemas['SeatClosing']} Closure */
+/** @typedef {import('../common/desk.js').Seat} Seat */
+/** @typedef {import('../common/desk.js').Schemas['SeatClosing']} Closure */
 
 const seatsAtOnceMax = 500;
 const listedSeatNamesMax = 5;

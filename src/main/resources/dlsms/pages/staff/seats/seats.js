@@ -28,7 +28,7 @@ import {
   branchSeats,
   show,
   worksEverywhere,
-} from '../desk.js';
+} from '../common/desk.js';
 import { openOwnFeatures } from './own-features.js';
 import { editRoomPhoto } from './picture-form.js';
 import { addBranch, editArea, editBranch } from './place-forms.js';
@@ -36,9 +36,9 @@ import { openPlan, planEditor } from './plan.js';
 import { openSeatHistory } from '../audit/stays.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
-import { withSeats } from '../view-state.js';
+import { withSeats } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Seat} Seat */
+/** @typedef {import('../common/desk.js').Seat} Seat */
 
 /**
  * The ids of the selected seats.
@@ -57,7 +57,7 @@ const expand = (area) => expandedAreas.set(area, true);
 
 const editedArea = () => decodeURIComponent(location.hash.split('/')[1] ?? '');
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const seatsPage = {
   enter() {
     watchNotificationCounts();
@@ -118,7 +118,7 @@ function toggle(seat) {
   show();
 }
 
-/** @param {import('../desk.js').Schemas['Area']} place */
+/** @param {import('../common/desk.js').Schemas['Area']} place */
 function section(place) {
   const { id: area = '', floor = '', seat_count: size = 0 } = place;
   const areaSeats = branchSeats(area);

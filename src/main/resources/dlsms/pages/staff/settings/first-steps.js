@@ -4,12 +4,12 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { fetchAllRules, ask } from '../../shared/api/api.js';
 import { dayMillis, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { desk, loadOptional, may, showDialog, branchPath, seatCountText, show } from '../desk.js';
-import { setInStoredList, storedList } from '../kept.js';
-import { checkbox, form, mailOffNotice } from '../parts.js';
-import { loadPageData, withPageData, loading, withSeats } from '../view-state.js';
+import { desk, loadOptional, may, showDialog, branchPath, seatCountText, show } from '../common/desk.js';
+import { setInStoredList, storedList } from '../common/stored-lists.js';
+import { checkbox, form, mailOffNotice } from '../common/components.js';
+import { loadPageData, withPageData, loading, withSeats } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('../common/desk.js').Schemas} Schemas */
 
 const steps = /** @type {const} */ (['seats', 'hours', 'rules', 'people', 'codes', 'screen', 'sign-in']);
 
@@ -66,10 +66,10 @@ const isDone = (step) => isDetected(step) || storedList(checkedStepsKey).include
 const doneCount = () => steps.filter(isDone).length;
 const nextStep = () => steps.find((step) => !isDone(step));
 
-/** @param {import('../desk.js').User} user */
+/** @param {import('../common/desk.js').User} user */
 const isScreen = (user) => /^screen-[0-9a-z]{10,}$/i.test(user.student_id ?? '');
 
-/** @param {import('../desk.js').User} user */
+/** @param {import('../common/desk.js').User} user */
 const isStudent = (user) =>
   user.role === 'STUDENT'
   && Boolean(user.name)
@@ -140,7 +140,7 @@ export function refreshStepsAfterAction() {
 setInterval(() => !document.hidden && refreshSteps(), pollMillis);
 addEventListener('focus', refreshSteps); // a screen may have been set up in another tab
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const firstStepsPage = {
   enter: () => loadPageData(read),
   view: () => html`

@@ -4,11 +4,11 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { toInstant, formatShortDay } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { showChangeDialog } from '../change-dialog.js';
-import { attempt, dismissDialog, show } from '../desk.js';
-import { toBase64 } from '../parts.js';
+import { showChangeDialog } from '../common/change-dialog.js';
+import { attempt, dismissDialog, show } from '../common/desk.js';
+import { toBase64 } from '../common/components.js';
 
-/** @typedef {import('../desk.js').Schemas['Holiday']} Holiday */
+/** @typedef {import('../common/desk.js').Schemas['Holiday']} Holiday */
 
 /**
  * The explanations for days that are not preselected.

@@ -15,19 +15,19 @@ import {
   currentZone,
 } from '../../shared/base/times.js';
 import { locale, say } from '../../shared/base/words.js';
-import { showChangeDialog } from '../change-dialog.js';
-import { areaName, dismissDialog, desk, refreshInBackground, branchPath, show, zoneOf } from '../desk.js';
+import { showChangeDialog } from '../common/change-dialog.js';
+import { areaName, dismissDialog, desk, refreshInBackground, branchPath, show, zoneOf } from '../common/desk.js';
 import { importHolidays } from './holidays.js';
-import { areaChoices, field, select, inputValue } from '../parts.js';
+import { areaChoices, field, select, inputValue } from '../common/components.js';
 import { addButton, spanFields } from './spans.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
 import { editWeek, proposedWeek } from './week.js';
-import { weekdayName, weekdays } from '../weekdays.js';
-import { browserZone } from './time-zone.js';
-import { loadPageData, withPageData } from '../view-state.js';
+import { weekdayName, weekdays } from '../common/weekdays.js';
+import { browserZone } from '../common/time-zone.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
 
-/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('../common/desk.js').Schemas} Schemas */
 
 const hour = 3_600_000;
 const weeksShown = 6;
@@ -70,7 +70,7 @@ async function read() {
 
 const refresh = () => refreshInBackground(read);
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const hoursPage = {
   enter() {
     watchNotificationCounts();

@@ -4,10 +4,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { nameAndLogo, legalLinks, useLibrary } from '../../shared/ui/library.js';
 import { languages, say } from '../../shared/base/words.js';
-import { attempt, show } from '../desk.js';
-import { field, toBase64, select, inputValue } from '../parts.js';
-import { loadPageData, withPageData } from '../view-state.js';
-import { mergeDraft } from './draft.js';
+import { attempt, show } from '../common/desk.js';
+import { field, toBase64, select, inputValue } from '../common/components.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
+import { mergeDraft } from '../common/draft.js';
 
 /** The maximum logo size. In Base64, a file of this size just fits the API's limit. */
 const logoBytesMax = 74_900;
@@ -36,7 +36,7 @@ const state = {
 
 const read = async () => mergeDraft(state, await ask('/v1/library'));
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const libraryPage = {
   enter: () => loadPageData(read),
   view: () => html`
@@ -82,7 +82,7 @@ const settings = () => html`
       <button class="main">${say('staff.save')}</button></section>
   </form>`;
 
-/** @param {import('../desk.js').Drawn[]} parts */
+/** @param {import('../common/desk.js').Drawn[]} parts */
 const preview = (parts) =>
   parts.some((each) => each !== nothing) ? html`<h2>${say('staff.how-it-looks')}</h2>${parts}` : nothing;
 

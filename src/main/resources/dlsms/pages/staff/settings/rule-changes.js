@@ -2,7 +2,7 @@
 
 import { fetchAllRules, ask, Problem } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
-import { catalogue, ruleLabel, ruleNames, valueError } from './rule-catalogue.js';
+import { catalogue, ruleLabel, ruleNames, valueError } from '../common/rule-catalogue.js';
 import {
   draft,
   editedRulesOf,
@@ -73,7 +73,7 @@ const post = (method, body) =>
 
 /**
  * Tests all edits against the reservations of the last four weeks.
- * @returns {Promise<import('../desk.js').Schemas['BookingRulesTrial']>}
+ * @returns {Promise<import('../common/desk.js').Schemas['BookingRulesTrial']>}
  */
 export async function runTrial() {
   const [first, ...others] = unsavedEdits().flatMap(editRequests);

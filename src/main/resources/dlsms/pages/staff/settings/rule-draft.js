@@ -2,15 +2,15 @@
 
 import { formatDate, weekdayList, weekdayOf, weekdays } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { areaName, branchName, desk } from '../desk.js';
-import { ruleNames } from './rule-catalogue.js';
+import { areaName, branchName, desk } from '../common/desk.js';
+import { ruleNames } from '../common/rule-catalogue.js';
 
-/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('../common/desk.js').Schemas} Schemas */
 /** @typedef {Partial<Schemas['BookingRules']> & Record<string, any>} Rules */
 /** @typedef {'branch' | 'area' | 'group' | 'first_day' | 'last_day' | 'weekdays'} ScopeField */
 /** @typedef {Partial<Pick<Schemas['BookingRules'], ScopeField>>} Scope */
-/** @typedef {import('./rule-catalogue.js').Value} Value */
-/** @typedef {{text: string, unit?: import('./rule-catalogue.js').Unit}} Typed */
+/** @typedef {import('../common/rule-catalogue.js').Value} Value */
+/** @typedef {{text: string, unit?: import('../common/rule-catalogue.js').Unit}} Typed */
 
 /**
  * The unsaved edits of one scope.

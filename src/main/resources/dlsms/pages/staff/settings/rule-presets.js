@@ -3,9 +3,9 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { say, texts } from '../../shared/base/words.js';
-import { attempt, dismissDialog, desk, showDialog } from '../desk.js';
-import { areaChoices, field, form, select } from '../parts.js';
-import { ruleLabel, ruleNames, valueText } from './rule-catalogue.js';
+import { attempt, dismissDialog, desk, showDialog } from '../common/desk.js';
+import { areaChoices, field, form, select } from '../common/components.js';
+import { ruleLabel, ruleNames, valueText } from '../common/rule-catalogue.js';
 import { checkDays, validationProblem } from './rule-changes.js';
 import { draft, editRule, scopeName, scopeOf } from './rule-draft.js';
 import { dayFields, checkedWeekdays, weekdayBoxes } from './rule-scopes.js';

@@ -5,8 +5,8 @@ import { Problem } from '../../shared/api/api.js';
 import { ruleLists } from '../../shared/domain/rule-texts.js';
 import { formatDate, isoDate, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { show } from '../desk.js';
-import { catalogue, ruleLabel, ruleNames, valueError } from './rule-catalogue.js';
+import { show } from '../common/desk.js';
+import { catalogue, ruleLabel, ruleNames, valueError } from '../common/rule-catalogue.js';
 import { runTrial } from './rule-changes.js';
 import {
   changedFields,
@@ -63,7 +63,7 @@ const refusalTextKeys = /** @type {Record<string, Text>} */ ({
 
 /**
  * The latest trial, with the edits for which it was requested.
- * @type {{edits: string, trial?: import('../desk.js').Schemas['BookingRulesTrial'], error?: string}}
+ * @type {{edits: string, trial?: import('../common/desk.js').Schemas['BookingRulesTrial'], error?: string}}
  */
 let latestTrial = { edits: '' };
 
@@ -104,14 +104,14 @@ export function trialView() {
   return html`${trial.conflicts?.map(conflictWarning)}${effectView(trial)}`;
 }
 
-/** @param {import('../desk.js').Schemas['BookingRulesTrial']['conflicts'][number]} conflict */
+/** @param {import('../common/desk.js').Schemas['BookingRulesTrial']['conflicts'][number]} conflict */
 const conflictWarning = ({ rules, day, ...scope }) => html`
   <div class="warning rule-conflict"><b>${say('rules.conflict')}</b>
     ${rules.map((each) => html`<p>${ruleLabel(each)}</p>`)}
     <p class="small">${scopeName(scope)}
       ${day ? `· ${say('rules.conflict-day', { day: formatDate(day) })}` : ''}</p></div>`;
 
-/** @param {import('../desk.js').Schemas['BookingRulesTrial']} trial */
+/** @param {import('../common/desk.js').Schemas['BookingRulesTrial']} trial */
 function effectView(trial) {
   const { reservation_count: totalCount, refused_count: refusedCount } = trial;
   if (!totalCount || (trial.conflicts?.length && !refusedCount)) {
@@ -153,7 +153,7 @@ export function studentPreview() {
       const setAt = changedFields(source).includes(name) ? undefined : ruleChangeTime(name, source);
       rules[name] = catalogue[name].kind === 'list' ? normaliseList(name, source[name]) : source[name];
       rules.sources?.push(
-        /** @type {import('../desk.js').Schemas['RuleSource']} */ ({
+        /** @type {import('../common/desk.js').Schemas['RuleSource']} */ ({
           ...scopeOf(source),
           rule: name,
           explanation: source.explanation,
@@ -162,7 +162,7 @@ export function studentPreview() {
       );
     }
   }
-  return ruleLists(/** @type {import('../desk.js').Schemas['BookingRules']} */ (rules), draft.scope.group ?? '');
+  return ruleLists(/** @type {import('../common/desk.js').Schemas['BookingRules']} */ (rules), draft.scope.group ?? '');
 }
 
 /** @param {string} name @param {string} text */

@@ -3,8 +3,8 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { isoDate, formatFullDate, libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { show } from '../desk.js';
-import { inputValue } from '../parts.js';
+import { show } from '../common/desk.js';
+import { inputValue } from '../common/components.js';
 import {
   bestUnit,
   catalogue,
@@ -15,7 +15,7 @@ import {
   unitSize,
   valueError,
   valueText,
-} from './rule-catalogue.js';
+} from '../common/rule-catalogue.js';
 import {
   changedFields,
   draft,
@@ -29,8 +29,8 @@ import {
   definingLayer,
 } from './rule-draft.js';
 
-/** @typedef {import('./rule-catalogue.js').Value} Value */
-/** @typedef {import('./rule-catalogue.js').Unit} Unit */
+/** @typedef {import('../common/rule-catalogue.js').Value} Value */
+/** @typedef {import('../common/rule-catalogue.js').Unit} Unit */
 /** @typedef {import('./rule-draft.js').Rules} Rules */
 /** @typedef {import('./rule-draft.js').Typed} Typed */
 

@@ -5,11 +5,11 @@ import { ask } from '../../shared/api/api.js';
 import { firstDateOn } from '../../shared/domain/slots.js';
 import { isoDate, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { refreshAttention } from '../attention.js';
-import { attempt, selectBranch, desk, refreshInBackground, branchPath, show } from '../desk.js';
-import { field, submittedValues, inputValue } from '../parts.js';
+import { refreshAttention } from '../common/attention.js';
+import { attempt, selectBranch, desk, refreshInBackground, branchPath, show } from '../common/desk.js';
+import { field, submittedValues, inputValue } from '../common/components.js';
 import { refreshSteps } from './first-steps.js';
-import { ruleNames } from './rule-catalogue.js';
+import { ruleNames } from '../common/rule-catalogue.js';
 import { loadRules, saveChanges } from './rule-changes.js';
 import {
   changedFields,
@@ -26,7 +26,7 @@ import { clearFilter, ruleList, ruleSearch } from './rule-list.js';
 import { choosePreset } from './rule-presets.js';
 import { trialView, scheduleTrial, studentPreview } from './rule-preview.js';
 import { scopeChips } from './rule-scopes.js';
-import { isLoaded, loadPageData, withPageData } from '../view-state.js';
+import { isLoaded, loadPageData, withPageData } from '../common/view-state.js';
 
 /** @typedef {import('./rule-draft.js').Scope} Scope */
 
@@ -38,7 +38,7 @@ const state = {
   editor: undefined,
 };
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const rulesPage = {
   enter() {
     if (state.editor !== desk.user?.id) {

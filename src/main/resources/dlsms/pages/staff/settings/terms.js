@@ -3,10 +3,10 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { languageName, languages, say } from '../../shared/base/words.js';
-import { attempt, dismissDialog, showDialog, show } from '../desk.js';
-import { field, form, inputValue } from '../parts.js';
-import { loadPageData, withPageData } from '../view-state.js';
-import { mergeDraft } from './draft.js';
+import { attempt, dismissDialog, showDialog, show } from '../common/desk.js';
+import { field, form, inputValue } from '../common/components.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
+import { mergeDraft } from '../common/draft.js';
 
 const textCharactersMax = 20_000;
 
@@ -31,7 +31,7 @@ function useTerms({ version, text, url, translations }) {
 
 const read = async () => useTerms(await ask('/v1/terms'));
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const termsPage = {
   enter: () => loadPageData(read),
   view: () => html`

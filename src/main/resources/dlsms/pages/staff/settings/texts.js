@@ -4,12 +4,12 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { saveFile } from '../../shared/base/save-file.js';
 import { sayCount, language, toSearchText, say } from '../../shared/base/words.js';
-import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../desk.js';
-import { field, form, toBase64, inputValue } from '../parts.js';
-import { loadPageData, withPageData } from '../view-state.js';
+import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
+import { field, form, toBase64, inputValue } from '../common/components.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
 
-/** @typedef {Required<import('../desk.js').Schemas['TextForm']>} Form */
-/** @typedef {Omit<Required<import('../desk.js').Schemas['TextEntry']>, 'forms'> & {forms: Form[]}} Entry */
+/** @typedef {Required<import('../common/desk.js').Schemas['TextForm']>} Form */
+/** @typedef {Omit<Required<import('../common/desk.js').Schemas['TextEntry']>, 'forms'> & {forms: Form[]}} Entry */
 
 const paragraphKey = 'email:paragraph';
 const resultsShownMax = 30;
@@ -41,7 +41,7 @@ async function read(tag = state.language) {
   }
 }
 
-/** @type {import('../desk.js').Page} */
+/** @type {import('../common/desk.js').Page} */
 export const textsPage = {
   enter: () => loadPageData(read),
   view: () => html`

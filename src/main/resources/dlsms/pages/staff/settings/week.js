@@ -4,14 +4,14 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { currentZone } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { showChangeDialog } from '../change-dialog.js';
-import { dismissDialog, show } from '../desk.js';
-import { reasonField } from '../parts.js';
+import { showChangeDialog } from '../common/change-dialog.js';
+import { dismissDialog, show } from '../common/desk.js';
+import { reasonField } from '../common/components.js';
 import { addButton, toSpan, spanFields } from './spans.js';
-import { weekdayName, weekdays } from '../weekdays.js';
-import { zoneField } from './time-zone.js';
+import { weekdayName, weekdays } from '../common/weekdays.js';
+import { zoneField } from '../common/time-zone.js';
 
-/** @typedef {import('../desk.js').Schemas['OpeningHours']} OpeningHours */
+/** @typedef {import('../common/desk.js').Schemas['OpeningHours']} OpeningHours */
 /** @typedef {import('./spans.js').Span} Span */
 
 const defaultHours = { opens: '08:00', closes: '20:00' };

@@ -12,11 +12,11 @@ import {
 } from '../../shared/base/times.js';
 import { topics } from '../../shared/domain/message-topics.js';
 import { languageName, say } from '../../shared/base/words.js';
-import { seatName } from '../desk.js';
-import { catalogue, ruleLabel, ruleNames, valueText } from '../settings/rule-catalogue.js';
-import { weekdayName, weekdays } from '../weekdays.js';
+import { seatName } from '../common/desk.js';
+import { catalogue, ruleLabel, ruleNames, valueText } from '../common/rule-catalogue.js';
+import { weekdayName, weekdays } from '../common/weekdays.js';
 
-/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('../common/desk.js').Schemas} Schemas */
 /** @typedef {Schemas['AuditEntry']} Entry */
 /** @typedef {import('../../shared/base/words.js').Text} Text */
 /** @typedef {Record<string, any>} Row a record with the columns that it has in PostgreSQL */

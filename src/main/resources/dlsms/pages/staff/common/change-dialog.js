@@ -1,11 +1,11 @@
 /** The dialog for every change that can displace people. It shows the effects first, and its button names them. */
 
-import { html, nothing } from '../lib/lit-html.js';
-import { ask } from '../shared/api/api.js';
-import { reactionMillis } from '../shared/base/taps.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
+import { reactionMillis } from '../../shared/base/taps.js';
 import { actionWithEffect, affectedCount, effectsText, effectsView } from './change-preview.js';
 import { desk, loadOptional, show, showDialog } from './desk.js';
-import { form, formValues } from './parts.js';
+import { form, formValues } from './components.js';
 
 /** @typedef {import('./change-preview.js').Preview} Preview */
 /** @typedef {import('./desk.js').Drawn} Drawn */

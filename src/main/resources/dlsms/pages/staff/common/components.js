@@ -1,14 +1,14 @@
 /** UI components shared by the staff pages. */
 
-import { html, nothing } from '../lib/lit-html.js';
-import { ask } from '../shared/api/api.js';
-import { saveFile } from '../shared/base/save-file.js';
-import { isClosed, overlaps } from '../shared/domain/availability.js';
-import { libraryNow, parseTime } from '../shared/base/times.js';
-import { locale, say } from '../shared/base/words.js';
-import { toCsv } from './imports/csv.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
+import { saveFile } from '../../shared/base/save-file.js';
+import { isClosed, overlaps } from '../../shared/domain/availability.js';
+import { libraryNow, parseTime } from '../../shared/base/times.js';
+import { locale, say } from '../../shared/base/words.js';
+import { toCsv } from './csv.js';
 import { areaName, attempt, dismissDialog, desk, seatName, branchSeats } from './desk.js';
-import { toXlsx } from './imports/xlsx.js';
+import { toXlsx } from './xlsx.js';
 
 /** @typedef {import('./desk.js').Drawn} Drawn */
 
@@ -37,7 +37,7 @@ export function submittedValues(event) {
 /**
  * Renders the links to the parts of a page.
  * @param {string} label
- * @param {readonly (readonly [string, import('../shared/base/words.js').Text])[]} links the address and the title of each part
+ * @param {readonly (readonly [string, import('../../shared/base/words.js').Text])[]} links the address and the title of each part
  * @param {string} currentAddress the address of the visible part
  */
 export const tabs = (label, links, currentAddress) => html`

@@ -4,10 +4,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { baseUrlField, printedBaseUrl, loopbackWarning } from '../../shared/ui/printed-address.js';
 import { signInMethods } from '../../shared/api/session.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { desk, show } from '../desk.js';
-import { saveTable, select, inputValue } from '../parts.js';
+import { desk, show } from './desk.js';
+import { saveTable, select, inputValue } from './components.js';
 
-/** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
+/** @typedef {import('./desk.js').Schemas['NewAccount']} NewAccount */
 
 /**
  * The number of slips that are shown and printed together. A browser can't lay out one slip for every student at once.

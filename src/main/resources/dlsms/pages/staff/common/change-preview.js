@@ -1,8 +1,8 @@
 /** Shows what a change of seats or opening hours would do to reservations, requests and loans, before staff make it. */
 
-import { html, nothing } from '../lib/lit-html.js';
-import { formatDatedPeriod } from '../shared/base/times.js';
-import { say, sayCount } from '../shared/base/words.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { formatDatedPeriod } from '../../shared/base/times.js';
+import { say, sayCount } from '../../shared/base/words.js';
 import { desk, sayOfSeat, seatName } from './desk.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */

@@ -1,8 +1,8 @@
 /** The weekdays as API constants, and their localised names. */
 
-import { locale } from '../shared/base/words.js';
+import { locale } from '../../shared/base/words.js';
 
-export { weekdays } from '../shared/base/times.js';
+export { weekdays } from '../../shared/base/times.js';
 
 /**
  * Returns the localised name of a weekday. The reference date, 21 December 2026, is a Monday.

@@ -3,8 +3,8 @@
  * depends on the response inside `withPageData`.
  */
 
-import { nothing } from '../lib/lit-html.js';
-import { whenLoaded, loading, Read } from '../shared/ui/view-state.js';
+import { nothing } from '../../lib/lit-html.js';
+import { whenLoaded, loading, Read } from '../../shared/ui/view-state.js';
 import { desk, loadOptional, refreshInBackground, showRefusal, show } from './desk.js';
 
 export { loading };

@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
-import { showChangeDialog } from '../change-dialog.js';
+import { showChangeDialog } from './change-dialog.js';
 import {
   fetchAllHours,
   selectBranch,
@@ -13,7 +13,7 @@ import {
   refreshAreas,
   refreshBranches,
   zoneOf,
-} from '../desk.js';
+} from './desk.js';
 
 export const browserZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
@@ -53,7 +53,7 @@ export const zoneField = (zone, { label = say('staff.time-zone'), inherited: inh
 
 /**
  * Returns the request that sets a branch's zone. It repeats the weekly hours, which the API would otherwise remove.
- * @param {import('../desk.js').Schemas['OpeningHours'][]} hours
+ * @param {import('./desk.js').Schemas['OpeningHours'][]} hours
  * @param {string} branch
  * @param {string} zone
  */

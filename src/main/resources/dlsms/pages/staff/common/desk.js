@@ -1,20 +1,20 @@
 /** The state shared by all staff pages, and the functions that load data and run actions. */
 
-import { ask, Problem } from '../shared/api/api.js';
-import { loadOwnFeatures } from '../shared/api/features.js';
-import { rememberLanguage } from '../shared/ui/library.js';
-import { LiveSeats } from '../shared/api/live.js';
-import { markSignedIn, markSignedOut } from '../shared/api/session.js';
-import { textContext, isRoom, seatLabel } from '../shared/domain/availability.js';
-import { useZone, currentZone } from '../shared/base/times.js';
-import { byName, sayCount, say } from '../shared/base/words.js';
-import { closeDialog } from '../shared/ui/dialog.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { loadOwnFeatures } from '../../shared/api/features.js';
+import { rememberLanguage } from '../../shared/ui/library.js';
+import { LiveSeats } from '../../shared/api/live.js';
+import { markSignedIn, markSignedOut } from '../../shared/api/session.js';
+import { textContext, isRoom, seatLabel } from '../../shared/domain/availability.js';
+import { useZone, currentZone } from '../../shared/base/times.js';
+import { byName, sayCount, say } from '../../shared/base/words.js';
+import { closeDialog } from '../../shared/ui/dialog.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /** @typedef {Schemas['Seat']} Seat */
 /** @typedef {Partial<Schemas['User']>} User */
 /** @typedef {Schemas['Reservation']} Reservation */
-/** @typedef {import('../lib/lit-html.js').TemplateResult | symbol} Drawn */
+/** @typedef {import('../../lib/lit-html.js').TemplateResult | symbol} Drawn */
 
 /**
  * @typedef {object} Page one entry of the menu
@@ -369,9 +369,9 @@ export const seatNameOf = (id) => seatName(desk.live?.seats.get(id ?? 0) ?? { id
 
 /**
  * Returns a text that names a seat, or its variant for a group room.
- * @param {import('../shared/base/words.js').Text} text
+ * @param {import('../../shared/base/words.js').Text} text
  * @param {number | undefined} id
- * @param {import('../shared/base/words.js').Values} [values]
+ * @param {import('../../shared/base/words.js').Values} [values]
  */
 export const sayOfSeat = (text, id, values) =>
   say(text, { seat: seatNameOf(id), context: textContext(isRoom(desk.live?.seats.get(id ?? 0))), ...values });

@@ -2,11 +2,11 @@
  * The picker for the user on whose behalf staff act. Its state is global, because only one dialog is open at a time.
  */
 
-import { html, nothing } from '../lib/lit-html.js';
-import { whenLoaded, Read } from '../shared/ui/view-state.js';
-import { say } from '../shared/base/words.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { whenLoaded, Read } from '../../shared/ui/view-state.js';
+import { say } from '../../shared/base/words.js';
 import { desk, loadOptional, may, showRefusal, show } from './desk.js';
-import { findPeople, moreMatchesHint, inputValue } from './parts.js';
+import { findPeople, moreMatchesHint, inputValue } from './components.js';
 
 /** @typedef {import('./desk.js').User} User */
 

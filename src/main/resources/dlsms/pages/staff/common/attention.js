@@ -3,7 +3,7 @@
  * numbers awaiting entry, and overdue keys.
  */
 
-import { fetchAllRules, ask } from '../shared/api/api.js';
+import { fetchAllRules, ask } from '../../shared/api/api.js';
 import { desk, loadOptional, may, branchPath } from './desk.js';
 
 /** @typedef {import('./desk.js').Schemas} Schemas */

@@ -1,6 +1,6 @@
 /** Keeps the unsaved edits of a settings page across visits to other pages. */
 
-import { desk } from '../desk.js';
+import { desk } from './desk.js';
 
 /**
  * Merges newly loaded settings into the draft. Only the fields that this user has edited are kept, so that saving
