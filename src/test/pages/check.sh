@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Validates the OpenAPI document, checks the pages' scripts against the types generated from it, reports unformatted
-# files, import cycles and APIs that older browsers lack, and runs the scripts' unit tests. Needs target/openapi.json,
-# which OpenApiTest writes.
+# files, imports that break the layers and APIs that older browsers lack, and runs the scripts' unit tests. Needs
+# target/openapi.json, which OpenApiTest writes.
 set -euo pipefail
 cd "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")/../../.."
 # shellcheck source=bin/lib/nodejs.sh
@@ -24,7 +24,7 @@ sed 's/,"additionalProperties":true//g' ../openapi.json >closed.json
 npx openapi-typescript closed.json -o api.d.ts >/dev/null
 npx tsc
 npx eslint --config eslint.config.js scripts unit
-node cycles.js
+node imports.js
 node browsers.js
 cd ../../src/test/pages/unit
 node --import ./environment.js --test --test-reporter=tap ./*.test.js

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { baseUrlField, printedBaseUrl } from '/shared/ui/printed-address.js';
-import { OpeningHours, mergedPeriods } from '/hall/hours.js';
+import { OpeningHours } from '/hall/hours.js';
 import { KioskVisit } from '/hall/visit.js';
+import { mergedPeriods } from '/shared/domain/availability.js';
 import { useZone } from '/shared/base/times.js';
 import { say } from '/shared/base/words.js';
 import { markupOf, setNow } from './environment.js';

@@ -12,7 +12,7 @@
   const script = /** @type {HTMLScriptElement} */ (document.currentScript);
   const { branch, area, language: requestedLanguage = document.documentElement.lang } = script.dataset;
   const tag = requestedLanguage.match(/^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}/i)?.[0] ?? 'und';
-  /** @type {import('./shared/base/language.js').Section} */
+  /** @type {{language: string, direction: string, texts: Record<string, string>, englishPlurals: string[]}} */
   const { language, direction, texts, englishPlurals } = (
     await import(new URL(`/texts/${tag}/widget.js`, script.src).href)
   ).default;

@@ -3,6 +3,8 @@
  * it runs when a stored page starts, and when an open page needs another module.
  */
 
+export {}; // a module, so that it can't reload another site that includes it as a script by mistake
+
 /**
  * The minimum time between reloads. It prevents a loop if the server is slow and the service worker returns the old
  * page again.
@@ -32,5 +34,3 @@ if (waitMillis > 0) {
 
 // The page that imported this script must not go on as if it had got its module.
 throw new Error('This page belongs to an earlier release');
-
-export {};

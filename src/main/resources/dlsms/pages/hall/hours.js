@@ -1,9 +1,8 @@
 /** The opening hours of a branch and its areas. A week is prefetched to cover overnight outages. */
 
-import { parseTime, useZone } from '../shared/base/times.js';
+import { useZone } from '../shared/base/times.js';
+import { mergedPeriods } from '../shared/domain/availability.js';
 import { askAsScreen } from './account.js';
-
-/** @typedef {import('dlsms/api').components['schemas']['OpenDay']} OpenDay */
 
 const hourMillis = 3_600_000;
 const daysAhead = 8;
@@ -63,22 +62,4 @@ export class OpeningHours {
   periodsOf(area) {
     return this.periods.get(area) ?? this.periods.get('') ?? [{ start: 0, end: Infinity }];
   }
-}
-
-/**
- * Merges back-to-back opening periods, such as consecutive 24-hour days.
- * @param {OpenDay[]} days
- */
-export function mergedPeriods(days) {
-  /** @type {{start: number, end: number}[]} */
-  const periods = [];
-  for (const { start_time: start, end_time: end } of days.flatMap((day) => day.open_periods ?? [])) {
-    const last = periods[periods.length - 1];
-    if (last && parseTime(start).getTime() <= last.end) {
-      last.end = Math.max(last.end, parseTime(end).getTime());
-    } else {
-      periods.push({ start: parseTime(start).getTime(), end: parseTime(end).getTime() });
-    }
-  }
-  return periods;
 }

@@ -5,11 +5,10 @@ import { digitsForm } from '../shared/ui/digits.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { refusalText } from '../shared/api/refusals.js';
 import { displayWidth } from '../shared/ui/seat-plan.js';
-import { textContext, isRoom, seatLabel } from '../shared/domain/availability.js';
+import { textContext, isRoom, mergedPeriods, seatLabel } from '../shared/domain/availability.js';
 import { elapsedMillisMax, possibleEnds } from '../shared/domain/slots.js';
 import { formatClock, formatEnd, libraryNow, parseTime, useZone } from '../shared/base/times.js';
 import { byName, say } from '../shared/base/words.js';
-import { mergedPeriods } from './hours.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */

@@ -6,6 +6,7 @@ import '../shared/ui/prompts.js';
 import { loadLibrary } from '../shared/ui/library.js';
 import { handleSignInRedirect, signOutOfUniversity, mayHaveSession, watchActivity } from '../shared/api/session.js';
 import { idleWarning } from './account/idle-warning.js';
+import { openPerson } from './account/person.js';
 import { signInPage } from './account/sign-in.js';
 import { formatClock } from '../shared/base/times.js';
 import { languages, language, say, switchLanguage } from '../shared/base/words.js';
@@ -29,12 +30,14 @@ import {
 import { openDialog } from '../shared/ui/dialog.js';
 import { firstStepsPage, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
 import { errorAlert, tabs, inputValue } from './common/components.js';
+import { setPersonOpener } from './reservations/find.js';
 import { attentionCount } from './reservations/needs.js';
 import { todayPage } from './reservations/today.js';
 import { zoneNotice } from './common/time-zone.js';
 import { hasFailedWith } from './common/view-state.js';
 
 watchActivity();
+setPersonOpener(openPerson);
 
 /** @typedef {import('./common/desk.js').Page} Page */
 

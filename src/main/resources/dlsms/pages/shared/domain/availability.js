@@ -131,6 +131,24 @@ const freeFrom = (takenSpans, end) =>
   takenSpans.reduce((last, each) => (each.start <= last && each.end > last ? each.end : last), end);
 
 /**
+ * Merges back-to-back opening periods, such as consecutive 24-hour days.
+ * @param {import('dlsms/api').components['schemas']['OpenDay'][]} days
+ */
+export function mergedPeriods(days) {
+  /** @type {{start: number, end: number}[]} */
+  const periods = [];
+  for (const { start_time: start, end_time: end } of days.flatMap((day) => day.open_periods ?? [])) {
+    const last = periods[periods.length - 1];
+    if (last && parseTime(start).getTime() <= last.end) {
+      last.end = Math.max(last.end, parseTime(end).getTime());
+    } else {
+      periods.push({ start: parseTime(start).getTime(), end: parseTime(end).getTime() });
+    }
+  }
+  return periods;
+}
+
+/**
  * Returns the area's next closing time. Back-to-back opening periods, such as 24-hour days, are merged.
  * @param {Period[] | undefined} openPeriods sorted by time, or undefined if not loaded yet
  * @param {Date} from

@@ -5,7 +5,7 @@ import { formatTimesOfDay, isoDate, formatMinutes, parseTime, formatWeekday, wee
 import { sayCount, locale, say } from '../base/words.js';
 import { isWalkInOnly, splitList } from './slots.js';
 
-/** @typedef {import('../../student/state/page.js').BookingRules} BookingRules */
+/** @typedef {import('./booking-rules.js').BookingRules} BookingRules */
 
 /**
  * The sentences by rule name. A rule without a sentence is not shown.

@@ -2,7 +2,7 @@
 
 import { isoDate, toInstant, isoTime, weekdayOf } from '../base/times.js';
 
-/** @typedef {import('../../student/state/page.js').BookingRules} BookingRules */
+/** @typedef {import('./booking-rules.js').BookingRules} BookingRules */
 
 const minute = 60_000;
 const dayMinutes = 1440;

@@ -3,7 +3,7 @@
 import { isoDate, toInstant, parseTime, isoTime } from '../base/times.js';
 import { daysAfter, slotsOn } from './slots.js';
 
-/** @typedef {import('../../student/state/page.js').BookingRules} BookingRules */
+/** @typedef {import('./booking-rules.js').BookingRules} BookingRules */
 
 const minute = 60_000;
 const dayMinutes = 1440;

@@ -110,7 +110,11 @@ export function openSeatHistory(seat) {
   chooseDay(selection.day);
 }
 
-/** @param {import('../common/desk.js').Seat} seat @param {{stays: Stay[], incomplete: boolean}} found @param {Date} at */
+/**
+ * @param {import('../common/desk.js').Seat} seat
+ * @param {{stays: Stay[], incomplete: boolean}} found
+ * @param {Date} at
+ */
 function staysAroundTime(seat, { stays, incomplete: isIncomplete }, at) {
   const staysAtTime = stays.filter((stay) => overlapsMinute(stayPeriod(stay), at));
   const others = stays.filter((stay) => !staysAtTime.includes(stay));

@@ -37,7 +37,8 @@ export function submittedValues(event) {
 /**
  * Renders the links to the parts of a page.
  * @param {string} label
- * @param {readonly (readonly [string, import('../../shared/base/words.js').Text])[]} links the address and the title of each part
+ * @param {readonly (readonly [string, import('../../shared/base/words.js').Text])[]} links the address and the title of
+ *     each part
  * @param {string} currentAddress the address of the visible part
  */
 export const tabs = (label, links, currentAddress) => html`

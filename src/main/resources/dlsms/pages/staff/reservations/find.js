@@ -17,7 +17,6 @@ import {
 } from '../common/desk.js';
 import { openSeat } from './live-plan.js';
 import { findPeople, moreMatchesHint, inputValue } from '../common/components.js';
-import { openPerson } from '../account/person.js';
 
 /** @typedef {import('../common/desk.js').User} User */
 /** @typedef {import('../common/desk.js').Seat} Seat */
@@ -46,6 +45,14 @@ const state = {
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   next: undefined,
 };
+
+/** @type {(user: User, matchDescription?: string) => void} */
+let openPerson = () => {};
+
+/** Sets how a found user is shown. That dialog is in a higher layer. @param {typeof openPerson} opener */
+export function setPersonOpener(opener) {
+  openPerson = opener;
+}
 
 /** @param {string | undefined} one @param {string} other */
 const isSame = (one, other) => toSearchText(one ?? '') === toSearchText(other);

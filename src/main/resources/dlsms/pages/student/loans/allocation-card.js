@@ -19,7 +19,9 @@ import { locationText } from '../state/page.js';
 
 /** @typedef {import('../state/loan-data.js').Allocation} Allocation */
 /** @typedef {import('../state/loan-data.js').Application} Application */
-/** @typedef {[import('../state/loan-words.js').Text, unknown]} Fact a label and its value; omitted if the value is empty */
+/**
+ * @typedef {[import('../state/loan-words.js').Text, unknown]} Fact a label and its value; omitted if the value is empty
+ */
 
 /**
  * Returns the URL of the public draw page, with the user's ticket as the fragment.

@@ -144,7 +144,8 @@ function allStaysView() {
 }
 
 /**
- * @param {import('../state/page.js').Notice[]} notices @param {string[]} closureNoticeIds see {@link idsOfClosureNotices}
+ * @param {import('../state/page.js').Notice[]} notices
+ * @param {string[]} closureNoticeIds see {@link idsOfClosureNotices}
  */
 const noticeList = (notices, closureNoticeIds) => html`
   <ul class="plain news">${notices.slice(0, noticesMax).map(

@@ -19,7 +19,8 @@ const readActions = createReader(() => ask(path));
 
 /**
  * Returns `refusal` if a limit allows no reservation from the requested start, or `warning` if only a shorter one.
- * @param {import('../../shared/ui/seat-plan.js').Shown | undefined} proposal @param {import('../../shared/domain/availability.js').Wish} wish
+ * @param {import('../../shared/ui/seat-plan.js').Shown | undefined} proposal
+ * @param {import('../../shared/domain/availability.js').Wish} wish
  */
 export function reachedLimit(proposal, wish) {
   const rules = rulesAtRequestedStart();

@@ -212,7 +212,10 @@ function favouriteButton(seat) {
 }
 
 /**
- * @param {import('../state/page.js').Reservation} oldReservation @param {Seat} seat @param {Date} from @param {Date} until
+ * @param {import('../state/page.js').Reservation} oldReservation
+ * @param {Seat} seat
+ * @param {Date} from
+ * @param {Date} until
  */
 function changeButton(oldReservation, seat, from, until) {
   if (!hasSpace(seat, oldReservation)) {

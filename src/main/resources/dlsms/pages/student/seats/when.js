@@ -35,7 +35,9 @@ function startOn(day, days) {
 }
 
 /**
- * @param {Wish} wish @param {() => void} close @param {import('../../shared/ui/seat-plan.js').Shown} [chosenSeat] the selected seat
+ * @param {Wish} wish
+ * @param {() => void} close
+ * @param {import('../../shared/ui/seat-plan.js').Shown} [chosenSeat] the selected seat
  */
 export function timeSheet(wish, close, chosenSeat) {
   if (!document.querySelector('.asks')) {
@@ -81,7 +83,10 @@ function laterDays(chosenDay, days) {
     : nothing;
 }
 
-/** @param {Wish} wish @param {import('../../shared/domain/availability.js').Standing} seatState the state of the selected seat */
+/**
+ * @param {Wish} wish
+ * @param {import('../../shared/domain/availability.js').Standing} seatState the state of the selected seat
+ */
 export function durationChips(wish, seatState) {
   const end = endForSeat(wish, seatState);
   return html`

@@ -10,8 +10,11 @@ import { isoDate, parseTime } from '../../shared/base/times.js';
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['WaitlistEntry']} WaitlistEntry */
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
-/** @typedef {Partial<import('dlsms/api').components['schemas']['BookingRules']>} BookingRules */
-/** @typedef {import('dlsms/api').components['schemas']['Area'] & {plan?: import('../../shared/ui/seat-plan.js').Plan}} Area */
+/** @typedef {import('../../shared/domain/booking-rules.js').BookingRules} BookingRules */
+/**
+ * @typedef {import('dlsms/api').components['schemas']['Area'] & {plan?: import('../../shared/ui/seat-plan.js').Plan}}
+ *     Area
+ */
 /** @typedef {import('dlsms/api').components['schemas']['Overview']} Overview */
 /** @typedef {{seat_id?: number, start_time: Date, end_time: Date}} Wanted */
 /** @typedef {{people: number, guests: string[], room_answer?: string}} People the host counts as one of the people */
