@@ -27,4 +27,4 @@ npx eslint --config eslint.config.js scripts unit
 node imports.js
 node browsers.js
 cd ../../src/test/pages/unit
-node --import ./environment.js --test --test-reporter=tap ./*.test.js
+node --import ./environment.js --test --test-reporter=tap

@@ -6,7 +6,7 @@ import { KioskVisit } from '/hall/visit.js';
 import { mergedPeriods } from '/shared/domain/availability.js';
 import { useZone } from '/shared/base/times.js';
 import { say } from '/shared/base/words.js';
-import { markupOf, setNow } from './environment.js';
+import { markupOf, setNow } from '../environment.js';
 
 const at = (time) => new Date(`2026-03-${time}Z`);
 const day = (from, until) => ({ open_periods: [{ start_time: at(from).toJSON(), end_time: at(until).toJSON() }] });

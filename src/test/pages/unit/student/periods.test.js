@@ -12,7 +12,7 @@ import {
   requestedPeriod,
 } from '/student/state/requested-period.js';
 import { isoTime, useZone } from '/shared/base/times.js';
-import { setNow } from './environment.js';
+import { setNow } from '../environment.js';
 
 /** Returns a time in March 2026, given as "04T10:00". */
 const at = (time) => new Date(`2026-03-${time}Z`);

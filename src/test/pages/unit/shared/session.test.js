@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { beforeEach, mock, test } from 'node:test';
 import { markSignedIn, markSignedOut, watchActivity } from '/shared/api/session.js';
-import { setNow } from './environment.js';
+import { setNow } from '../environment.js';
 
 const timers = mock.method(globalThis, 'setInterval');
 const listeners = mock.method(globalThis, 'addEventListener');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import * as times from '/shared/base/times.js';
-import { importIn, setNow, simplified } from './environment.js';
+import { importIn, setNow, simplified } from '../environment.js';
 
 const { isoDate, toInstant, isoTime } = times;
 

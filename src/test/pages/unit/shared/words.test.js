@@ -4,7 +4,7 @@ import { refusalText } from '/shared/api/refusals.js';
 import { ruleLists } from '/shared/domain/rule-texts.js';
 import { useZone } from '/shared/base/times.js';
 import { byName, comparisonKey, sayCount, localName, toSearchText, say } from '/shared/base/words.js';
-import { importIn, markupOf, setNow, simplified } from './environment.js';
+import { importIn, markupOf, setNow, simplified } from '../environment.js';
 
 test('the count selects the plural form of the language', async () => {
   assert.deepEqual(

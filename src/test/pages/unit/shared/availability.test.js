@@ -9,7 +9,7 @@ import {
   availability,
   isStillWaiting,
 } from '/shared/domain/availability.js';
-import { setNow } from './environment.js';
+import { setNow } from '../environment.js';
 
 const at = (time) => new Date(`2026-03-04T${time}Z`);
 const period = (from, until, more) => ({ start_time: at(from).toJSON(), end_time: at(until).toJSON(), ...more });
