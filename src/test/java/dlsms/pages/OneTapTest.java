@@ -170,7 +170,7 @@ class OneTapTest {
         browser.run("""
                 window.isCut = false;
                 (await import('/modules/shared/base/times.js')).setClock(new Date(Date.now() + 61_000).toUTCString());
-                (await import('/modules/student/state/page.js')).show();
+                (await import('/modules/student/state/render.js')).show();
                 await new Promise(requestAnimationFrame);
                 """);
         browser.press(".any .main");

@@ -108,7 +108,7 @@ class StudentPagesTest {
         browser.find("#app:not([aria-busy]) .messages [name=OFFERS]");
         // A switch that is pressed while another is being saved must not be lost.
         browser.run("""
-                const { show } = await import('/modules/student/state/page.js');
+                const { show } = await import('/modules/student/state/render.js');
                 const send = window.fetch;
                 const released = new Promise(resolve => { window.release = resolve; });
                 window.fetch = async (path, how) => {

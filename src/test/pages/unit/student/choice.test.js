@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import { page, rememberSeat } from '/student/state/page.js';
+import { rememberSeat } from '/student/state/last-seat.js';
+import { page } from '/student/state/page.js';
 import {
   bestSeat,
   favourites,

@@ -182,6 +182,12 @@ export function overlaps(slot, from, until) {
 }
 
 /**
+ * Whether a reservation is waiting for guests to confirm or for staff approval.
+ * @param {Reservation} reservation
+ */
+export const isPending = ({ party }) => Boolean(party?.confirm_deadline || party?.approval_deadline);
+
+/**
  * Whether staff have closed the seat. Returns false for a lent seat: its state is also CLOSED, but the page gets no
  * update of that state when the loan ends.
  * @param {Seat} seat

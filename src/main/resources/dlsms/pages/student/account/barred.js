@@ -22,7 +22,7 @@ export function suspensionTexts(isRelevant = () => true) {
 
 /**
  * Returns why a student can never reserve under these rules, or undefined. Staff may be exempt.
- * @param {import('../state/page.js').BookingRules} rules
+ * @param {import('../../shared/domain/booking-rules.js').BookingRules} rules
  */
 export function exclusionReason({ group_refusal: refusal, groups_only: groups = '' }) {
   const { role, blocked, group = '' } = page.user ?? {};
@@ -37,7 +37,7 @@ export function exclusionReason({ group_refusal: refusal, groups_only: groups = 
 
 /**
  * Returns why a student can't make another reservation in the current area now, or undefined.
- * @param {import('../state/page.js').BookingRules} rules
+ * @param {import('../../shared/domain/booking-rules.js').BookingRules} rules
  */
 export function reasonCannotReserve(rules) {
   const isHere = (/** @type {{branch?: string, area?: string}} */ { branch, area }) =>

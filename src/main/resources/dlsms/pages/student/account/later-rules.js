@@ -10,7 +10,7 @@ import { daysAfter, firstDateOn } from '../../shared/domain/slots.js';
 import { rulesOn } from '../state/requested-period.js';
 import { ruleLists } from '../../shared/domain/rule-texts.js';
 
-/** @typedef {import('../state/page.js').BookingRules} BookingRules */
+/** @typedef {import('../../shared/domain/booking-rules.js').BookingRules} BookingRules */
 
 /** The maximum number of periods shown, nearest first. */
 const periodsMax = 10;

@@ -15,10 +15,12 @@ import {
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { sayCount, language, languages, say, switchLanguage } from '../../shared/base/words.js';
 import { messageSettings, settingsRead, setEmailLanguage } from '../messages/messages.js';
-import { areaOf, attempt, page, show, clearSession } from '../state/page.js';
+import { areaOf } from '../state/names.js';
+import { attempt, page, clearSession } from '../state/page.js';
 import { turnOffPush, pushSettingsCard } from '../messages/phone.js';
 import { myDataView } from '../privacy/my-data.js';
 import { createReader, loadingStatus } from '../state/reads.js';
+import { show } from '../state/render.js';
 import { suspensionTexts } from './barred.js';
 import { currentRulesView, laterRulesView, laterRulesRead } from './later-rules.js';
 import { termsCard, termsRead } from './terms-card.js';

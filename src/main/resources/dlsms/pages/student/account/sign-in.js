@@ -16,7 +16,8 @@ import {
 } from '../../shared/api/session.js';
 import { say } from '../../shared/base/words.js';
 import { loadFirstViewWithRetries } from '../state/load.js';
-import { attempt, clearOfflineData, page, show } from '../state/page.js';
+import { attempt, clearOfflineData, page } from '../state/page.js';
+import { show } from '../state/render.js';
 import { freeByArea, totalFreeText, welcomeTitle } from './welcome.js';
 
 /** @typedef {'password' | 'code' | 'new'} Way */

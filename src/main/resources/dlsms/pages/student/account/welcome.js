@@ -3,7 +3,8 @@
 import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
-import { page, show } from '../state/page.js';
+import { page } from '../state/page.js';
+import { show } from '../state/render.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['FreePlace']} Place */
 

@@ -11,29 +11,22 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { isPending } from '../../shared/domain/availability.js';
 import { areaQuotas } from '../../shared/domain/rule-texts.js';
+import { rememberSeat } from '../state/last-seat.js';
 import { addOwnRecords, refreshAfterAction, rulesAt, showSeatOnPlan } from '../state/load.js';
-import {
-  groupTextValues,
-  areaName,
-  attempt,
-  seatTextValues,
-  goToTab,
-  isPending,
-  page,
-  rememberSeat,
-  seatName,
-} from '../state/page.js';
+import { seatName, seatTextValues, groupTextValues, areaName } from '../state/names.js';
+import { attempt, goToTab, page } from '../state/page.js';
 import { withProof } from '../state/proof.js';
 import { isTaken, alternativeOfferHandler } from './other-time.js';
 import { extensionMinutesFor } from '../../shared/domain/slots.js';
 import { notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
 
-/** @typedef {import('../state/page.js').Seat} Seat */
-/** @typedef {import('../state/page.js').Reservation} Reservation */
-/** @typedef {import('../state/page.js').WaitlistEntry} WaitlistEntry */
-/** @typedef {import('../state/page.js').People} People */
-/** @typedef {import('../state/page.js').Wanted} Wanted */
+/** @typedef {import('../state/types.js').Seat} Seat */
+/** @typedef {import('../state/types.js').Reservation} Reservation */
+/** @typedef {import('../state/types.js').WaitlistEntry} WaitlistEntry */
+/** @typedef {import('../state/types.js').People} People */
+/** @typedef {import('../state/types.js').Wanted} Wanted */
 /** @typedef {{start_time: Date, end_time: Date, preferences: object[], together: number}} AnySeats */
 
 /** @param {string} path @param {object} [body] */

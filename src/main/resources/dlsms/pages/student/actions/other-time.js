@@ -4,17 +4,18 @@ import { ask, Problem } from '../../shared/api/api.js';
 import { refusalText } from '../../shared/api/refusals.js';
 import { overlaps } from '../../shared/domain/availability.js';
 import { dayMillis, parseTime } from '../../shared/base/times.js';
-import { afterAction, page, show } from '../state/page.js';
+import { afterAction, page } from '../state/page.js';
 import { currentSelection } from '../state/refusal.js';
 import { elapsedMillisMax } from '../../shared/domain/slots.js';
+import { show } from '../state/render.js';
 import { endChoices, laterStartAction, rulesForStart } from '../state/requested-period.js';
 
-/** @typedef {import('../state/page.js').Wanted} Wanted */
+/** @typedef {import('../state/types.js').Wanted} Wanted */
 /** @typedef {{text: string, act: () => void}} WayOut */
 /**
  * @typedef {object} Request
- * @property {Wanted & Partial<import('../state/page.js').People>} wanted
- * @property {import('../state/page.js').Reservation} [old] the reservation that is being changed or extended
+ * @property {Wanted & Partial<import('../state/types.js').People>} wanted
+ * @property {import('../state/types.js').Reservation} [old] the reservation that is being changed or extended
  * @property {Date[]} [ends] the earlier ends to consider, in order; by default those of the time sheet
  * @property {(end: Date) => WayOut} until returns the offer for an earlier end
  * @property {(refusal: Problem) => WayOut | undefined} [otherwise] returns the offer if no earlier end works
@@ -104,7 +105,9 @@ async function findLatestEnd(refusal, { wanted: requestedStay, old: oldReservati
  * Predicts whether the server would accept changing `oldReservation` to `requestedStay`, a shortened version of the
  * change that was just refused. The API can validate new reservations but not changes. To check a quota, this function
  * therefore validates only the added time, as if it were a new reservation.
- * @param {import('../state/page.js').Reservation} oldReservation @param {Wanted} requestedStay @param {Problem} refusal
+ * @param {import('../state/types.js').Reservation} oldReservation
+ * @param {Wanted} requestedStay
+ * @param {Problem} refusal
  */
 function mayChange(oldReservation, requestedStay, { reason, details }) {
   const [start, end] = [+requestedStay.start_time, +requestedStay.end_time];

@@ -15,7 +15,7 @@ import {
   placeName,
   loanText,
 } from '../state/loan-words.js';
-import { locationText } from '../state/page.js';
+import { locationText } from '../state/names.js';
 
 /** @typedef {import('../state/loan-data.js').Allocation} Allocation */
 /** @typedef {import('../state/loan-data.js').Application} Application */

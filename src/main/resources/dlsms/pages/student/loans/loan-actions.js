@@ -4,7 +4,8 @@ import { ask } from '../../shared/api/api.js';
 import { html } from '../../lib/lit-html.js';
 import { refreshLoans } from '../state/loan-data.js';
 import { loanText } from '../state/loan-words.js';
-import { attempt, page, show } from '../state/page.js';
+import { attempt, page } from '../state/page.js';
+import { show } from '../state/render.js';
 
 /**
  * Renders the page and focuses the first element found, trying the selectors in order.

@@ -6,7 +6,7 @@ import { canMoveUp, keepButton } from './allocation-card.js';
 import { confirmingButton, submitChange } from './loan-actions.js';
 import { hasKey } from '../state/loan-hints.js';
 import { formatTerm, formatDateTime, placeName, loanText } from '../state/loan-words.js';
-import { locationText } from '../state/page.js';
+import { locationText } from '../state/names.js';
 
 /** @typedef {import('../state/loan-data.js').Loan} Loan */
 

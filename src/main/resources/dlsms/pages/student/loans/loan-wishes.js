@@ -8,7 +8,8 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { byName, toSearchText } from '../../shared/base/words.js';
 import { submitChange, showAndFocus, showTop } from './loan-actions.js';
 import { placeName, loanText } from '../state/loan-words.js';
-import { attempt, page, show } from '../state/page.js';
+import { attempt, page } from '../state/page.js';
+import { show } from '../state/render.js';
 
 /** @typedef {import('../state/loan-data.js').Allocation} Allocation */
 /** @typedef {import('../state/loan-data.js').Place} Place */

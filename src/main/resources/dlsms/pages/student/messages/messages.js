@@ -4,8 +4,9 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { hasChannel, topics } from '../../shared/domain/message-topics.js';
 import { language, say } from '../../shared/base/words.js';
-import { attempt, page, show } from '../state/page.js';
+import { attempt, page } from '../state/page.js';
 import { createReader } from '../state/reads.js';
+import { show } from '../state/render.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['MessageSettings']} MessageSettings */
 /** @typedef {import('dlsms/api').components['schemas']['MessageChoice']} MessageChoice */

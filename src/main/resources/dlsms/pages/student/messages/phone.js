@@ -5,7 +5,8 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
 import { syncMessageLanguage, topicSwitches } from './messages.js';
 import { startWorker } from '../state/offline.js';
-import { attempt, page, show } from '../state/page.js';
+import { attempt, page } from '../state/page.js';
+import { show } from '../state/render.js';
 
 /** Storage key for the user who enabled push notifications here. The next user to sign in must not receive them. */
 const subscriberKey = 'dlsms.notified';

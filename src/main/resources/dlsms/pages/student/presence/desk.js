@@ -15,7 +15,8 @@ import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js'
 import { nearestTo } from '../seats/choice.js';
 import { rulesAt, watchBranch } from '../state/load.js';
 import { reportButton } from './empty.js';
-import { areaName, seatTextValues, goToTab, rememberSeatName, page, locationText } from '../state/page.js';
+import { seatTextValues, rememberSeatName, areaName, locationText } from '../state/names.js';
+import { goToTab, page } from '../state/page.js';
 import { validScanProof } from '../state/proof.js';
 import { createReader } from '../state/reads.js';
 import { refusalSlot } from '../state/refusal.js';
@@ -24,7 +25,7 @@ import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { durationChips } from '../seats/when.js';
 import { canReserve, endForSeat, latestPossibleEnd, requestedPeriod } from '../state/requested-period.js';
 
-/** @typedef {import('../state/page.js').Seat} Seat */
+/** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 /** @typedef {import('../reservations/card.js').SeatAction} SeatAction */
 
@@ -59,7 +60,7 @@ export function scannedSeatPage() {
   }
   const wish = requestedPeriod();
   const inOneHour = new Date(libraryNow().getTime() + 3.6e6);
-  const isHere = (/** @type {import('../state/page.js').Reservation} */ each) =>
+  const isHere = (/** @type {import('../state/types.js').Reservation} */ each) =>
     each.seat_id === id && overlaps(each, libraryNow(), inOneHour);
   const ownReservation = page.mine.find(isHere);
   return html`
@@ -151,7 +152,7 @@ function reserveFirstButton(seat, seatState, refusalText) {
  * @param {Seat} seat
  * @param {import('../../shared/domain/availability.js').Standing} seatState
  * @param {Wish} wish
- * @param {import('../state/page.js').Reservation} [oldReservation] the user's reservation that would have to move
+ * @param {import('../state/types.js').Reservation} [oldReservation] the user's reservation that would have to move
  */
 function takenNotice(seat, seatState, wish, oldReservation) {
   const freeSeats = [...(page.live?.seats.values() ?? [])]

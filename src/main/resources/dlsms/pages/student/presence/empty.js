@@ -7,7 +7,8 @@ import { whenLoaded } from '../../shared/ui/view-state.js';
 import { say } from '../../shared/base/words.js';
 import { actWithProof } from '../actions/actions.js';
 import { refusalMessage } from '../reservations/card.js';
-import { seatTextValues, page } from '../state/page.js';
+import { seatTextValues } from '../state/names.js';
+import { page } from '../state/page.js';
 import { createReader } from '../state/reads.js';
 
 /**

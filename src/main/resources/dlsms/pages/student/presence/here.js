@@ -7,8 +7,9 @@ import { say } from '../../shared/base/words.js';
 import { reservationCards } from '../reservations/card.js';
 import { invitationList } from '../reservations/invitations.js';
 import { refreshMine, watchBranch, watchArea } from '../state/load.js';
-import { attempt, goToTab, page, show } from '../state/page.js';
+import { attempt, goToTab, page } from '../state/page.js';
 import { endArrival, exchangeCode, proof } from '../state/proof.js';
+import { show } from '../state/render.js';
 
 /** @typedef {import('../state/proof.js').Scan} Scan */
 
@@ -74,7 +75,7 @@ function result(scan) {
   const { arrived: checkedInReservations, problem } = scan;
   const findSeatButton = html`<button class="main wide" @click=${() => findSeat(scan)}>${say('mine.find')}</button>`;
   if (checkedInReservations?.length) {
-    const hasArrived = (/** @type {import('../state/page.js').Reservation} */ each) =>
+    const hasArrived = (/** @type {import('../state/types.js').Reservation} */ each) =>
       checkedInReservations.some(({ id }) => id === each.id);
     const isGuest = checkedInReservations.some((each) => each.user_id !== page.user?.id);
     const cards = [...reservationCards(page.mine.filter(hasArrived)), ...(isGuest ? invitationList(hasArrived) : [])];

@@ -6,10 +6,11 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { labelCharsMax, seatLabel } from '../../shared/domain/availability.js';
 import { comparisonKey, toSearchText, say } from '../../shared/base/words.js';
-import { openFromUrl, attempt, page, show } from '../state/page.js';
+import { openFromUrl, attempt, page } from '../state/page.js';
 import { handleScanUrl } from '../state/proof.js';
+import { show } from '../state/render.js';
 
-/** @typedef {import('../state/page.js').Seat} Seat */
+/** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {{detect: (image: HTMLVideoElement) => Promise<{rawValue: string}[]>}} Detector */
 
 /** @type {{BarcodeDetector?: new (how: {formats: string[]}) => Detector}} */

@@ -6,11 +6,12 @@ import { fetchPersonalData, savePersonalData } from '../../shared/api/personal-f
 import { formatClock, formatEnd, formatMinutes, parseTime, currentZone, weekdayList } from '../../shared/base/times.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { languageName, loadTexts, locale, say } from '../../shared/base/words.js';
-import { seatTextValues, rememberSeatName, page } from '../state/page.js';
+import { seatTextValues, rememberSeatName } from '../state/names.js';
+import { page } from '../state/page.js';
 import { createReader } from '../state/reads.js';
 
 /** @typedef {import('../../shared/api/personal-file.js').PersonalData} PersonalData */
-/** @typedef {import('../state/page.js').Reservation} Reservation */
+/** @typedef {import('../state/types.js').Reservation} Reservation */
 /** @typedef {import('../../shared/base/words.js').TextOf<'data'>} Text */
 /** @typedef {[string, string]} Row a heading, and a line in small type below it */
 

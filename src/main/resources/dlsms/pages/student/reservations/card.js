@@ -2,7 +2,7 @@
 
 import { ask, Problem } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isReported, overlaps } from '../../shared/domain/availability.js';
+import { isReported, overlaps, isPending } from '../../shared/domain/availability.js';
 import {
   formatClock,
   daysUntil,
@@ -19,13 +19,15 @@ import {
 import { sayCount, say } from '../../shared/base/words.js';
 import { changePresence, changeEnd, cancelOrCheckOut, reportProblem } from '../actions/actions.js';
 import { rulesAt, showSeatOnPlan } from '../state/load.js';
-import { groupTextValues, seatTextValues, goToTab, isPending, page, show, locationText } from '../state/page.js';
+import { seatTextValues, groupTextValues, locationText } from '../state/names.js';
+import { goToTab, page } from '../state/page.js';
 import { refusalSlot } from '../state/refusal.js';
+import { show } from '../state/render.js';
 import { partySection, pendingText } from './party.js';
 import { entryRow, inSheetIfOpen, toggleCard } from './rows.js';
 import { extensionMinutesFor } from '../../shared/domain/slots.js';
 
-/** @typedef {import('../state/page.js').Reservation} Reservation */
+/** @typedef {import('../state/types.js').Reservation} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['SeatAction']} SeatAction */
 /**
  * @typedef {object} Choice

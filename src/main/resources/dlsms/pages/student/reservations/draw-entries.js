@@ -6,8 +6,11 @@ import { formatDeadline, libraryNow, formatPeriod, parseTime, formatWeekday } fr
 import { say } from '../../shared/base/words.js';
 import { act } from '../actions/actions.js';
 import { refreshMine, showSeatOnPlan } from '../state/load.js';
-import { drawEntryOn, goToTab, openingDay, page, show, locationText } from '../state/page.js';
+import { locationText } from '../state/names.js';
+import { goToTab, page } from '../state/page.js';
 import { refusalSlot } from '../state/refusal.js';
+import { show } from '../state/render.js';
+import { openingDay, drawEntryOn } from '../state/requested-period.js';
 import { entryRow } from './rows.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['DailyDrawEntry']} Entry */

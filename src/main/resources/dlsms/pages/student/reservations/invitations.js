@@ -6,12 +6,14 @@ import { formatDeadline, libraryNow, formatPeriod, parseTime } from '../../share
 import { say } from '../../shared/base/words.js';
 import { act, changePresence } from '../actions/actions.js';
 import { loadAreaNames } from '../state/load.js';
+import { locationText } from '../state/names.js';
 import { isUnanswered } from '../state/unread-notices.js';
-import { isPending, page, locationText } from '../state/page.js';
+import { page } from '../state/page.js';
 import { refusalSlot } from '../state/refusal.js';
 import { laterDates } from './card.js';
+import { isPending } from '../../shared/domain/availability.js';
 
-/** @typedef {import('../state/page.js').Reservation} Reservation */
+/** @typedef {import('../state/types.js').Reservation} Reservation */
 
 /** The check-in button appears this long before the start. The server refuses a check-in that is still too early. */
 const checkInAheadMillis = 15 * 60_000;

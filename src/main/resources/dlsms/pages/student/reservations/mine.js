@@ -12,21 +12,14 @@ import { awaitResults, drawEntryRows } from './draw-entries.js';
 import { loadAreaNames, noticesMax } from '../state/load.js';
 import { invitationList } from './invitations.js';
 import { loanRows, loansRead } from '../state/loan-data.js';
+import { seatTextValues, rememberSeatName, locationText, seatAndArea } from '../state/names.js';
 import { markRead, currentNotices, lastReadTime, noticesUnreadSince } from '../state/unread-notices.js';
-import {
-  seatTextValues,
-  goToTab,
-  rememberSeatName,
-  linkedStayId,
-  page,
-  seatAndArea,
-  locationText,
-} from '../state/page.js';
+import { goToTab, linkedStayId, page } from '../state/page.js';
 import { createReader, loadingStatus } from '../state/reads.js';
 import { rowList } from './rows.js';
 import { freeSeatCard, waitlistCards, waitlistRow } from './waits.js';
 
-/** @typedef {import('../state/page.js').Reservation} Reservation */
+/** @typedef {import('../state/types.js').Reservation} Reservation */
 
 const statusTextKeys = /** @type {const} */ ({
   COMPLETED: 'mine.was-completed',
@@ -144,7 +137,7 @@ function allStaysView() {
 }
 
 /**
- * @param {import('../state/page.js').Notice[]} notices
+ * @param {import('../state/types.js').Notice[]} notices
  * @param {string[]} closureNoticeIds see {@link idsOfClosureNotices}
  */
 const noticeList = (notices, closureNoticeIds) => html`

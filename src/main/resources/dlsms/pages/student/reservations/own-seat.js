@@ -6,13 +6,14 @@ import { isRoom, overlaps, availability } from '../../shared/domain/availability
 import { formatEnd, libraryNow, formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { moveTo } from '../actions/actions.js';
-import { seatTextValues, page } from '../state/page.js';
+import { seatTextValues } from '../state/names.js';
+import { page } from '../state/page.js';
 import { isCheckInDue } from './card.js';
 import { approvalWarning, peopleMin } from './party.js';
 import { endChoices, notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
 
-/** @typedef {import('../state/page.js').Reservation} Reservation */
-/** @typedef {import('../state/page.js').Seat} Seat */
+/** @typedef {import('../state/types.js').Reservation} Reservation */
+/** @typedef {import('../state/types.js').Seat} Seat */
 
 /** @param {Seat} seat @param {Reservation} ownReservation */
 export const hasSpace = (seat, ownReservation) => (ownReservation.party?.people ?? 1) <= (seat.people ?? 1);

@@ -7,13 +7,14 @@ import { formatDeadline } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { act } from '../actions/actions.js';
 import { rulesAt } from '../state/load.js';
-import { page, show } from '../state/page.js';
+import { page } from '../state/page.js';
+import { show } from '../state/render.js';
 
-/** @typedef {import('../state/page.js').BookingRules} BookingRules */
-/** @typedef {import('../state/page.js').Reservation} Reservation */
-/** @typedef {import('../state/page.js').Seat} Seat */
+/** @typedef {import('../../shared/domain/booking-rules.js').BookingRules} BookingRules */
+/** @typedef {import('../state/types.js').Reservation} Reservation */
+/** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Guest']} Guest */
-/** @typedef {import('../state/page.js').People} People */
+/** @typedef {import('../state/types.js').People} People */
 
 const peopleMax = 1_000;
 const answerCharsMax = 200;
@@ -40,7 +41,7 @@ export const approvalHint = (rules) =>
 
 /**
  * Warns that an approval applies only to the current room and time.
- * @param {import('../state/page.js').Reservation} old the reservation that would be moved
+ * @param {import('../state/types.js').Reservation} old the reservation that would be moved
  */
 export const approvalWarning = ({ party }) =>
   party?.approved ? html`<p class="small loses-approval" role="note">${say('party.loses-approval')}</p>` : nothing;

@@ -3,7 +3,8 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, formatEnd, formatShortDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page, show } from '../state/page.js';
+import { page } from '../state/page.js';
+import { show } from '../state/render.js';
 
 /** @param {string} name */
 export function toggleCard(name) {

@@ -4,9 +4,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { overlaps } from '../../shared/domain/availability.js';
 import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page, show } from '../state/page.js';
+import { page } from '../state/page.js';
+import { show } from '../state/render.js';
 
-/** @param {import('../state/page.js').Reservation} freed */
+/** @param {import('../state/types.js').Reservation} freed */
 const isOfferedToWaitlist = ({ seat_id: seat, start_time: start, end_time: end }) =>
   page.live?.seats.get(seat)?.taken?.some((each) => each.offered && overlaps(each, parseTime(start), parseTime(end)));
 

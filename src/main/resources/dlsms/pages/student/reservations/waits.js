@@ -15,13 +15,14 @@ import { reserve, leaveWaitlist } from '../actions/actions.js';
 import { disabledOfflineNote } from './card.js';
 import { rulesAt, showSeatOnPlan } from '../state/load.js';
 import { enablePushButton } from '../messages/phone.js';
-import { goToTab, seatTextValues, page, locationText } from '../state/page.js';
+import { seatTextValues, locationText } from '../state/names.js';
+import { goToTab, page } from '../state/page.js';
 import { refusalSlot } from '../state/refusal.js';
 import { asksForPeople, peopleForm } from './party.js';
 import { entryRow } from './rows.js';
 import { notBeforeNow, requestedPeriod } from '../state/requested-period.js';
 
-/** @typedef {import('../state/page.js').WaitlistEntry} WaitlistEntry */
+/** @typedef {import('../state/types.js').WaitlistEntry} WaitlistEntry */
 
 export const waitlistCards = (entries = page.waiting) =>
   entries.map((each) => (offeredSeatId(each) ? offerCard(each) : [freeSeatCard(each), waitingCard(each)]));

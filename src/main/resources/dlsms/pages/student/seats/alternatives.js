@@ -7,10 +7,12 @@ import { sayCount, say } from '../../shared/base/words.js';
 import { reserve, joinWaitlist } from '../actions/actions.js';
 import { nearestTo, adjacencyTest } from './choice.js';
 import { watchArea } from '../state/load.js';
-import { areaName, seatTextValues, page, show } from '../state/page.js';
+import { seatTextValues, areaName } from '../state/names.js';
+import { page } from '../state/page.js';
 import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
 import { asksForPeople } from '../reservations/party.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
+import { show } from '../state/render.js';
 import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from '../state/requested-period.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */

@@ -9,7 +9,7 @@ import { branchPath } from '../state/overview.js';
 import { page } from '../state/page.js';
 import { createReader } from '../state/reads.js';
 
-/** @typedef {import('../state/page.js').Seat} Seat */
+/** @typedef {import('../state/types.js').Seat} Seat */
 
 const readFreeSeats = createReader(async (path) => /** @type {Seat[]} */ ((await ask(path)).seats));
 

@@ -3,10 +3,12 @@
 import { planExtent, rescaled } from '../../shared/ui/plan-picture.js';
 import { seatPosition } from '../../shared/ui/seat-plan.js';
 import { isRoom } from '../../shared/domain/availability.js';
-import { areaOf, lastSeat, page } from '../state/page.js';
+import { lastSeat } from '../state/last-seat.js';
+import { areaOf } from '../state/names.js';
+import { page } from '../state/page.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
-/** @typedef {import('../state/page.js').Seat} Seat */
+/** @typedef {import('../state/types.js').Seat} Seat */
 
 /**
  * Two seats are adjacent if their distance is at most this multiple of the area's typical seat spacing, which leaves no

@@ -68,7 +68,7 @@ export function dayAxis(from) {
 }
 
 /**
- * @param {import('../state/page.js').Seat} seat
+ * @param {import('../state/types.js').Seat} seat
  * @param {Date} from
  * @param {Date} until the end of the highlighted period
  */

@@ -5,13 +5,15 @@ import { hasPressingOffer, overlaps } from '../../shared/domain/availability.js'
 import { formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { entryCardFor } from '../reservations/draw-entries.js';
-import { seatTextValues, drawEntryOn, goToTab, openingDay, page, show } from '../state/page.js';
+import { seatTextValues } from '../state/names.js';
+import { goToTab, page } from '../state/page.js';
 import { refusalSlot } from '../state/refusal.js';
 import { reservationCard, isCheckInDue } from '../reservations/card.js';
 import { requestedSeatCount } from './series-controls.js';
 import { waitlistCards } from '../reservations/waits.js';
 import { timeSheet } from './when.js';
-import { isPlanningAhead } from '../state/requested-period.js';
+import { show } from '../state/render.js';
+import { isPlanningAhead, openingDay, drawEntryOn } from '../state/requested-period.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
@@ -88,7 +90,7 @@ function ownCard(wish, area) {
 
 /**
  * Whether a waitlist entry is for the area and time on the page.
- * @param {import('../state/page.js').WaitlistEntry} entry @param {Wish} wish
+ * @param {import('../state/types.js').WaitlistEntry} entry @param {Wish} wish
  */
 function isWaitingFor({ branch, area, seat_id: seat, desired_time: start, desired_end_time: end }, { from, until }) {
   return (
@@ -98,7 +100,7 @@ function isWaitingFor({ branch, area, seat_id: seat, desired_time: start, desire
   );
 }
 
-/** @param {import('../state/page.js').Reservation} old */
+/** @param {import('../state/types.js').Reservation} old */
 const changeBanner = ({ seat_id: seat, start_time: start, end_time: end }) => html`
   <section class="row changing" aria-label=${say('change.act')}>
     <p class="grow">${say('change.title', {

@@ -3,11 +3,15 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../shared/domain/availability.js';
 import { say } from '../../shared/base/words.js';
-import { areaName, seatTextValues, lastSeat, page, show, selectValue, locationText } from '../state/page.js';
+import { lastSeat } from '../state/last-seat.js';
+import { seatTextValues, areaName, locationText } from '../state/names.js';
+import { page } from '../state/page.js';
+import { show } from '../state/render.js';
 import { isFavourite } from './choice.js';
 import { featureName } from '../../shared/api/features.js';
 import { areasWithSeats, featuresIn } from './header.js';
 import { seatTitle } from './rooms.js';
+import { selectValue } from './select-value.js';
 
 /** @typedef {{branch: string, area: string, features: string[], seat_id?: number}} Preference */
 
@@ -27,7 +31,7 @@ export const seatsMatching = ({ seat_id: id, area, features }) =>
 
 /**
  * Suggests the selected, favourite or last seat, then the area with the selected features, then the whole branch.
- * @param {import('../state/page.js').Seat[]} seats the seats of the area that match the filters
+ * @param {import('../state/types.js').Seat[]} seats the seats of the area that match the filters
  * @returns {Preference[]}
  */
 export function suggestedPreferences(seats) {

@@ -7,9 +7,11 @@ import { formatEnd, formatTimeOrDate } from '../../shared/base/times.js';
 import { byName, say } from '../../shared/base/words.js';
 import { watchBranch, watchArea } from '../state/load.js';
 import { favourites } from './choice.js';
-import { page, show, selectValue } from '../state/page.js';
+import { page } from '../state/page.js';
+import { show } from '../state/render.js';
 import { areaDescription } from './pictures.js';
 import { sizeFilter } from './rooms.js';
+import { selectValue } from './select-value.js';
 import { seatCountFilter } from './series-controls.js';
 
 export function toggleTimePicker() {
@@ -17,7 +19,7 @@ export function toggleTimePicker() {
   show();
 }
 
-/** @param {import('../state/page.js').Seat[]} seats */
+/** @param {import('../state/types.js').Seat[]} seats */
 export const featuresIn = (seats) =>
   allFeatures().filter((each) => seats.some((seat) => seat.features?.includes(each)));
 

@@ -4,10 +4,11 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, formatEnd, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page, show } from '../state/page.js';
+import { page } from '../state/page.js';
 import { createReader } from '../state/reads.js';
 import { refusalMessage } from '../reservations/card.js';
 import { asksForPeople } from '../reservations/party.js';
+import { show } from '../state/render.js';
 import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from '../state/requested-period.js';
 
 /** The request is made only where one of these rules is set, because every student makes it in the morning rush. */

@@ -5,9 +5,10 @@ import { pictureUrl } from '../../shared/ui/plan-picture.js';
 import { displayWidth } from '../../shared/ui/seat-plan.js';
 import { seatLabel } from '../../shared/domain/availability.js';
 import { localName, say } from '../../shared/base/words.js';
-import { areaOf, show } from '../state/page.js';
+import { areaOf } from '../state/names.js';
+import { show } from '../state/render.js';
 
-/** @typedef {import('../state/page.js').Seat} Seat */
+/** @typedef {import('../state/types.js').Seat} Seat */
 
 /** An area description longer than this is collapsed, to leave room for the plan. */
 const unfoldedCharsMax = 110;

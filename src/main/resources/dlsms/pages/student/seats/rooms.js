@@ -5,9 +5,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom, seatLabel } from '../../shared/domain/availability.js';
 import { say } from '../../shared/base/words.js';
 import { watchArea } from '../state/load.js';
-import { page, show } from '../state/page.js';
+import { page } from '../state/page.js';
+import { show } from '../state/render.js';
 
-/** @typedef {import('../state/page.js').Seat} Seat */
+/** @typedef {import('../state/types.js').Seat} Seat */
 
 /**
  * Returns a seat's title, such as “Seat 38” or “Room G3, for 8”.

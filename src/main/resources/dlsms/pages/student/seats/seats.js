@@ -25,7 +25,8 @@ import { dock } from './dock.js';
 import { seatsHeader } from './header.js';
 import { seatList } from './list.js';
 import { PanZoom } from './moves.js';
-import { areaOf, drawEntryOn, openingDay, page, show } from '../state/page.js';
+import { areaOf } from '../state/names.js';
+import { page } from '../state/page.js';
 import { requestedRoomSize } from './rooms.js';
 import { reachedLimit } from './limits.js';
 import { asksForPeople } from '../reservations/party.js';
@@ -33,11 +34,14 @@ import { requestedSeatCount, requestedWeeks } from './series-controls.js';
 import { anySeatSheet, barredSheet, seatSheet, walkInOnlySheet, offlineSheet } from './sheet.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { noFreeSeatView, noAdjacentSeatsView } from './alternatives.js';
+import { show } from '../state/render.js';
 import {
   requestedDayDrawTime,
   adjustStart,
   rulesAtRequestedStart,
   requestedPeriod,
+  openingDay,
+  drawEntryOn,
 } from '../state/requested-period.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
@@ -48,7 +52,7 @@ const otherReservations = () => page.mine.filter((each) => each !== page.changin
 
 /**
  * @param {import('dlsms/api').components['schemas']['Taken']} turnover
- * @param {import('../state/page.js').Reservation} [reservation]
+ * @param {import('../state/types.js').Reservation} [reservation]
  */
 const isTurnoverOf = (turnover, reservation) =>
   turnover.turnover_after
@@ -59,7 +63,7 @@ const isTurnoverOf = (turnover, reservation) =>
  * Returns the seat without the reservation that is being changed, so that the reservation can't conflict with itself.
  * Also clears `more_taken_from`, the time from which the seat's list of taken periods is incomplete, because the
  * reservation may be in the unlisted part.
- * @param {import('../state/page.js').Seat} seat
+ * @param {import('../state/types.js').Seat} seat
  */
 const withoutChangedReservation = (seat) =>
   seat.id !== page.changing?.seat_id

@@ -4,11 +4,12 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../shared/domain/availability.js';
 import { dayMillis, isoDate, endAfter, libraryNow, toInstant, isoTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page, show } from '../state/page.js';
+import { page } from '../state/page.js';
 import { daysAfter } from '../../shared/domain/slots.js';
+import { show } from '../state/render.js';
 import { requestedDayDrawTime, rulesAtRequestedStart } from '../state/requested-period.js';
 
-/** @typedef {import('../state/page.js').Seat} Seat */
+/** @typedef {import('../state/types.js').Seat} Seat */
 
 const adjacentSeatsMax = 4;
 

@@ -16,7 +16,8 @@ import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../action
 import { isFavourite, anySeatPreferences, toggleFavourite } from './choice.js';
 import { featureName } from '../../shared/api/features.js';
 import { toggleTimePicker } from './header.js';
-import { seatTextValues, page, show } from '../state/page.js';
+import { seatTextValues } from '../state/names.js';
+import { page } from '../state/page.js';
 import { dayAxis, dayBar } from './day.js';
 import { hasSpace, moveOffer, resolveOverlap, tooSmallNote } from '../reservations/own-seat.js';
 import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from '../reservations/party.js';
@@ -26,9 +27,10 @@ import { repetitionText, weeklyReservations, requestedWeeks } from './series-con
 import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { waitlistCards } from '../reservations/waits.js';
 import { nearestSeatSuggestion } from './alternatives.js';
+import { show } from '../state/render.js';
 import { canReserve, endForSeat, rulesAtRequestedStart } from '../state/requested-period.js';
 
-/** @typedef {import('../state/page.js').Seat} Seat */
+/** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 
@@ -212,7 +214,7 @@ function favouriteButton(seat) {
 }
 
 /**
- * @param {import('../state/page.js').Reservation} oldReservation
+ * @param {import('../state/types.js').Reservation} oldReservation
  * @param {Seat} seat
  * @param {Date} from
  * @param {Date} until
@@ -281,7 +283,7 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
     })}</p>`;
 }
 
-/** Explains the time that the bar keeps free around reservations. @param {import('../state/page.js').Seat} seat */
+/** Explains the time that the bar keeps free around reservations. @param {import('../state/types.js').Seat} seat */
 function turnoverNote(seat) {
   const minutes = seat.turnovers?.length && rulesAtRequestedStart().turnover_minutes;
   return minutes ? html`<p class="small">${say('rule.turnover', { span: formatMinutes(minutes) })}</p>` : nothing;

@@ -3,9 +3,11 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, isoTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page, show, selectValue } from '../state/page.js';
+import { page } from '../state/page.js';
+import { selectValue } from './select-value.js';
 import { weeksPicker } from './series-controls.js';
 import { daysAfter } from '../../shared/domain/slots.js';
+import { show } from '../state/render.js';
 import {
   canReserve,
   canStartNow,

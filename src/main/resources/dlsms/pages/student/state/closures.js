@@ -11,7 +11,7 @@ import { page } from './page.js';
 import { createReader } from './reads.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 
-/** @typedef {import('./page.js').Notice} Notice */
+/** @typedef {import('./types.js').Notice} Notice */
 
 /**
  * The days around a reservation for which opening hours are loaded. The range starts two days early: one because an

@@ -12,32 +12,30 @@ import {
   hasOffer,
   offeredSeatId,
   isRoom,
-  seatLabel,
   offersFingerprint,
   isStillWaiting,
 } from '../../shared/domain/availability.js';
 import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import {
+  rememberSeatName,
+  areasByBranch,
+  seatAndArea,
+  rememberSeatNames,
+  rememberAreas,
+  knowsSeatName,
+} from './names.js';
 import { saveForOffline } from './offline.js';
+import { show } from './render.js';
 import { currentNotices } from './unread-notices.js';
 import { askOverview, fetchOpenDays, branchPath } from './overview.js';
-import {
-  areasByBranch,
-  endOutage,
-  rememberSeatName,
-  otherSeatNames,
-  page,
-  roomIds,
-  seatAndArea,
-  show,
-  startSession,
-} from './page.js';
+import { endOutage, page, startSession } from './page.js';
 import { daysAfter, slotAt } from '../../shared/domain/slots.js';
 import { daysAheadMax } from '../../shared/domain/starts.js';
 import { adjustStart, endForSeat, notBeforeNow, requestedPeriod, rulesForStart } from './requested-period.js';
 
-/** @typedef {import('./page.js').Reservation} Reservation */
-/** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
+/** @typedef {import('./types.js').Reservation} Reservation */
+/** @typedef {import('./types.js').WaitlistEntry} WaitlistEntry */
 
 const lastBranchKey = 'dlsms.branch';
 const lastAreaKey = 'dlsms.area';
@@ -48,7 +46,7 @@ export const noticesMax = 20;
 
 /**
  * The booking rules by branch and area.
- * @type {Map<string, import('./page.js').BookingRules>}
+ * @type {Map<string, import('../../shared/domain/booking-rules.js').BookingRules>}
  */
 const rules = new Map();
 
@@ -120,7 +118,7 @@ export async function loadFirstView() {
 /**
  * Selects the room and time of a link.
  * @param {RoomLink} link
- * @returns {Promise<import('./page.js').Seat | undefined>} the room, unless it no longer exists
+ * @returns {Promise<import('./types.js').Seat | undefined>} the room, unless it no longer exists
  */
 async function selectLinkedRoom(link) {
   try {
@@ -141,7 +139,7 @@ async function selectLinkedRoom(link) {
 
 /**
  * Removes a link from the address, and tells the user if the page can't offer its room and time.
- * @param {RoomLink} link @param {import('./page.js').Seat | undefined} room
+ * @param {RoomLink} link @param {import('./types.js').Seat | undefined} room
  */
 function finishRoomLink(link, room) {
   history.replaceState(null, '', '/');
@@ -154,7 +152,7 @@ function finishRoomLink(link, room) {
 /**
  * Requests what is left of a period, or the fixed slot in which it starts. Returns false if the page offers another
  * time instead.
- * @param {import('./page.js').Seat} room @param {Date} start @param {Date} end
+ * @param {import('./types.js').Seat} room @param {Date} start @param {Date} end
  */
 function requestLinkedPeriod(room, start, end) {
   if (end <= libraryNow()) {
@@ -238,8 +236,7 @@ async function load(query, needsLatest) {
 /** @param {import('./overview.js').Overview} overview */
 function useOverview(overview) {
   Object.assign(page, { overview, user: page.user && overview.user, mine: overview.reservations, cachedAt: undefined });
-  Object.entries(overview.seat_labels).forEach(([id, label]) => otherSeatNames.set(Number(id), label || id));
-  overview.group_room_ids?.forEach((id) => roomIds.add(id));
+  rememberSeatNames(Object.entries(overview.seat_labels), overview.group_room_ids);
   if (overview.invitations) {
     useInvitations(overview.invitations);
   } else {
@@ -250,10 +247,7 @@ function useOverview(overview) {
   }
   overview.own_rules.forEach((each) => rules.set(placeKey(each), each));
   for (const area of overview.own_areas) {
-    areasByBranch.set(area.branch, [
-      area,
-      ...(areasByBranch.get(area.branch) ?? []).filter(({ id }) => id !== area.id),
-    ]);
+    rememberAreas(area.branch, [area, ...(areasByBranch.get(area.branch) ?? []).filter(({ id }) => id !== area.id)]);
   }
   const knownOfferIds = page.waiting.filter(hasOffer).map((each) => each.id);
   page.waiting = overview.waitlist_entries.filter((each) => hasOffer(each) || isStillWaiting(each));
@@ -317,7 +311,7 @@ async function loadNotices() {
   useNotices(notices);
 }
 
-/** @param {import('./page.js').Notice[]} notices */
+/** @param {import('./types.js').Notice[]} notices */
 function useNotices(notices) {
   const latestId = notices[0]?.id ?? '';
   const newNotices = notices.filter((each) => !page.userNotices.some(({ id }) => id === each.id));
@@ -334,7 +328,7 @@ function useNotices(notices) {
   show();
 }
 
-/** Announces new notices to screen readers. @param {import('./page.js').Notice[]} newNotices */
+/** Announces new notices to screen readers. @param {import('./types.js').Notice[]} newNotices */
 function announce(newNotices) {
   const currentIds = currentNotices().map(({ id }) => id);
   const toAnnounce = newNotices.filter((each) => each.kind === 'INVITED' || currentIds.includes(each.id));
@@ -346,16 +340,13 @@ function announce(newNotices) {
 
 /** @param {{seat_id?: number}[]} records */
 async function loadSeatNames(records) {
-  const unknownSeatIds = new Set(
-    records.map((each) => each.seat_id ?? 0).filter((id) => !otherSeatNames.has(id) && !page.live?.seats.has(id)),
-  );
+  const unknownSeatIds = new Set(records.map((each) => each.seat_id ?? 0).filter((id) => !knowsSeatName(id)));
   unknownSeatIds.delete(0); // a notice without a seat
   await Promise.all(
     [...unknownSeatIds].map(async (id) => {
       const seat = await ask(`/v1/seats/${id}`).catch(() => undefined); // falls back to the seat's id
       if (seat) {
-        otherSeatNames.set(id, seatLabel(seat));
-        roomIds[isRoom(seat) ? 'add' : 'delete'](id);
+        rememberSeatName({ seat_id: id, seat_label: seat.label, group_room: isRoom(seat) });
       }
     }),
   );
@@ -383,7 +374,7 @@ export function loadAreaNames(records) {
 /** @param {string} branch */
 async function loadAreas(branch) {
   const { areas } = await ask(`${branchPath(branch)}/areas`);
-  areasByBranch.set(branch, areas);
+  rememberAreas(branch, areas);
   if (page.user && !page.cachedAt) {
     saveForOffline();
   }
@@ -521,7 +512,7 @@ async function loadPlace(source, needsLatest) {
 async function usePlace({ branch, area, areas, open_days: nearDays, ...place }) {
   useZone(nearDays.time_zone);
   localStorage.setItem(zoneKey, nearDays.time_zone);
-  areasByBranch.set(branch, areas);
+  rememberAreas(branch, areas);
   // An older node reports only the rules of the requested area.
   for (const { id } of place.other_area_rules ? areas : [{ id: area }]) {
     const areaRules = place.other_area_rules?.find((each) => each.area === id);

@@ -2,7 +2,8 @@
 
 import { textsAddress } from '../../shared/base/language.js';
 import { staysSignedIn } from '../../shared/api/session.js';
-import { areasByBranch, offlineDataKey, rememberSeatName, otherSeatNames, page, seatName } from './page.js';
+import { seatName, rememberSeatName, areasByBranch, rememberSeatNames, rememberAreas } from './names.js';
+import { offlineDataKey, page } from './page.js';
 
 /** A cookie that expires when the browser closes, like the session of a user who didn't choose to stay signed in. */
 const browserSessionCookie = 'dlsms_kept=yes';
@@ -32,9 +33,9 @@ export function showOfflineData() {
   }
   const { user, mine, called: savedSeatNames, branches = [], areas = [], asOf } = JSON.parse(text);
   mine.forEach(rememberSeatName);
-  savedSeatNames.forEach((/** @type {[number, string]} */ [id, name]) => otherSeatNames.set(id, name));
+  rememberSeatNames(savedSeatNames);
   for (const [branch, branchAreas] of areas) {
-    areasByBranch.set(branch, areasByBranch.get(branch) ?? branchAreas);
+    rememberAreas(branch, areasByBranch.get(branch) ?? branchAreas);
   }
   Object.assign(page, { user, mine, branches, cachedAt: new Date(asOf) });
   return true;

@@ -1,24 +1,18 @@
 /** The state of the student pages. */
 
 import { Problem } from '../../shared/api/api.js';
-import { floorName, rememberLanguage } from '../../shared/ui/library.js';
+import { rememberLanguage } from '../../shared/ui/library.js';
 import { markSignedIn, markSignedOut } from '../../shared/api/session.js';
-import { textContext, isRoom, seatLabel } from '../../shared/domain/availability.js';
-import { isoDate, parseTime } from '../../shared/base/times.js';
+import { rememberSeat } from './last-seat.js';
+import { show } from './render.js';
 
-/** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
-/** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
-/** @typedef {import('dlsms/api').components['schemas']['WaitlistEntry']} WaitlistEntry */
-/** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
+/** @typedef {import('./types.js').Reservation} Reservation */
+/** @typedef {import('./types.js').WaitlistEntry} WaitlistEntry */
+/** @typedef {import('./types.js').Notice} Notice */
+/** @typedef {import('./types.js').Area} Area */
+/** @typedef {import('./types.js').Overview} Overview */
+/** @typedef {import('./types.js').Tab} Tab */
 /** @typedef {import('../../shared/domain/booking-rules.js').BookingRules} BookingRules */
-/**
- * @typedef {import('dlsms/api').components['schemas']['Area'] & {plan?: import('../../shared/ui/seat-plan.js').Plan}}
- *     Area
- */
-/** @typedef {import('dlsms/api').components['schemas']['Overview']} Overview */
-/** @typedef {{seat_id?: number, start_time: Date, end_time: Date}} Wanted */
-/** @typedef {{people: number, guests: string[], room_answer?: string}} People the host counts as one of the people */
-/** @typedef {'seats' | 'mine' | 'scan' | 'me' | 'here' | 'loans'} Tab */
 
 const defaultMinutes = 120;
 
@@ -142,126 +136,6 @@ export const page = {
    */
   undo: undefined,
 };
-
-/**
- * The names of seats outside the current branch, by id.
- * @type {Map<number, string>}
- */
-export const otherSeatNames = new Map();
-
-/** @param {number | undefined} id */
-export function seatName(id = 0) {
-  const seat = page.live?.seats.get(id);
-  return seat ? seatLabel(seat) : (otherSeatNames.get(id) ?? String(id));
-}
-
-/**
- * The ids of the group rooms among {@link otherSeatNames}.
- * @type {Set<number>}
- */
-export const roomIds = new Set();
-
-/**
- * Returns the placeholder values for a text that names a seat, so that the text reads “Seat A9” for a desk and “Room
- * G4” for a group room.
- * @param {number | undefined} id
- */
-export function seatTextValues(id = 0, seat = seatName(id)) {
-  const liveSeat = page.live?.seats.get(id);
-  return { seat, context: textContext(liveSeat ? isRoom(liveSeat) : roomIds.has(id)) };
-}
-
-/** @param {Reservation[]} group */
-export const groupTextValues = (group) => seatTextValues(group[0].seat_id, seatNames(group));
-
-/** Caches a seat's name. @param {Pick<Reservation, 'seat_id' | 'seat_label' | 'group_room'>} seat */
-export function rememberSeatName({ seat_id: id, seat_label: label, group_room: isGroupRoom }) {
-  otherSeatNames.set(id, seatLabel({ id, label }));
-  roomIds[isGroupRoom ? 'add' : 'delete'](id);
-}
-
-/** @param {Reservation[]} reservations */
-export const seatNames = (reservations) => [...new Set(reservations.map((each) => seatName(each.seat_id)))].join(', ');
-
-/** @param {string} [id] the id of an area in the current branch */
-export const areaName = (id = '') => areaOf(id)?.name ?? id;
-
-export const areaOf = (id = page.area) => page.areas.find((each) => each.id === id);
-
-/**
- * The areas of each branch in which the user has a reservation or a waitlist entry.
- * @type {Map<string, Area[]>}
- */
-export const areasByBranch = new Map();
-
-/**
- * Returns a location, such as “Silent Study Zone · Floor 2 · City Campus”.
- * @param {{branch?: string, area?: string}} place
- */
-export function locationText({ branch = '', area = '' }) {
-  const knownArea = areasByBranch.get(branch)?.find((each) => each.id === area);
-  const library = page.branches.find((each) => each.id === branch)?.name ?? branch;
-  return [knownArea?.name ?? area, floorName(knownArea?.floor), library].filter(Boolean).join(' · ');
-}
-
-/**
- * Like {@link seatTextValues}, but adds the seat's area, for messages in which the area is not obvious.
- * @param {number} [id] the seat's id
- */
-export function seatAndArea(id = 0) {
-  const area = areaName(page.live?.seats.get(id)?.area);
-  return seatTextValues(id, area ? `${seatName(id)} (${area})` : seatName(id));
-}
-
-/**
- * Whether a reservation is waiting for guests to confirm or for staff approval.
- * @param {Reservation} reservation
- */
-export const isPending = ({ party }) => Boolean(party?.confirm_deadline || party?.approval_deadline);
-
-/**
- * Returns the date whose rules and draw apply to a start time. If the area stays open past midnight, this is the date
- * on which it opened.
- * @param {Date} start
- */
-export function openingDay(start) {
-  const openPeriod = page.open?.find((each) => parseTime(each.start_time) <= start && start < parseTime(each.end_time));
-  return isoDate(openPeriod ? parseTime(openPeriod.start_time) : start);
-}
-
-/** Returns the user's entry in the daily draw for a date. @param {string} day */
-export const drawEntryOn = (day) =>
-  page.overview?.draw_entries?.find((each) => openingDay(parseTime(each.start_time)) === day);
-
-/** Returns the value of the drop-down list that has changed. @param {Event} event */
-export const selectValue = (event) => /** @type {HTMLSelectElement} */ (event.target).value;
-
-const lastSeatKey = 'dlsms.last-seat';
-
-/** Returns the id of the user's most recent seat. Users tend to return to the same seat. */
-export const lastSeat = () => Number(localStorage.getItem(lastSeatKey));
-
-/** @param {number | undefined} seat */
-export const rememberSeat = (seat) => localStorage.setItem(lastSeatKey, String(seat ?? 0));
-
-let renderPage = () => {};
-let isRenderScheduled = false;
-
-/** @param {() => void} renderer */
-export function setRenderer(renderer) {
-  renderPage = renderer;
-}
-
-/** Schedules a render for the next frame, so that many changes cause only one render. */
-export function show() {
-  if (!isRenderScheduled) {
-    isRenderScheduled = true;
-    requestAnimationFrame(() => {
-      isRenderScheduled = false;
-      renderPage();
-    });
-  }
-}
 
 /** @type {Element | null} the control that was pressed last */
 let lastPressedControl = null;

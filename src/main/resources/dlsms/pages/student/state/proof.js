@@ -4,7 +4,8 @@ import { ask, Problem } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page, show } from './page.js';
+import { page } from './page.js';
+import { show } from './render.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ScanTicket']} Ticket */
 
@@ -14,7 +15,7 @@ import { page, show } from './page.js';
  * @property {string} [code]
  * @property {Ticket} [ticket]
  * @property {Problem} [problem] why the scan or the check-in failed
- * @property {import('./page.js').Reservation[]} [arrived] the reservations that are checked in
+ * @property {import('./types.js').Reservation[]} [arrived] the reservations that are checked in
  */
 
 /** Storage key for the scan ticket during check-in. The ticket must survive a redirect to an external sign-in site. */

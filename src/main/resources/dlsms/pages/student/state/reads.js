@@ -2,7 +2,8 @@
 
 import { nothing } from '../../lib/lit-html.js';
 import { whenLoaded, Read } from '../../shared/ui/view-state.js';
-import { page, show, showProblem, clearSession } from './page.js';
+import { page, showProblem, clearSession } from './page.js';
+import { show } from './render.js';
 
 /** @param {unknown} error */
 function escalate(error) {

@@ -1,7 +1,8 @@
 /** Shows the refusal of the user's last action beside its button. Views provide the slots in which it can appear. */
 
 import { html, nothing, render } from '../../lib/lit-html.js';
-import { page, show } from './page.js';
+import { page } from './page.js';
+import { show } from './render.js';
 
 /** The refusal on the screen, and the selection that it refers to. */
 let shownRefusal = { text: '', selection: '' };

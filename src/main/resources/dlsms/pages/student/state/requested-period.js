@@ -12,7 +12,8 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { drawEntryOn, openingDay, page, show } from './page.js';
+import { page } from './page.js';
+import { show } from './render.js';
 import {
   clockShiftMillis,
   daysAfter,
@@ -24,6 +25,20 @@ import { daysAheadMax, timesOfDay, startsByDate, pickerStep } from '../../shared
 
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 /** @typedef {import('../../shared/domain/availability.js').Standing} Standing */
+
+/**
+ * Returns the date whose rules and draw apply to a start time. If the area stays open past midnight, this is the date
+ * on which it opened.
+ * @param {Date} start
+ */
+export function openingDay(start) {
+  const openPeriod = page.open?.find((each) => parseTime(each.start_time) <= start && start < parseTime(each.end_time));
+  return isoDate(openPeriod ? parseTime(openPeriod.start_time) : start);
+}
+
+/** Returns the user's entry in the daily draw for a date. @param {string} day */
+export const drawEntryOn = (day) =>
+  page.overview?.draw_entries?.find((each) => openingDay(parseTime(each.start_time)) === day);
 
 const minute = 60_000;
 const dayMinutes = 1440;

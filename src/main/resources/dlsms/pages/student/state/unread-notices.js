@@ -5,7 +5,7 @@ import { isoDate, dayMillis, libraryNow, parseTime } from '../../shared/base/tim
 import { knownLoans } from './loan-data.js';
 import { page } from './page.js';
 
-/** @typedef {import('./page.js').Notice} Notice */
+/** @typedef {import('./types.js').Notice} Notice */
 /** @typedef {(notice: Notice, later: Notice[]) => unknown} Check */
 
 /** How long a notice about a past event is listed. */
@@ -176,7 +176,7 @@ export function markRead() {
   }
 }
 
-/** @param {import('./page.js').Reservation} invitation */
+/** @param {import('./types.js').Reservation} invitation */
 export const isUnanswered = ({ party }) => party?.guests[0]?.answer === 'INVITED';
 
 /** Counts the unread notices, the offers and the unanswered invitations. A series counts once. */
