@@ -54,7 +54,8 @@ class CurrentPageTest {
     /** Waits for the work that the page postpones until after its first view. */
     private static final String SETTLE = """
             const { page } = await import('/modules/student/state/page.js');
-            while (!page.isSettled || page.isBusy) {
+            const feedback = await import('/modules/student/state/feedback.js');
+            while (!page.isSettled || feedback.isBusy) {
               await new Promise((resolve) => setTimeout(resolve, 20));
             }
             await (await import('/modules/student/messages/phone.js')).syncPushSubscription();

@@ -65,7 +65,8 @@ class OneTapTest {
     private List<String> calls(String part) {
         Object all = browser.run("""
                 const { page } = await import('/modules/student/state/page.js');
-                while (!page.isSettled || page.isBusy) await new Promise(requestAnimationFrame);
+                const feedback = await import('/modules/student/state/feedback.js');
+                while (!page.isSettled || feedback.isBusy) await new Promise(requestAnimationFrame);
                 (await import('/modules/student/messages/phone.js')).syncPushSubscription();
                 await new Promise(requestAnimationFrame);
                 return calls.map(each => each[arguments[0]] ?? '');

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import { rememberSeat } from '/student/state/last-seat.js';
 import { page } from '/student/state/page.js';
+import * as selection from '/student/state/selection.js';
 import {
   bestSeat,
   favourites,
@@ -21,10 +22,11 @@ const ids = (found) => found?.map(({ seat }) => seat.id).sort();
 
 beforeEach(() => {
   localStorage.clear();
+  selection.clear();
+  selection.toggleFeature('power');
   Object.assign(page, {
     branch: 'Main',
     area: 'Hall',
-    features: new Set(['power']),
     live: { seats: new Map(area.map(({ seat }) => [seat.id, seat])) },
   });
 });

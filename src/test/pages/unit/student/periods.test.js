@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import { page } from '/student/state/page.js';
+import * as selection from '/student/state/selection.js';
 import { extensionMinutesFor, possibleEnds } from '/shared/domain/slots.js';
 import { startsByDate } from '/shared/domain/starts.js';
 import {
@@ -18,10 +19,18 @@ import { setNow } from '../environment.js';
 const at = (time) => new Date(`2026-03-${time}Z`);
 const period = (from, until) => ({ start_time: at(from).toJSON(), end_time: at(until).toJSON() });
 
+/** Changes the named fields of the place and the selection, and keeps the others. */
+function given(changes) {
+  const { rules, laterRules, open, start, minutes } = { ...page, ...selection, ...changes };
+  Object.assign(page, { rules, laterRules, open });
+  selection.chooseStart(start);
+  selection.chooseMinutes(minutes);
+}
+
 beforeEach(() => {
   setNow('2026-03-04T10:07:30Z');
   useZone('UTC');
-  Object.assign(page, {
+  given({
     rules: {},
     laterRules: {},
     start: undefined,
@@ -88,7 +97,7 @@ for (const [start, end] of [
 ]) {
   test(`a night slot is offered although clocks change after ${start}`, () => {
     useZone('Europe/Berlin');
-    Object.assign(page, {
+    given({
       rules: { slots: '06:00-14:00, 22:00-06:00', minutes_min: 480, minutes_max: 480 },
       start: new Date(start),
       open: [{ start_time: start, end_time: end }],
@@ -101,7 +110,7 @@ for (const [start, end] of [
 }
 
 function wantedWith(settings) {
-  Object.assign(page, settings);
+  given(settings);
   const { from, until } = requestedPeriod();
   return `${isoTime(from)}-${isoTime(until)}`;
 }
@@ -118,13 +127,13 @@ test('a stay is shortened to the longest duration and to closing time', () => {
 });
 
 test('the daily limit shortens a stay only within one day', () => {
-  Object.assign(page, { open: [period('04T00:00', '06T00:00')], minutes: 240, rules: { day_minutes_max: 120 } });
+  given({ open: [period('04T00:00', '06T00:00')], minutes: 240, rules: { day_minutes_max: 120 } });
   assert.equal(wantedWith({ start: at('04T12:00') }), '12:00-14:00');
   assert.equal(wantedWith({ start: at('04T23:00') }), '23:00-02:00');
 });
 
 test('a stay ends at midnight or closing time if the next day cannot be reserved yet', () => {
-  Object.assign(page, { minutes: 240, start: at('04T23:00') });
+  given({ minutes: 240, start: at('04T23:00') });
   const always = [period('04T00:00', '05T00:00'), period('05T00:00', '06T00:00')];
   assert.equal(wantedWith({ rules: { ahead_days_max: 0 }, open: always }), '23:00-00:00');
   assert.equal(wantedWith({ open: [period('04T12:00', '05T02:00')] }), '23:00-02:00');
@@ -133,7 +142,7 @@ test('a stay ends at midnight or closing time if the next day cannot be reserved
 });
 
 test('a day has the rules of the latest change up to it', () => {
-  page.laterRules = { '2026-03-10': { minutes_max: 60 }, '2026-03-06': { minutes_max: 90 } };
+  given({ laterRules: { '2026-03-10': { minutes_max: 60 }, '2026-03-06': { minutes_max: 90 } } });
   assert.deepEqual(
     ['05', '06', '09', '10'].map((day) => rulesOn(`2026-03-${day}`).minutes_max),
     [undefined, 90, 90, 60],
@@ -141,16 +150,16 @@ test('a day has the rules of the latest change up to it', () => {
 });
 
 test('the first allowed start is proposed only while starting now is not allowed', () => {
-  page.rules = { reserve_before_days: 1 };
+  given({ rules: { reserve_before_days: 1 } });
   adjustStart();
-  assert.deepEqual([canStartNow(), page.start], [false, at('05T08:00')]);
-  page.rules = {};
+  assert.deepEqual([canStartNow(), selection.start], [false, at('05T08:00')]);
+  given({ rules: {} });
   adjustStart();
-  assert.deepEqual([canStartNow(), page.start], [true, undefined]);
+  assert.deepEqual([canStartNow(), selection.start], [true, undefined]);
 });
 
 test('a partly free seat offers durations up to its next reservation, and at least 15 minutes', () => {
-  page.start = at('04T12:00');
+  given({ start: at('04T12:00') });
   const freeUntil = (time) => ({ kind: 'short', until: at(time) });
   assert.deepEqual(
     possibleDurations(requestedPeriod(), freeUntil('04T14:30')).map(({ minutes, end }) => `${minutes} ${isoTime(end)}`),

@@ -5,6 +5,7 @@
 
 import { page } from './state/page.js';
 import { isPlanningAhead } from './state/requested-period.js';
+import * as selection from './state/selection.js';
 import { closeSheet } from './seats/dock.js';
 
 const timeKey = 'dlsms.chosen-time';
@@ -19,7 +20,16 @@ let isSheetEntry = Boolean(history.state?.isSheet);
 let storedTime = '';
 
 const isSheetOpen = () =>
-  Boolean(page.user && page.tab === 'seats' && !page.desk && (page.isPickingTime || page.chosen));
+  Boolean(page.user && page.tab === 'seats' && !page.desk && (selection.isPickingTime || selection.chosen));
+
+const timeToStore = () => ({
+  start: selection.start,
+  minutes: selection.minutes,
+  weeks: selection.weeks,
+  intervalWeeks: selection.intervalWeeks,
+  together: selection.together,
+  area: page.area,
+});
 
 /** Records the open sheet and the chosen time. Call it after each render. */
 export function recordView() {
@@ -27,10 +37,7 @@ export function recordView() {
     history.pushState({ isSheet: true }, '');
   }
   isSheetEntry = Boolean(history.state?.isSheet);
-  const { start, minutes, weeks, intervalWeeks, together, area } = page;
-  const chosenTime = JSON.stringify(
-    isPlanningAhead() && !page.changing ? { start, minutes, weeks, intervalWeeks, together, area } : null,
-  );
+  const chosenTime = JSON.stringify(isPlanningAhead() && !selection.changing ? timeToStore() : null);
   if (chosenTime !== storedTime) {
     storedTime = chosenTime;
     sessionStorage.setItem(timeKey, chosenTime);
@@ -43,7 +50,7 @@ export function leaveSheet() {
   isSheetEntry = Boolean(history.state?.isSheet);
   if (hasLeftSheet && isSheetOpen()) {
     closeSheet();
-    page.chosen = undefined; // close both sheets: browsers skip history entries added without a user gesture
+    selection.clearSeat(); // close both sheets: browsers skip history entries added without a user gesture
   } else if (hasLeftSheet) {
     history.back();
   }
@@ -54,6 +61,10 @@ export function restoreTime() {
   const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType('navigation'));
   const chosenTime = navigation?.type !== 'navigate' && JSON.parse(sessionStorage.getItem(timeKey) ?? 'null');
   if (chosenTime) {
-    Object.assign(page, chosenTime, { start: new Date(chosenTime.start) });
+    selection.chooseStart(new Date(chosenTime.start));
+    selection.chooseMinutes(chosenTime.minutes);
+    selection.chooseRepetition(chosenTime);
+    selection.chooseTogether(chosenTime.together);
+    page.area = chosenTime.area;
   }
 }

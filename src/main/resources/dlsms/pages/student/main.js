@@ -7,6 +7,7 @@ import { loadLibrary } from '../shared/ui/library.js';
 import { handleSignInRedirect, watchActivity } from '../shared/api/session.js';
 import { accountTab } from './account/me.js';
 import { signInPage } from './account/sign-in.js';
+import * as feedback from './state/feedback.js';
 import { loadFirstView, loadFirstViewWithRetries, refreshMine } from './state/load.js';
 import { leaveSheet, recordView, restoreTime } from './history.js';
 import { cachePages, showOfflineData } from './state/offline.js';
@@ -48,7 +49,7 @@ const currentPage = () => (isDigitsFormShown() ? digitsPage() : page.desk ? scan
 setRenderer(() => {
   const title = say('seats.title');
   document.title = page.user && page.tab !== 'seats' ? `${say(`nav.${page.tab}`)} · ${title}` : title;
-  root.toggleAttribute('aria-busy', page.isBusy);
+  root.toggleAttribute('aria-busy', feedback.isBusy);
   const hadFocus = root.contains(document.activeElement);
   render(
     page.user
@@ -97,10 +98,10 @@ const tabs = /** @type {const} */ (['seats', 'mine', 'scan', 'me']).filter(
 const shell = (content) => html`
   <div class="page">
     ${refusalSlot('top')}
-    <p class="unseen" role="status">${page.statusMessage}</p>
-    <p class="unseen heard" aria-live="assertive">${page.announcement}</p>
+    <p class="unseen" role="status">${feedback.statusMessage}</p>
+    <p class="unseen heard" aria-live="assertive">${feedback.announcement}</p>
     ${content}
-    ${page.undo && !page.isBusy ? undoBar() : nothing}
+    ${feedback.undo && !feedback.isBusy ? undoBar() : nothing}
   </div>
   <nav aria-label=${say('nav.title')}>
     ${tabs.map(
@@ -147,7 +148,7 @@ window.addEventListener('popstate', () => {
     openFromUrl();
   }
 });
-page.notice = handleSignInRedirect();
+feedback.showNotice(handleSignInRedirect());
 handleScanUrl();
 openFromUrl();
 restoreTime();
@@ -160,7 +161,7 @@ setInterval(() => {
 }, minute / 6);
 
 const refresh = () => {
-  if (page.user && !document.hidden && !page.isBusy) {
+  if (page.user && !document.hidden && !feedback.isBusy) {
     // Reload everything if the page shows saved data or has no branches. A failure is retried a minute later.
     (page.cachedAt || !page.branches.length ? loadFirstView() : refreshMine())
       .catch((error) => {
@@ -225,7 +226,9 @@ async function loadSession() {
       Object.assign(page, { tab, desk }); // return from the saved data to the requested page
     }
   } catch (error) {
-    page.notice ||= error instanceof Problem && error.isSignedOut ? '' : /** @type {Error} */ (error).message;
+    if (!feedback.notice && !(error instanceof Problem && error.isSignedOut)) {
+      feedback.showNotice(/** @type {Error} */ (error).message);
+    }
   }
   clearTimeout(slowResponseTimer);
   page.isKnown = true;

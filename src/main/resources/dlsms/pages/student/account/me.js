@@ -15,6 +15,7 @@ import {
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { sayCount, language, languages, say, switchLanguage } from '../../shared/base/words.js';
 import { messageSettings, settingsRead, setEmailLanguage } from '../messages/messages.js';
+import * as feedback from '../state/feedback.js';
 import { areaOf } from '../state/names.js';
 import { attempt, page, clearSession } from '../state/page.js';
 import { turnOffPush, pushSettingsCard } from '../messages/phone.js';
@@ -50,7 +51,7 @@ function setPassword(event) {
       await ask('/v1/users/me:setPassword', { verb: 'POST', body });
     } catch (error) {
       if (error instanceof Problem && error.reason === 'CREDENTIALS_WRONG') {
-        page.notice = say('me.old-wrong');
+        feedback.showNotice(say('me.old-wrong'));
         return;
       }
       throw error;
@@ -64,7 +65,7 @@ function setPassword(event) {
       error.message = `${say('me.password-set')} ${error.message}`;
       throw error;
     });
-    page.statusMessage = say('me.password-set');
+    feedback.confirm(say('me.password-set'));
     form.reset();
   });
 }
@@ -73,7 +74,7 @@ const setUpSecondFactor = () =>
   attempt(async () => {
     if (await addSecondFactor(page.user?.student_id ?? '')) {
       page.user = (await ask('/v1/sessions/current')).user;
-      page.statusMessage = say('me.factor-on');
+      feedback.confirm(say('me.factor-on'));
     }
   });
 
@@ -123,7 +124,7 @@ function calendar(subject) {
   const renew = () =>
     attempt(async () => {
       read.value = await ask('/v1/users/me/calendarAddress:renew', { verb: 'POST', body: {} });
-      page.statusMessage = say('me.calendar-renewed');
+      feedback.confirm(say('me.calendar-renewed'));
     });
   return whenLoaded(
     read,
@@ -206,7 +207,7 @@ export function accountTab() {
       ${section('subscription', say('me.calendar'), calendar)}
       ${termsCard()}
       ${section('my-data', say('me.data'), myDataView)}
-      ${page.statusMessage ? html`<p class="done">${page.statusMessage}</p>` : nothing}
+      ${feedback.statusMessage ? html`<p class="done">${feedback.statusMessage}</p>` : nothing}
       <button class="wide sign-out" @click=${signOut}>${say('sign-out')}</button>
       <button class="quiet" @click=${signOutEverywhere}>${say('me.everywhere')}</button>
       ${legalLinks()}

@@ -15,6 +15,7 @@ import {
   universityLinks,
 } from '../../shared/api/session.js';
 import { say } from '../../shared/base/words.js';
+import * as feedback from '../state/feedback.js';
 import { loadFirstViewWithRetries } from '../state/load.js';
 import { attempt, clearOfflineData, page } from '../state/page.js';
 import { show } from '../state/render.js';
@@ -66,7 +67,7 @@ function enterAfterSignIn() {
 const methodButton = (method, text) => html`
   <button class="quiet" type="button" @click=${() => {
     selectedMethod = method;
-    page.notice = '';
+    feedback.clearNotice();
     show();
   }}>${text}</button>`;
 

@@ -13,6 +13,7 @@ import {
 import { say } from '../../shared/base/words.js';
 import { isPending } from '../../shared/domain/availability.js';
 import { areaQuotas } from '../../shared/domain/rule-texts.js';
+import * as feedback from '../state/feedback.js';
 import { rememberSeat } from '../state/last-seat.js';
 import { addOwnRecords, refreshAfterAction, rulesAt, showSeatOnPlan } from '../state/load.js';
 import { seatName, seatTextValues, groupTextValues, areaName } from '../state/names.js';
@@ -21,6 +22,7 @@ import { withProof } from '../state/proof.js';
 import { isTaken, alternativeOfferHandler } from './other-time.js';
 import { extensionMinutesFor } from '../../shared/domain/slots.js';
 import { notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
+import * as selection from '../state/selection.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../state/types.js').Reservation} Reservation */
@@ -43,21 +45,23 @@ const postPersistently = (path, body, intent) => ask(path, { verb: 'POST', body,
  */
 export const act = (work, showsResult = false) =>
   attempt(async () => {
-    const { undo } = page;
+    const previousUndo = feedback.undo;
     let isOutcomeKnown = true;
     let hasFailed = false;
     try {
-      page.statusMessage = await work();
-      page.chosen = undefined;
+      feedback.confirm(await work());
+      selection.clearSeat();
     } catch (error) {
       isOutcomeKnown = !(error instanceof Problem && error.isOutage);
       hasFailed = true;
       throw error;
     } finally {
-      page.undo = isOutcomeKnown && page.undo === undo ? undefined : page.undo;
+      if (isOutcomeKnown && feedback.undo === previousUndo) {
+        feedback.offerUndo(undefined);
+      }
       if (hasFailed || !showsResult) {
         await refreshAfterAction(hasFailed).catch((error) => {
-          error.message = `${page.statusMessage} ${error.message}`.trim(); // a success must not look like a failure
+          error.message = `${feedback.statusMessage} ${error.message}`.trim(); // a success must not look like a failure
           throw error;
         });
       }
@@ -88,12 +92,12 @@ const create = async (batch, people) =>
 async function showReserved(batch) {
   const [first] = batch;
   const seat = first.seat_id;
-  const isAhead = Boolean(page.start);
+  const isAhead = Boolean(selection.start);
   await addOwnRecords(batch);
-  Object.assign(page, { together: 1, weeks: 1, isPickingTime: false });
-  const isOnPlan = !first.party && batch.every((each) => +parseTime(each.start_time) === page.start?.getTime());
+  selection.finishReserving();
+  const isOnPlan = !first.party && batch.every((each) => +parseTime(each.start_time) === selection.start?.getTime());
   if (first.party?.guests.length || isPending(first) || (parseTime(first.start_time) > libraryNow() && !isOnPlan)) {
-    page.start = undefined;
+    selection.chooseStart(undefined);
     goToTab('mine');
   }
   const [start, end] = [parseTime(first.start_time), parseTime(first.end_time)];
@@ -124,7 +128,7 @@ async function createBatch(batch, people) {
       error.message = `${seatName(seat)}, ${day}: ${refusalText({ reason: error.reason, details })}`;
       const otherWeeks = batch.filter((each) => each.start_time.getTime() !== start.getTime());
       if (otherWeeks.length) {
-        page.suggestion = { text: say('several.without', { day }), act: () => reserveAll(otherWeeks, people) };
+        feedback.suggest({ text: say('several.without', { day }), act: () => reserveAll(otherWeeks, people) });
       }
     }
     throw error;
@@ -153,7 +157,7 @@ export function reserveAll(batch, people) {
     () =>
       create(batch, people).then(showReserved, (error) => {
         if (batch.length === 1 && isTaken(error)) {
-          page.chosen = batch[0].seat_id; // the sheet then offers the nearest free seat
+          selection.chooseSeat(batch[0].seat_id); // the sheet then offers the nearest free seat
           throw error;
         }
         return onRefusal(error);
@@ -180,7 +184,14 @@ async function createAny(request, fallbackSeats) {
   const { area } = page;
   const [rules, seatArea] = [rulesAtRequestedStart(), page.live?.seats.get(fallbackSeats[0].seat_id ?? 0)?.area];
   // Identify the request by the user's selection, because its body also changes with the clock and the free seats.
-  const intent = JSON.stringify([page.branch, area, page.start, page.minutes, request.together, [...page.features]]);
+  const intent = JSON.stringify([
+    page.branch,
+    area,
+    selection.start,
+    selection.minutes,
+    request.together,
+    [...selection.features],
+  ]);
   /** @type {{reservations: Reservation[], waitlist_entry?: WaitlistEntry}} */
   const { reservations, waitlist_entry: entry } = await postPersistently(
     '/v1/reservations:any',
@@ -203,7 +214,7 @@ async function createAny(request, fallbackSeats) {
       say('any.elsewhere', { wanted: areaName(area), area: areaName(first.area) }),
       ...limits.map((limit) => `${areaName(area)}: ${limit}`),
     ].join(' ');
-    page.outcome = { text, isTrue: () => page.mine.some(({ id }) => id === first.id) };
+    feedback.showOutcome(text, () => page.mine.some(({ id }) => id === first.id));
     return `${text} ${message}`;
   }
   return message;
@@ -265,7 +276,7 @@ async function move(oldReservation, seat, times, code) {
     end_time: parseTime(oldReservation.end_time),
   };
   const name = seatName(seat.id);
-  page.undo =
+  feedback.offerUndo(
     times && from <= libraryNow()
       ? undefined
       : {
@@ -273,8 +284,9 @@ async function move(oldReservation, seat, times, code) {
           text: say('undo.changed', { to: times ? `${name}, ${formatPeriod(from, until)}` : name }),
           freed: [oldReservation],
           act: () => moveTo(movedReservation, { id: oldReservation.seat_id }, oldTimes),
-        };
-  if (page.changing) {
+        },
+  );
+  if (selection.changing) {
     goToTab('mine');
   }
   return confirmSeat(seat.id, until);
@@ -292,18 +304,18 @@ export const reportProblem = (oldReservation, kind, description = '') =>
     const currentReservation = await post(path, { kind, description: description || undefined, code }).catch((error) =>
       description && error.needsUpgrade ? post(path, { kind, code }) : Promise.reject(error),
     );
-    page.openCard = '';
+    selection.closeCard();
     rememberSeat(currentReservation.seat_id);
     if (currentReservation.id === oldReservation.id) {
-      page.notice = say('problem.none-free');
+      feedback.showNotice(say('problem.none-free'));
       return '';
     }
     const text = say('problem.moved', seatTextValues(currentReservation.seat_id));
-    page.undo = {
+    feedback.offerUndo({
       text,
       freed: [oldReservation],
       act: () => moveTo(currentReservation, { id: oldReservation.seat_id }),
-    };
+    });
     return text;
   });
 
@@ -317,7 +329,7 @@ export function changePresence(group, method) {
     }
     rememberSeat(group[0].seat_id);
     if (method === 'stepAway' && !updatedReservation.away) {
-      page.notice = say('mine.said-no-break');
+      feedback.showNotice(say('mine.said-no-break'));
       return '';
     }
     return say(method === 'checkIn' ? 'mine.said-there' : 'mine.said-away', groupTextValues(group));
@@ -338,11 +350,11 @@ export const cancelOrCheckOut = (batch) =>
         await post(`/v1/reservations/${each.id}:${each.status === 'CHECKED_IN' ? 'end' : 'cancel'}`);
         freedReservations.push(each);
         const remaining = [...freedReservations];
-        page.undo = {
+        feedback.offerUndo({
           text: say('undo.given-back', groupTextValues(freedReservations)),
           freed: freedReservations,
           act: () => undoAll(remaining),
-        };
+        });
       } catch (error) {
         if (!(error instanceof Problem) || error.isOutage) {
           throw error;
@@ -456,7 +468,7 @@ export const joinWaitlist = (from, until, seat) =>
  */
 async function showWaiting(entry, text) {
   await addOwnRecords([], [entry]);
-  page.outcome = { text, isTrue: () => page.waiting.some((each) => each.id === entry.id && !each.notify_time) };
+  feedback.showOutcome(text, () => page.waiting.some((each) => each.id === entry.id && !each.notify_time));
   return text;
 }
 

@@ -4,6 +4,7 @@ import { ask, Problem } from '../../shared/api/api.js';
 import { refusalText } from '../../shared/api/refusals.js';
 import { overlaps } from '../../shared/domain/availability.js';
 import { dayMillis, parseTime } from '../../shared/base/times.js';
+import * as feedback from '../state/feedback.js';
 import { afterAction, page } from '../state/page.js';
 import { currentSelection } from '../state/refusal.js';
 import { elapsedMillisMax } from '../../shared/domain/slots.js';
@@ -38,32 +39,34 @@ export const isTaken = ({ reason }) => ['SEAT_TAKEN', 'SEAT_TURNOVER', 'OFFERED'
  * @returns {(refusal: Problem) => never}
  */
 export function alternativeOfferHandler(request) {
-  const selection = currentSelection();
+  const fingerprint = currentSelection();
   return (refusal) => {
-    afterAction(() => offerAlternative(refusal, request, selection).catch(() => {})); // the offer is optional
+    afterAction(() => offerAlternative(refusal, request, fingerprint).catch(() => {})); // the offer is optional
     throw refusal;
   };
 }
 
 /**
  * Offers the latest end that would be accepted, or else the first start after a quota has been renewed.
- * @param {Problem} refusal @param {Request} request @param {string} selection the user's selection when asking
+ * @param {Problem} refusal @param {Request} request @param {string} fingerprint the user's selection when asking
  */
-async function offerAlternative(refusal, request, selection) {
+async function offerAlternative(refusal, request, fingerprint) {
   const end =
     endDependentRefusals.test(refusal.reason) || (request.old && isTaken(refusal))
       ? await findLatestEnd(refusal, request)
       : undefined;
-  if (page.notice !== refusal.message || selection !== currentSelection()) {
+  if (feedback.notice !== refusal.message || fingerprint !== currentSelection()) {
     return;
   }
   if (end) {
     const details = { ...refusal.details };
     delete details.possible_from_time; // the offered alternative starts before that time
-    page.suggestion = request.until(end);
-    page.notice = quotaRefusals.test(refusal.reason) ? refusalText({ reason: refusal.reason, details }) : page.notice;
-  } else {
-    page.suggestion ??= (request.otherwise ?? nextQuotaPeriodOffer)(refusal);
+    feedback.suggest(request.until(end));
+    if (quotaRefusals.test(refusal.reason)) {
+      feedback.showNotice(refusalText({ reason: refusal.reason, details }));
+    }
+  } else if (!feedback.suggestion) {
+    feedback.suggest((request.otherwise ?? nextQuotaPeriodOffer)(refusal));
   }
   show();
   // The offer replaces the button that has the focus.

@@ -2,6 +2,7 @@
 
 import { ask } from '../../shared/api/api.js';
 import { html } from '../../lib/lit-html.js';
+import * as feedback from '../state/feedback.js';
 import { refreshLoans } from '../state/loan-data.js';
 import { loanText } from '../state/loan-words.js';
 import { attempt, page } from '../state/page.js';
@@ -33,7 +34,7 @@ let lastConfirmation = '';
  * Returns the confirmation of the last change, if it is still the page's current message. Other messages, such as those
  * about selecting a place, are meant only for screen readers.
  */
-export const confirmationText = () => (page.statusMessage === lastConfirmation ? lastConfirmation : '');
+export const confirmationText = () => (feedback.statusMessage === lastConfirmation ? lastConfirmation : '');
 
 /** The action that is waiting for confirmation. Navigating to another page cancels it. */
 let actionToConfirm = { id: '', visit: 0 };
@@ -49,7 +50,8 @@ export const submitChange = (path, body, getConfirmation) =>
     try {
       const answer = await ask(path, { verb: 'POST', body });
       await refreshLoans();
-      page.statusMessage = lastConfirmation = getConfirmation(answer);
+      lastConfirmation = getConfirmation(answer);
+      feedback.confirm(lastConfirmation);
     } catch (error) {
       refreshLoans();
       throw error;

@@ -7,6 +7,7 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { byName, toSearchText } from '../../shared/base/words.js';
 import { submitChange, showAndFocus, showTop } from './loan-actions.js';
+import * as feedback from '../state/feedback.js';
 import { placeName, loanText } from '../state/loan-words.js';
 import { attempt, page } from '../state/page.js';
 import { show } from '../state/render.js';
@@ -102,7 +103,7 @@ export function preferencesPage({ allocations, applications }) {
 /** @param {boolean} isOrdering */
 function showStep(isOrdering) {
   draft.isOrdering = isOrdering;
-  page.notice = '';
+  feedback.clearNotice();
   showTop();
 }
 
@@ -119,12 +120,12 @@ function toggle(place) {
   const values = { place: placeName(place), number: draft.wishes.length + 1 };
   if (rankOf(place)) {
     draft.wishes.splice(rankOf(place) - 1, 1);
-    page.statusMessage = loanText('said-removed', values);
+    feedback.confirm(loanText('said-removed', values));
   } else if (draft.wishes.length < preferencesMax) {
     draft.wishes.push(place);
-    page.statusMessage = loanText('said-wish', values);
+    feedback.confirm(loanText('said-wish', values));
   } else {
-    page.statusMessage = loanText('full', { max: preferencesMax, count: preferencesMax });
+    feedback.confirm(loanText('full', { max: preferencesMax, count: preferencesMax }));
   }
   show();
 }
@@ -252,7 +253,7 @@ function move(at, direction) {
   const place = draft.wishes[at];
   if (draft.wishes[to]) {
     [draft.wishes[at], draft.wishes[to]] = [draft.wishes[to], place];
-    page.statusMessage = loanText('said-wish', { place: placeName(place), number: to + 1 });
+    feedback.confirm(loanText('said-wish', { place: placeName(place), number: to + 1 }));
     showAndFocus(`.order li:nth-child(${to + 1}) .${direction}`);
   }
 }

@@ -4,6 +4,7 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
 import { syncMessageLanguage, topicSwitches } from './messages.js';
+import * as feedback from '../state/feedback.js';
 import { startWorker } from '../state/offline.js';
 import { attempt, page } from '../state/page.js';
 import { show } from '../state/render.js';
@@ -97,13 +98,13 @@ const turnOn = () =>
     } catch (error) {
       if (error instanceof DOMException) {
         // the browser's push service is missing or unreachable
-        page.notice = say('phone.failed');
+        feedback.showNotice(say('phone.failed'));
         return;
       }
       throw error;
     }
     await syncMessageLanguage();
-    page.statusMessage = say('phone.is-on');
+    feedback.confirm(say('phone.is-on'));
   });
 
 /** Turns off push notifications in this browser. */
@@ -117,7 +118,7 @@ export async function turnOffPush() {
 const sendTestNotification = () =>
   attempt(async () => {
     await ask('/v1/users/me:sendTestNotification', { verb: 'POST', body: {} });
-    page.statusMessage = say('phone.sent');
+    feedback.confirm(say('phone.sent'));
   });
 
 /** Renders the button that enables push notifications on a waitlist card, where they are most useful. */

@@ -24,6 +24,7 @@ import { reportNote, waitlistButton } from '../seats/sheet.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { durationChips } from '../seats/when.js';
 import { canReserve, endForSeat, latestPossibleEnd, requestedPeriod } from '../state/requested-period.js';
+import * as selection from '../state/selection.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
@@ -32,7 +33,7 @@ import { canReserve, endForSeat, latestPossibleEnd, requestedPeriod } from '../s
 /** Reads the scanned seat and its actions, and switches to its area. The result is undefined if it doesn't exist. */
 const readDesk = createReader(async () => {
   const { desk: id = 0, visit } = page;
-  page.start = undefined;
+  selection.chooseStart(undefined);
   /** @type {[Seat, {actions: SeatAction[]}] | undefined} */
   const responses = await Promise.all([ask(`/v1/seats/${id}`), ask(`/v1/seats/${id}/actions`)]).catch((error) =>
     [400, 404].includes(error.status) ? undefined : Promise.reject(error),
@@ -138,7 +139,7 @@ function seatOptions(seat, wish, actions) {
  */
 function reserveFirstButton(seat, seatState, refusalText) {
   const choose = () => {
-    page.chosen = seat.id;
+    selection.chooseSeat(seat.id);
     goToTab('seats');
   };
   return html`

@@ -6,10 +6,12 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
 import { reservationCards } from '../reservations/card.js';
 import { invitationList } from '../reservations/invitations.js';
+import * as feedback from '../state/feedback.js';
 import { refreshMine, watchBranch, watchArea } from '../state/load.js';
 import { attempt, goToTab, page } from '../state/page.js';
 import { endArrival, exchangeCode, proof } from '../state/proof.js';
 import { show } from '../state/render.js';
+import * as selection from '../state/selection.js';
 
 /** @typedef {import('../state/proof.js').Scan} Scan */
 
@@ -24,14 +26,14 @@ const checkInDue = (scan) =>
       endArrival();
       await refreshMine().catch(() => {}); // the check-in has succeeded even if this fails
       scan.arrived = answer.reservations ?? [];
-      page.statusMessage = say(scan.arrived?.length ? 'here.arrived' : 'here.lost');
+      feedback.confirm(say(scan.arrived?.length ? 'here.arrived' : 'here.lost'));
     } catch (error) {
       if (!(error instanceof Problem) || error.isSignedOut) {
         throw error; // the check-in is retried after sign-in
       }
       scan.problem = error;
       error.afterOutage(() => scan.problem === error && tryAgain(scan));
-      page.statusMessage = error.reason === 'NOTHING_DUE' ? say('here.nothing') : '';
+      feedback.confirm(error.reason === 'NOTHING_DUE' ? say('here.nothing') : '');
       if (!error.isOutage) {
         endArrival();
       }
@@ -57,13 +59,13 @@ function findSeat({ ticket }) {
   } else if (ticket?.area) {
     watchArea(ticket.area);
   }
-  page.start = undefined;
+  selection.chooseStart(undefined);
   goToTab('seats');
 }
 
 export function arrivalPage() {
   const scan = proof.scan ?? {};
-  if (scan.ticket && !scan.arrived && !scan.problem && !page.isBusy) {
+  if (scan.ticket && !scan.arrived && !scan.problem && !feedback.isBusy) {
     // if the page is busy, the next render starts the check-in
     checkInDue(scan);
   }
@@ -115,7 +117,7 @@ export function digitsPage() {
   }
   const cancel = () => {
     proof.asked = undefined;
-    page.notice = '';
+    feedback.clearNotice();
     show();
   };
   return html`

@@ -6,6 +6,7 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { labelCharsMax, seatLabel } from '../../shared/domain/availability.js';
 import { comparisonKey, toSearchText, say } from '../../shared/base/words.js';
+import * as feedback from '../state/feedback.js';
 import { openFromUrl, attempt, page } from '../state/page.js';
 import { handleScanUrl } from '../state/proof.js';
 import { show } from '../state/render.js';
@@ -95,7 +96,7 @@ function openTypedSeat(event) {
     if (seat) {
       openScanned(`/s/${seat.id}`);
     } else {
-      page.notice = say('scan.unknown', { seat: name });
+      feedback.showNotice(say('scan.unknown', { seat: name }));
     }
   });
 }

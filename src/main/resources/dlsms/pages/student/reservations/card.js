@@ -23,6 +23,7 @@ import { seatTextValues, groupTextValues, locationText } from '../state/names.js
 import { goToTab, page } from '../state/page.js';
 import { refusalSlot } from '../state/refusal.js';
 import { show } from '../state/render.js';
+import * as selection from '../state/selection.js';
 import { partySection, pendingText } from './party.js';
 import { entryRow, inSheetIfOpen, toggleCard } from './rows.js';
 import { extensionMinutesFor } from '../../shared/domain/slots.js';
@@ -74,7 +75,7 @@ const cardName = ({ id }) => `reservation-${id}`;
 async function toggleOptions(reservation) {
   Object.assign(optionsMenu, { actions: [], isAskingWhat: false });
   toggleCard(cardName(reservation));
-  if (page.openCard && !page.cachedAt) {
+  if (selection.openCard && !page.cachedAt) {
     const answer = await ask(`/v1/seats/${reservation.seat_id}/actions`).catch(() => ({}));
     optionsMenu.actions = answer.reservation_id === reservation.id ? answer.actions : [];
     show();
@@ -114,7 +115,7 @@ const groupOf = (reservation) =>
 
 /** @param {Reservation} reservation */
 function showOnPlan(reservation) {
-  page.isList[reservation.group_room ? 'rooms' : 'desks'] = false;
+  selection.chooseView(reservation.group_room ? 'rooms' : 'desks', false);
   goToTab('seats');
   showSeatOnPlan(reservation);
 }
@@ -123,7 +124,9 @@ function showOnPlan(reservation) {
 function beginChange(reservation) {
   goToTab('seats');
   showSeatOnPlan(reservation);
-  Object.assign(page, { changing: reservation, chosen: undefined, isPickingTime: true });
+  selection.change(reservation);
+  selection.clearSeat();
+  selection.openTimePicker();
 }
 
 /**
@@ -386,7 +389,7 @@ export function reservationCard(reservation, restOfSeries = []) {
   const isInView = reservation.branch === page.branch && reservation.area === page.area;
   const [mainAction, ...otherActions] = [...availableActions(group), ...reportActions(group)];
   const checkOut = otherActions.find((each) => each.isCheckOut);
-  const isOpen = page.openCard === cardName(reservation) && !page.cachedAt;
+  const isOpen = selection.openCard === cardName(reservation) && !page.cachedAt;
   // If the card covers several seats and their reservations have not begun, the button that shows the plan appears
   // under "Options" rather than on the card itself.
   const hidesPlanButton = page.desk || (page.tab === 'seats' && isInView) || (group.length > 1 && !hasBegun);

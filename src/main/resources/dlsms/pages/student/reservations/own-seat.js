@@ -11,6 +11,7 @@ import { page } from '../state/page.js';
 import { isCheckInDue } from './card.js';
 import { approvalWarning, peopleMin } from './party.js';
 import { endChoices, notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
+import * as selection from '../state/selection.js';
 
 /** @typedef {import('../state/types.js').Reservation} Reservation */
 /** @typedef {import('../state/types.js').Seat} Seat */
@@ -41,11 +42,11 @@ const canMoveToKind = (ownReservation, seat) =>
  * @returns {{until: Date, old?: Reservation}}
  */
 export function resolveOverlap(seat, from, until) {
-  const overlappingStays = page.changing ? [] : page.mine.filter((each) => overlaps(each, from, until));
+  const overlappingStays = selection.changing ? [] : page.mine.filter((each) => overlaps(each, from, until));
   const currentStay = overlappingStays.find(
     (each) => canMoveToKind(each, seat) && (parseTime(each.start_time) <= libraryNow() || isCheckInDue(each)),
   );
-  if (currentStay && !page.start) {
+  if (currentStay && !selection.start) {
     return { until, old: currentStay };
   }
   const seatsMax = (page.user?.role === 'STUDENT' && rulesAtRequestedStart().seats_at_a_time_max) || Infinity;

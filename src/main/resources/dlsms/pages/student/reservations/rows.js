@@ -3,12 +3,12 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, formatEnd, formatShortDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page } from '../state/page.js';
 import { show } from '../state/render.js';
+import * as selection from '../state/selection.js';
 
 /** @param {string} name */
 export function toggleCard(name) {
-  page.openCard = page.openCard === name ? '' : name;
+  selection.toggleCard(name);
   show();
 }
 
@@ -17,8 +17,8 @@ export function toggleCard(name) {
  * @param {string} name @param {unknown} card
  */
 export function inSheetIfOpen(name, card) {
-  const isOpen = page.openCard === name;
-  const closeIf = (/** @type {unknown} */ isOutside) => isOutside && page.openCard === name && toggleCard(name);
+  const isOpen = selection.openCard === name;
+  const closeIf = (/** @type {unknown} */ isOutside) => isOutside && selection.openCard === name && toggleCard(name);
   const onFocusOut = (/** @type {FocusEvent} */ { relatedTarget }) =>
     closeIf(/** @type {Element | null} */ (relatedTarget)?.matches('main :not(.lifted *, [aria-expanded=true])'));
   return html`<div class=${isOpen ? 'lifted' : ''} @focusout=${onFocusOut}
@@ -39,7 +39,7 @@ const withOneBreak = (date) => date.replace(/ /g, '\u00a0').replace('\u00a0', ' 
  */
 export function entryRow(name, { start, end, title, details, card, toggle = () => toggleCard(name) }) {
   const from = parseTime(start);
-  const isOpen = page.openCard === name;
+  const isOpen = selection.openCard === name;
   return html`
     <li><button class="entry" aria-expanded=${isOpen} @click=${toggle}>
       ${start ? html`<small class="date">${withOneBreak(formatShortDay(from))}</small>` : nothing}

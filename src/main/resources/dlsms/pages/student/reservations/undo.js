@@ -4,6 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { overlaps } from '../../shared/domain/availability.js';
 import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import * as feedback from '../state/feedback.js';
 import { page } from '../state/page.js';
 import { show } from '../state/render.js';
 
@@ -12,7 +13,7 @@ const isOfferedToWaitlist = ({ seat_id: seat, start_time: start, end_time: end }
   page.live?.seats.get(seat)?.taken?.some((each) => each.offered && overlaps(each, parseTime(start), parseTime(end)));
 
 export function undoBar() {
-  const { undo } = page;
+  const undo = feedback.undo;
   if (!undo || undo.freed.some((each) => parseTime(each.end_time) <= libraryNow())) {
     return nothing;
   }
@@ -28,7 +29,7 @@ export function undoBar() {
       }
       <button class="quiet" aria-label=${say('seats.close')}
         @click=${() => {
-          page.undo = undefined;
+          feedback.offerUndo(undefined);
           show();
         }}>✕</button>
     </section>`;

@@ -14,6 +14,7 @@ import { asksForPeople } from '../reservations/party.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { show } from '../state/render.js';
 import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from '../state/requested-period.js';
+import * as selection from '../state/selection.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
@@ -23,7 +24,7 @@ const textContextOf = (seats) => ({ context: textContext(seats.every(({ seat }) 
 
 /** @param {Shown} shown */
 function choose({ seat }) {
-  page.chosen = seat.id;
+  selection.chooseSeat(seat.id);
   show();
 }
 
@@ -60,9 +61,9 @@ export function nearestSeatSuggestion({ seat }, wish, area) {
   const { until } = resolveOverlap(nearestSeat.seat, wish.from, endForSeat(wish, nearestSeat.now));
   const takeSeat = () =>
     asksForPeople(nearestSeat.seat, rulesAtRequestedStart())
-    || page.changing
-    || page.together > 1
-    || page.weeks > 1
+    || selection.changing
+    || selection.together > 1
+    || selection.weeks > 1
     || isWalkInOnly(rulesAtRequestedStart())
       ? choose(nearestSeat)
       : reserve(nearestSeat.seat, wish.from, until);
@@ -161,7 +162,7 @@ export const noFreeSeatView = (wish, seats, offersAreas) => html`
 export const noAdjacentSeatsView = (wish, seatCount) => html`
   <div class="none"><p>${say('several.none', { count: seatCount })}</p>
     <button class="main" @click=${() => {
-      page.together = seatCount - 1;
+      selection.chooseTogether(seatCount - 1);
       show();
     }}>
       ${seatCount > 2 ? say('several.together', { count: seatCount - 1 }) : say('several.alone')}</button>

@@ -5,6 +5,7 @@
 
 import { ask } from '../../shared/api/api.js';
 import { parseTime } from '../../shared/base/times.js';
+import * as feedback from '../state/feedback.js';
 import { branchPath } from '../state/overview.js';
 import { page } from '../state/page.js';
 import { createReader } from '../state/reads.js';
@@ -27,7 +28,7 @@ export function withLaterFreeTime(seats, { from, until }) {
   const query = new URLSearchParams({ area: page.area, available_only: 'true', ...period });
   const { value: freeSeats = [] } = readFreeSeats({
     subject: `${branchPath(page.branch)}/seats?${query}`,
-    version: [page.refreshes, page.mine.length, page.notice].join(),
+    version: [page.refreshes, page.mine.length, feedback.notice].join(),
   });
   return seats.map((seat) => {
     const freeSeat = isListTooShort(seat) && freeSeats.find(({ id }) => id === seat.id);

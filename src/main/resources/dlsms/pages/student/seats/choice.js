@@ -6,6 +6,7 @@ import { isRoom } from '../../shared/domain/availability.js';
 import { lastSeat } from '../state/last-seat.js';
 import { areaOf } from '../state/names.js';
 import { page } from '../state/page.js';
+import * as selection from '../state/selection.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../state/types.js').Seat} Seat */
@@ -40,7 +41,7 @@ const favouritesMax = 3;
  */
 export function anySeatPreferences(freeSeats, count) {
   const { branch, area } = page;
-  const features = [...page.features];
+  const features = [...selection.features];
   const favouriteIds = favourites().filter((id) => freeSeats.some(({ seat }) => seat.id === id && !isRoom(seat)));
   const nearSeatId = [...(count > 1 ? favouriteIds : []), lastSeat()].find(
     (id) => page.live?.seats.get(id)?.area === area,

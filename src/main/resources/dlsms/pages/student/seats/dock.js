@@ -5,6 +5,7 @@ import { hasPressingOffer, overlaps } from '../../shared/domain/availability.js'
 import { formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { entryCardFor } from '../reservations/draw-entries.js';
+import * as feedback from '../state/feedback.js';
 import { seatTextValues } from '../state/names.js';
 import { goToTab, page } from '../state/page.js';
 import { refusalSlot } from '../state/refusal.js';
@@ -14,21 +15,28 @@ import { waitlistCards } from '../reservations/waits.js';
 import { timeSheet } from './when.js';
 import { show } from '../state/render.js';
 import { isPlanningAhead, openingDay, drawEntryOn } from '../state/requested-period.js';
+import * as selection from '../state/selection.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 
 /** @param {Wish} wish @param {Shown} [chosenSeat] */
 export const timePicker = (wish, chosenSeat) =>
-  page.isPickingTime ? timeSheet(wish, closeSheet, chosenSeat) : nothing;
+  selection.isPickingTime ? timeSheet(wish, closeSheet, chosenSeat) : nothing;
 
 /** Closes the topmost sheet, and returns the focus to the control that opens it. */
 export function closeSheet() {
   const opener = document.querySelector(
-    page.isPickingTime ? '.when' : `[data-seat="${page.chosen}"] button, :is(.entry, .options)[aria-expanded=true]`,
+    selection.isPickingTime
+      ? '.when'
+      : `[data-seat="${selection.chosen}"] button, :is(.entry, .options)[aria-expanded=true]`,
   );
-  Object.assign(page, page.isPickingTime ? { isPickingTime: false } : { chosen: undefined });
-  page.openCard = '';
+  if (selection.isPickingTime) {
+    selection.closeTimePicker();
+  } else {
+    selection.clearSeat();
+  }
+  selection.closeCard();
   /** @type {HTMLElement | null} */ (opener)?.focus();
   show();
 }
@@ -40,17 +48,17 @@ export function closeSheet() {
  */
 export function dock(wish, area, reserveControls) {
   const isOffline = page.cachedAt || page.live?.mayBeStale(); // seat sheets are not shown offline
-  const chosenSeat = isOffline ? undefined : area.find(({ seat }) => seat.id === page.chosen);
-  const userCard = page.changing || chosenSeat ? undefined : ownCard(wish, area);
+  const chosenSeat = isOffline ? undefined : area.find(({ seat }) => seat.id === selection.chosen);
+  const userCard = selection.changing || chosenSeat ? undefined : ownCard(wish, area);
   const chosenReservation =
     chosenSeat?.now.kind === 'yours'
-    && !page.changing
-    && page.mine.find((each) => each.seat_id === page.chosen && overlaps(each, wish.from, wish.until));
+    && !selection.changing
+    && page.mine.find((each) => each.seat_id === selection.chosen && overlaps(each, wish.from, wish.until));
   return html`
-    <div class="dock ${chosenSeat || page.isPickingTime ? 'raised' : ''}">
-      ${page.changing ? changeBanner(page.changing) : nothing}
+    <div class="dock ${chosenSeat || selection.isPickingTime ? 'raised' : ''}">
+      ${selection.changing ? changeBanner(selection.changing) : nothing}
       ${timePicker(wish, chosenSeat)}
-      ${page.outcome?.isTrue() && !chosenSeat ? html`<p class="outcome">${page.outcome.text}</p>` : nothing}
+      ${feedback.outcome?.isTrue() && !chosenSeat ? html`<p class="outcome">${feedback.outcome.text}</p>` : nothing}
       ${userCard ?? reserveControls}
       ${chosenReservation ? reservationCard(chosenReservation) : nothing}
       ${refusalSlot('main')}
@@ -82,7 +90,7 @@ function ownCard(wish, area) {
   if (stay) {
     return reservationCard(stay);
   }
-  if (page.start && drawEntryOn(openingDay(wish.from))) {
+  if (selection.start && drawEntryOn(openingDay(wish.from))) {
     return entryCardFor(wish.from);
   }
   return entry && waitlistCards([entry]);
@@ -96,7 +104,7 @@ function isWaitingFor({ branch, area, seat_id: seat, desired_time: start, desire
   return (
     branch === page.branch
     && (page.live?.seats.get(seat)?.area || area || page.area) === page.area
-    && (end ? overlaps({ start_time: start, end_time: end }, from, until) : !page.start)
+    && (end ? overlaps({ start_time: start, end_time: end }, from, until) : !selection.start)
   );
 }
 

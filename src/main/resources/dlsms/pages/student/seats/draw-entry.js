@@ -15,6 +15,7 @@ import { show } from '../state/render.js';
 import { rulesAtRequestedStart, openingDay, drawEntryOn } from '../state/requested-period.js';
 import { exclusionReason } from '../account/barred.js';
 import { refusalSlot } from '../state/refusal.js';
+import * as selection from '../state/selection.js';
 import { timePicker } from './dock.js';
 import { entryCardFor } from '../reservations/draw-entries.js';
 import { editPreference, preferenceList, seatsMatching, suggestedPreferences } from './draw-preferences.js';
@@ -71,7 +72,7 @@ function change(changes) {
 const submitEntry = (body) =>
   act(async () => {
     await ask('/v1/drawEntries', { verb: 'POST', body, isPersistent: true });
-    page.isPickingTime = false;
+    selection.closeTimePicker();
     editPreference(undefined);
     document.querySelector('.daily')?.scrollTo(0, 0);
     return say('daily.said-entered');
@@ -99,7 +100,7 @@ export function drawPage(wish, area, drawTime) {
   const isShared =
     (entry?.people ?? 1) > 1
     || (firstChoiceSeats.length > 0 && firstChoiceSeats.every((seat) => asksForPeople(seat, rules)));
-  const initialParty = entry ?? (page.people ? { people: page.people, guests: [] } : undefined);
+  const initialParty = entry ?? (selection.people ? { people: selection.people, guests: [] } : undefined);
   const button = entry ? say('daily.update') : say('daily.enter');
   const send = (people = {}) =>
     submitEntry({ start_time: wish.from, end_time: wish.until, preferences, weekdays, ...people });

@@ -7,6 +7,7 @@ import { lastSeat } from '../state/last-seat.js';
 import { seatTextValues, areaName, locationText } from '../state/names.js';
 import { page } from '../state/page.js';
 import { show } from '../state/render.js';
+import * as selection from '../state/selection.js';
 import { isFavourite } from './choice.js';
 import { featureName } from '../../shared/api/features.js';
 import { areasWithSeats, featuresIn } from './header.js';
@@ -35,13 +36,13 @@ export const seatsMatching = ({ seat_id: id, area, features }) =>
  * @returns {Preference[]}
  */
 export function suggestedPreferences(seats) {
-  const chosenSeat = seats.find(({ id }) => id === page.chosen);
+  const chosenSeat = seats.find(({ id }) => id === selection.chosen);
   const firstSeat = chosenSeat ?? seats.find(({ id }) => isFavourite(id)) ?? seats.find(({ id }) => id === lastSeat());
   const requiredFeatures = [
     seats.length && (chosenSeat ? [chosenSeat] : seats).every(isRoom) ? 'group_room' : [],
-    page.features.has('accessible') ? 'accessible' : [],
+    selection.features.has('accessible') ? 'accessible' : [],
   ].flat();
-  const features = [...new Set([...page.features, ...requiredFeatures])].filter((each) => each !== 'favourite');
+  const features = [...new Set([...selection.features, ...requiredFeatures])].filter((each) => each !== 'favourite');
   return [
     firstSeat ? { ...anySeatIn(firstSeat.area), seat_id: firstSeat.id } : [],
     anySeatIn(page.area, features),

@@ -9,13 +9,18 @@ import { watchBranch, watchArea } from '../state/load.js';
 import { favourites } from './choice.js';
 import { page } from '../state/page.js';
 import { show } from '../state/render.js';
+import * as selection from '../state/selection.js';
 import { areaDescription } from './pictures.js';
 import { sizeFilter } from './rooms.js';
 import { selectValue } from './select-value.js';
 import { seatCountFilter } from './series-controls.js';
 
 export function toggleTimePicker() {
-  page.isPickingTime = !page.isPickingTime;
+  if (selection.isPickingTime) {
+    selection.closeTimePicker();
+  } else {
+    selection.openTimePicker();
+  }
   show();
 }
 
@@ -25,9 +30,7 @@ export const featuresIn = (seats) =>
 
 /** @param {string} feature */
 function toggle(feature) {
-  if (!page.features.delete(feature)) {
-    page.features.add(feature);
-  }
+  selection.toggleFeature(feature);
   show();
 }
 
@@ -46,11 +49,12 @@ export function seatsHeader(wish, kind, showsSeats = true) {
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
   // A selected filter stays visible in an area without that feature, so that it can be turned off.
   const usefulFeatures = featuresIn(seats).filter((each) => each !== 'group_room' || !seats.every(isRoom));
-  const shownFeatures = [...new Set([...allFeatures(), ...page.features])].filter(
-    (each) => each !== 'favourite' && (usefulFeatures.includes(each) || page.features.has(each)),
+  const shownFeatures = [...new Set([...allFeatures(), ...selection.features])].filter(
+    (each) => each !== 'favourite' && (usefulFeatures.includes(each) || selection.features.has(each)),
   );
   const favouriteIds = favourites();
-  const hasFavourites = page.features.has('favourite') || seats.some((seat) => favouriteIds.includes(seat.id ?? 0));
+  const hasFavourites =
+    selection.features.has('favourite') || seats.some((seat) => favouriteIds.includes(seat.id ?? 0));
   return html`
     <header>
       <h1 class="unseen">${say('seats.title')}</h1>
@@ -76,20 +80,21 @@ export function seatsHeader(wish, kind, showsSeats = true) {
         </div>
         <button class="quiet view" ?hidden=${!showsSeats}
             @click=${() => {
-              page.isList[kind] = !page.isList[kind];
+              selection.chooseView(kind, !selection.isList[kind]);
               show();
             }}>
-          ${page.isList[kind] ? say('seats.as-plan') : say('seats.as-list')}</button>
+          ${selection.isList[kind] ? say('seats.as-plan') : say('seats.as-list')}</button>
       </div>
       ${areaDescription()}
       <div class="filters" role="group" aria-label=${say('seats.filters')}>
-        <button class="chip when" aria-expanded=${page.isPickingTime} aria-haspopup="dialog" @click=${toggleTimePicker}>
-          ${page.start ? formatTimeOrDate(wish.from) : say('when.now')} –
+        <button class="chip when" aria-expanded=${selection.isPickingTime} aria-haspopup="dialog"
+            @click=${toggleTimePicker}>
+          ${selection.start ? formatTimeOrDate(wish.from) : say('when.now')} –
           ${formatEnd(wish.until, wish.from)}</button>
         ${sizeFilter(seats)}
         ${[...shownFeatures, ...(hasFavourites ? ['favourite'] : [])].map(
           (each) => html`
-          <button class="chip" aria-pressed=${page.features.has(each)} @click=${() => toggle(each)}>
+          <button class="chip" aria-pressed=${selection.features.has(each)} @click=${() => toggle(each)}>
             ${each === 'favourite' ? say('feature.favourite') : featureName(each)}</button>`,
         )}
         ${seatCountFilter(seats)}

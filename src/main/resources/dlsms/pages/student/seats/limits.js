@@ -10,6 +10,7 @@ import { refusalMessage } from '../reservations/card.js';
 import { asksForPeople } from '../reservations/party.js';
 import { show } from '../state/render.js';
 import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from '../state/requested-period.js';
+import * as selection from '../state/selection.js';
 
 /** The request is made only where one of these rules is set, because every student makes it in the morning rush. */
 const limitRules = /_(minutes|reservations)_max$/;
@@ -31,8 +32,8 @@ export function reachedLimit(proposal, wish) {
   const [start, end] = [wish.from, endForSeat(wish, proposal.now)].map((each) => each.toISOString());
   path = `/v1/seats/${proposal.seat.id}/actions?start_time=${start}&end_time=${end}`;
   const action = readActions({
-    subject: [page.branch, page.area, page.start, page.mine.map((each) => each.end_time)].join(),
-    version: [page.chosen, page.minutes, page.refreshes].join(),
+    subject: [page.branch, page.area, selection.start, page.mine.map((each) => each.end_time)].join(),
+    version: [selection.chosen, selection.minutes, page.refreshes].join(),
   }).value?.actions[0];
   if (action?.kind !== 'RESERVE' || !/_(ENOUGH|MANY_OPEN|TOO_LONG)$/.test(action.reason)) {
     return undefined;
@@ -56,7 +57,7 @@ export function reachedLimit(proposal, wish) {
 /** @param {Date} start @param {Date} end */
 function earlierEndButton(start, end) {
   const choose = () => {
-    page.minutes = (end.getTime() - start.getTime()) / 60_000;
+    selection.chooseMinutes((end.getTime() - start.getTime()) / 60_000);
     show();
   };
   return html`<button @click=${choose}>${formatClock(start)} – ${formatEnd(end, start)}</button>`;

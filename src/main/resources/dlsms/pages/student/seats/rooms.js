@@ -7,6 +7,7 @@ import { say } from '../../shared/base/words.js';
 import { watchArea } from '../state/load.js';
 import { page } from '../state/page.js';
 import { show } from '../state/render.js';
+import * as selection from '../state/selection.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 
@@ -37,12 +38,13 @@ const sizesOf = (seats) =>
  * Returns the selected minimum room size, or 0 if this area's filter doesn't offer that size.
  * @param {Seat[]} seats of the area
  */
-export const requestedRoomSize = (seats) => (page.people && sizesOf(seats).includes(page.people) ? page.people : 0);
+export const requestedRoomSize = (seats) =>
+  selection.people && sizesOf(seats).includes(selection.people) ? selection.people : 0;
 
 /** @param {Event} event */
 function choose(event) {
-  page.people = Number(/** @type {HTMLSelectElement} */ (event.target).value);
-  page.chosen = undefined;
+  selection.choosePeople(Number(/** @type {HTMLSelectElement} */ (event.target).value));
+  selection.clearSeat();
   show();
 }
 

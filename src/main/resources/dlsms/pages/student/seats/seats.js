@@ -25,6 +25,7 @@ import { dock } from './dock.js';
 import { seatsHeader } from './header.js';
 import { seatList } from './list.js';
 import { PanZoom } from './moves.js';
+import * as feedback from '../state/feedback.js';
 import { areaOf } from '../state/names.js';
 import { page } from '../state/page.js';
 import { requestedRoomSize } from './rooms.js';
@@ -43,12 +44,13 @@ import {
   openingDay,
   drawEntryOn,
 } from '../state/requested-period.js';
+import * as selection from '../state/selection.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 
 /** Returns the user's reservations, excluding the reservation being changed. */
-const otherReservations = () => page.mine.filter((each) => each !== page.changing);
+const otherReservations = () => page.mine.filter((each) => each !== selection.changing);
 
 /**
  * @param {import('dlsms/api').components['schemas']['Taken']} turnover
@@ -66,12 +68,12 @@ const isTurnoverOf = (turnover, reservation) =>
  * @param {import('../state/types.js').Seat} seat
  */
 const withoutChangedReservation = (seat) =>
-  seat.id !== page.changing?.seat_id
+  seat.id !== selection.changing?.seat_id
     ? seat
     : {
         ...seat,
-        taken: seat.taken.filter((each) => each.start_time !== page.changing?.start_time),
-        turnovers: seat.turnovers?.filter((each) => !isTurnoverOf(each, page.changing)),
+        taken: seat.taken.filter((each) => each.start_time !== selection.changing?.start_time),
+        turnovers: seat.turnovers?.filter((each) => !isTurnoverOf(each, selection.changing)),
         more_taken_from: undefined,
       };
 
@@ -81,7 +83,7 @@ const withoutChangedReservation = (seat) =>
  * @returns {Shown[]}
  */
 function areaSeats(wish) {
-  const features = [...page.features];
+  const features = [...selection.features];
   const favouriteIds = features.includes('favourite') ? new Set(favourites()) : undefined;
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
   const size = requestedRoomSize(seats);
@@ -105,8 +107,8 @@ function choose(event) {
   const item = /** @type {HTMLElement} */ (event.target).closest('li');
   if (item?.dataset.seat) {
     const seat = Number(item.dataset.seat);
-    page.chosen = page.chosen === seat ? undefined : seat;
-    page.isPickingTime = false; // make room for the sheet
+    selection.chooseSeat(selection.chosen === seat ? undefined : seat);
+    selection.closeTimePicker(); // make room for the sheet
     show();
   }
 }
@@ -119,17 +121,17 @@ function choose(event) {
  * @returns {Shown[] | undefined} undefined if there are not enough adjacent seats
  */
 function proposeSeats(wish, area, freeSeats) {
-  const chosenSeat = area.find((each) => each.seat.id === page.chosen);
+  const chosenSeat = area.find((each) => each.seat.id === selection.chosen);
   const seatCount = requestedSeatCount(area.map((each) => each.seat));
   if (seatCount > 1 && (chosenSeat ? freeSeats.includes(chosenSeat) && !isRoom(chosenSeat.seat) : freeSeats.length)) {
     return adjacentFreeSeats(seatCount, { area, free: freeSeats, chosen: chosenSeat });
   }
-  const currentSeat = area.find((each) => each.seat.id === page.changing?.seat_id);
+  const currentSeat = area.find((each) => each.seat.id === selection.changing?.seat_id);
   const proposedSeat =
     chosenSeat
     ?? (currentSeat
       ? (freeSeats.find((each) => each === currentSeat) ?? nearestTo(currentSeat.seat, freeSeats))
-      : hasSeatOfferOrDrawEntry(wish) && !page.changing
+      : hasSeatOfferOrDrawEntry(wish) && !selection.changing
         ? undefined
         : bestSeat(freeSeats));
   return proposedSeat ? [proposedSeat] : [];
@@ -142,7 +144,7 @@ const hasOverlappingReservation = (wish) => otherReservations().some((each) => o
 const hasSeatOfferOrDrawEntry = (wish) =>
   hasOverlappingReservation(wish)
   || page.waiting.some((each) => hasPressingOffer(each, wish))
-  || Boolean(page.start && drawEntryOn(openingDay(wish.from)));
+  || Boolean(selection.start && drawEntryOn(openingDay(wish.from)));
 
 /**
  * Returns the candidates for reserving any seat. Empty if there are none, or if the user must pick a seat.
@@ -154,10 +156,10 @@ const hasSeatOfferOrDrawEntry = (wish) =>
 function anySeatCandidates(wish, area, proposedSeats) {
   const rules = rulesAtRequestedStart();
   if (
-    page.chosen
-    || page.changing
+    selection.chosen
+    || selection.changing
     || requestedWeeks() > 1
-    || page.features.has('favourite')
+    || selection.features.has('favourite')
     || !area.some(({ seat, fits }) => fits && !asksForPeople(seat, rules))
   ) {
     return [];
@@ -171,13 +173,13 @@ function anySeatCandidates(wish, area, proposedSeats) {
       && !each.seat_id
       && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, wish.from, wish.until),
   );
-  const mayLookElsewhere = !hasSeatOfferOrDrawEntry(wish) && !isWaiting && page.together === 1;
+  const mayLookElsewhere = !hasSeatOfferOrDrawEntry(wish) && !isWaiting && selection.together === 1;
   const seatElsewhere =
     mayLookElsewhere
     && [...(page.live?.seats.values() ?? [])].find(
       (seat) =>
         !isRoom(seat)
-        && [...page.features].every((each) => seat.features.includes(each))
+        && [...selection.features].every((each) => seat.features.includes(each))
         && !isReported(seat, wish.from)
         && availability(seat, wish, []).kind === 'free',
     );
@@ -203,7 +205,7 @@ export function seatsTab() {
         page.live?.mayBeStale() || page.cachedAt ? html`<p role="status">${say('seats.unknown')}</p>` : loading()
       }</main>`;
   }
-  page.changing = page.mine.find((each) => each.id === page.changing?.id);
+  selection.change(page.mine.find((each) => each.id === selection.changing?.id));
   adjustStart();
   const wish = requestedPeriod();
   const seats = areaSeats(wish);
@@ -228,21 +230,22 @@ function kindOf(seats) {
 function seatsPage(wish, seats, isStale) {
   const allFree = seats.filter((each) => each.fits && each.now.kind === 'free');
   const freeSeats = allFree.filter(
-    ({ seat }) => !isReported(seat, wish.from) || [page.chosen, page.changing?.seat_id].includes(seat.id),
+    ({ seat }) => !isReported(seat, wish.from) || [selection.chosen, selection.changing?.seat_id].includes(seat.id),
   );
   const isWalkIn = isWalkInOnly(rulesAtRequestedStart()); // then users choose the seat by sitting down
   const proposal = isWalkIn
-    ? seats.filter(({ seat }) => seat.id === page.chosen)
+    ? seats.filter(({ seat }) => seat.id === selection.chosen)
     : proposeSeats(wish, seats, freeSeats);
   const candidates = isWalkIn ? [] : anySeatCandidates(wish, seats, proposal ?? []);
   const group = candidates.length ? [] : (proposal ?? []);
   seatToReveal = (proposal?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
   // "Any free seat" can be in another area, where this area's quota doesn't apply.
   const mayAvoidQuota = candidates.length > 0 && areaQuotas(rulesAtRequestedStart()).length > 0;
-  const limit = isWalkIn || isStale || page.changing || mayAvoidQuota ? undefined : reachedLimit(proposal?.[0], wish);
-  const warning = page.notice || hasOverlappingReservation(wish) ? undefined : limit?.warning;
-  const restriction = page.changing ? undefined : (reasonCannotReserve(rulesAtRequestedStart()) ?? limit?.refusal);
-  const shownRestriction = hasSeatOfferOrDrawEntry(wish) || page.chosen ? undefined : restriction;
+  const limit =
+    isWalkIn || isStale || selection.changing || mayAvoidQuota ? undefined : reachedLimit(proposal?.[0], wish);
+  const warning = feedback.notice || hasOverlappingReservation(wish) ? undefined : limit?.warning;
+  const restriction = selection.changing ? undefined : (reasonCannotReserve(rulesAtRequestedStart()) ?? limit?.refusal);
+  const shownRestriction = hasSeatOfferOrDrawEntry(wish) || selection.chosen ? undefined : restriction;
   const alternatives =
     isStale || shownRestriction || group.length
       ? nothing
@@ -253,10 +256,10 @@ function seatsPage(wish, seats, isStale) {
           : seats.length && !freeSeats.length && !hasOverlappingReservation(wish)
             ? noFreeSeatView(wish, seats, !candidates.length)
             : nothing;
-  const isList = page.isList[kindOf(seats)];
+  const isList = selection.isList[kindOf(seats)];
   // Keep showing the previous sheet during a request. Otherwise the seat being reserved would briefly appear as taken,
   // before the page learns that the reservation is the user's own.
-  lastSheet = page.isBusy
+  lastSheet = feedback.isBusy
     ? lastSheet
     : isStale
       ? offlineSheet()
@@ -299,7 +302,14 @@ function legend({ from, until, closing }, freeCount, seats) {
   const presentKinds = kinds.filter((kind) => seats.some((each) => each.fits && each.now.kind === kind));
   const isOpen = closing >= until;
   const text = isOpen ? sayCount('seats.free-count', freeCount) : closedUntil(from, closing);
-  const selectionKey = [page.area, page.start, page.minutes, page.people, isOpen, ...page.features].join();
+  const selectionKey = [
+    page.area,
+    selection.start,
+    selection.minutes,
+    selection.people,
+    isOpen,
+    ...selection.features,
+  ].join();
   const shouldAnnounce =
     announcedCount.choice && (selectionKey !== announcedCount.choice || text === announcedCount.text);
   Object.assign(announcedCount, { choice: selectionKey, text: shouldAnnounce ? text : '' });
@@ -342,7 +352,7 @@ export function updatePlan() {
     return;
   }
   const isNew = layOutIfChanged(viewport);
-  const selectionKey = [page.chosen, page.together, page.visit, page.mine.length].join();
+  const selectionKey = [selection.chosen, selection.together, page.visit, page.mine.length].join();
   if (isNew || selectionKey !== lastRevealed) {
     lastRevealed = selectionKey;
     panZoom?.reveal(viewport.querySelector(`[data-seat="${seatToReveal}"]`));

@@ -4,10 +4,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom } from '../../shared/domain/availability.js';
 import { dayMillis, isoDate, endAfter, libraryNow, toInstant, isoTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page } from '../state/page.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 import { show } from '../state/render.js';
 import { requestedDayDrawTime, rulesAtRequestedStart } from '../state/requested-period.js';
+import * as selection from '../state/selection.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 
@@ -30,13 +30,13 @@ function seatsMax(seats) {
     seats_at_a_time_max: simultaneousMax = adjacentSeatsMax,
     open_reservations_max: openReservationsMax = adjacentSeatsMax,
   } = rulesAtRequestedStart();
-  return page.changing || requestedDayDrawTime()
+  return selection.changing || requestedDayDrawTime()
     ? 1
     : Math.min(adjacentSeatsMax, simultaneousMax, openReservationsMax, seats.filter((each) => !isRoom(each)).length);
 }
 
 /** @param {Seat[]} seats of the area */
-export const requestedSeatCount = (seats) => Math.max(Math.min(page.together, seatsMax(seats)), 1);
+export const requestedSeatCount = (seats) => Math.max(Math.min(selection.together, seatsMax(seats)), 1);
 
 /** @param {Event} event */
 const selectedNumber = (event) => Number(/** @type {HTMLSelectElement} */ (event.target).value);
@@ -45,8 +45,8 @@ const selectedNumber = (event) => Number(/** @type {HTMLSelectElement} */ (event
 export function seatCountFilter(seats) {
   const [countMax, selectedCount] = [seatsMax(seats), requestedSeatCount(seats)];
   const choose = (/** @type {Event} */ event) => {
-    page.together = selectedNumber(event);
-    page.chosen = undefined;
+    selection.chooseTogether(selectedNumber(event));
+    selection.clearSeat();
     show();
   };
   return countMax > 1
@@ -68,13 +68,13 @@ function possibleRepetitions() {
     ahead_hours_max: hours = Infinity,
     open_reservations_max: openReservationsMax,
   } = rulesAtRequestedStart();
-  const { start } = page;
+  const start = selection.start;
   return repetitions.filter(({ weeks, intervalWeeks }) => {
     const daysToLast = 7 * intervalWeeks * (weeks - 1);
     return (
       start
-      && !page.changing
-      && weeks * page.together <= (openReservationsMax ?? Infinity)
+      && !selection.changing
+      && weeks * selection.together <= (openReservationsMax ?? Infinity)
       && daysAfter(isoDate(start), daysToLast) <= daysAfter(isoDate(libraryNow()), days)
       && start.getTime() - libraryNow().getTime() + daysToLast * dayMillis <= hours * 3.6e6
     );
@@ -82,8 +82,10 @@ function possibleRepetitions() {
 }
 
 const requestedRepetition = () =>
-  (page.weeks > 1
-    && possibleRepetitions().find((each) => each.weeks === page.weeks && each.intervalWeeks === page.intervalWeeks))
+  (selection.weeks > 1
+    && possibleRepetitions().find(
+      (each) => each.weeks === selection.weeks && each.intervalWeeks === selection.intervalWeeks,
+    ))
   || once;
 
 export const requestedWeeks = () => requestedRepetition().weeks;
@@ -97,7 +99,7 @@ export function weeksPicker() {
     ? html`
     <select name="weeks" aria-label=${say('several.repeat')}
         @change=${(/** @type {Event} */ event) => {
-          Object.assign(page, choices[/** @type {HTMLSelectElement} */ (event.target).selectedIndex]);
+          selection.chooseRepetition(choices[/** @type {HTMLSelectElement} */ (event.target).selectedIndex]);
           show();
         }}>
       ${choices.map(

@@ -16,6 +16,7 @@ import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../action
 import { isFavourite, anySeatPreferences, toggleFavourite } from './choice.js';
 import { featureName } from '../../shared/api/features.js';
 import { toggleTimePicker } from './header.js';
+import * as feedback from '../state/feedback.js';
 import { seatTextValues } from '../state/names.js';
 import { page } from '../state/page.js';
 import { dayAxis, dayBar } from './day.js';
@@ -29,6 +30,7 @@ import { waitlistCards } from '../reservations/waits.js';
 import { nearestSeatSuggestion } from './alternatives.js';
 import { show } from '../state/render.js';
 import { canReserve, endForSeat, rulesAtRequestedStart } from '../state/requested-period.js';
+import * as selection from '../state/selection.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
@@ -49,20 +51,20 @@ const freeUntil = ({ now: seatState }) => seatState.until?.getTime() ?? Infinity
 export function seatSheet(group, wish, area, restriction) {
   const [shown] = group;
   const { seat } = shown;
-  const isOpen = seat.id === page.chosen; // an open sheet shows all details
+  const isOpen = seat.id === selection.chosen; // an open sheet shows all details
   const { now: seatState } = group.reduce((one, other) => (freeUntil(other) < freeUntil(one) ? other : one));
   const seats = group.map((each) => each.seat).sort((one, other) => one.id - other.id);
   const title = group.length > 1 ? say('several.title', { seat: seats.map(seatLabel).join(', ') }) : seatTitle(seat);
   const commonFeatures = featuresOf(seat).filter((feature) => seats.every((each) => each.features.includes(feature)));
   const details = [...commonFeatures.map(featureName), seatStateText(seatState)].join(' · ');
   const isFree = canReserve({ now: seatState }, wish);
-  if (!isOpen && isFree && isRoom(seat) && !page.changing && peopleMin(rulesAtRequestedStart()) === 1) {
+  if (!isOpen && isFree && isRoom(seat) && !selection.changing && peopleMin(rulesAtRequestedStart()) === 1) {
     return roomBar(seat, wish.from, endForSeat(wish, seatState));
   }
   const until = isFree ? endForSeat(wish, seatState) : wish.until;
   const overlapResult = seats.length > 1 || requestedWeeks() > 1 ? { until } : resolveOverlap(seat, wish.from, until);
   const isBarred = seatState.kind !== 'yours' && Boolean(restriction) && !overlapResult.old;
-  const needsAlternative = !isFree ? seatState.kind !== 'yours' : seatState.kind === 'short' && page.notice;
+  const needsAlternative = !isFree ? seatState.kind !== 'yours' : seatState.kind === 'short' && feedback.notice;
   return html`
     <section class="sheet" aria-label=${title}>
       <div class="row">
@@ -73,7 +75,7 @@ export function seatSheet(group, wish, area, restriction) {
             ? html`${favouriteButton(seat.id ?? 0)}
           <button class="quiet close" aria-label=${say('seats.close')}
             @click=${() => {
-              page.chosen = undefined;
+              selection.clearSeat();
               show();
             }}>✕</button>`
             : html`<button class="quiet more" @click=${() => openSheet(seat)}>${say('seats.more')}</button>`
@@ -132,7 +134,8 @@ export const reportNote = (seat, from) =>
 
 /** @param {Seat} seat */
 export function openSheet({ id }) {
-  Object.assign(page, { chosen: id, isPickingTime: false });
+  selection.chooseSeat(id);
+  selection.closeTimePicker();
   show();
 }
 
@@ -177,12 +180,12 @@ export function anySeatSheet(group, wish, freeSeats) {
     <section class="sheet any" aria-label=${say('any.title')}>
       ${approvalHint(rulesAtRequestedStart())}
       <button class="main wide" @click=${send}>${
-        page.start
+        selection.start
           ? say(`any.${kind}`, { count, when: formatPeriod(from, until) })
           : say(`any.${kind}-now`, { count, time: formatEnd(until) })
       }</button>
       <p class="small">${say(
-        !freeSeats.length ? 'any.other-area' : page.isList.desks ? 'any.or-list' : 'any.or-plan',
+        !freeSeats.length ? 'any.other-area' : selection.isList.desks ? 'any.or-list' : 'any.or-plan',
       )}</p>
     </section>`;
 }
@@ -244,8 +247,8 @@ function changeButton(oldReservation, seat, from, until) {
  */
 function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
   const [seat] = seats;
-  if (page.changing) {
-    return changeButton(page.changing, seat, from, until);
+  if (selection.changing) {
+    return changeButton(selection.changing, seat, from, until);
   }
   const rules = rulesAtRequestedStart();
   const isShared = asksForPeople(seat, rules);
@@ -264,7 +267,7 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
       ${say('party.begin')}</button>`;
   }
   const checkInBy = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
-  const text = page.start
+  const text = selection.start
     ? say('seats.reserve', { when: formatPeriod(from, until) })
     : say('seats.reserve-now', { time: formatEnd(until) });
   const send = (/** @type {import('../reservations/party.js').People | undefined} */ people) =>

@@ -3,7 +3,6 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, isoTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page } from '../state/page.js';
 import { selectValue } from './select-value.js';
 import { weeksPicker } from './series-controls.js';
 import { daysAfter } from '../../shared/domain/slots.js';
@@ -18,6 +17,7 @@ import {
   possibleStarts,
   setStart,
 } from '../state/requested-period.js';
+import * as selection from '../state/selection.js';
 
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 /** @typedef {Map<string, Date[]>} Days the allowed start times by date */
@@ -30,7 +30,7 @@ function startOn(day, days) {
   const isToday = day === isoDate(libraryNow());
   const preferredStart = toInstant(
     day,
-    page.start && isoDate(page.start) !== isoDate(libraryNow()) ? isoTime(page.start) : defaultStartTime,
+    selection.start && isoDate(selection.start) !== isoDate(libraryNow()) ? isoTime(selection.start) : defaultStartTime,
   );
   const dayStarts = days.get(day) ?? [];
   setStart((isToday ? undefined : dayStarts.find((each) => each >= preferredStart)) ?? dayStarts[0]);
@@ -52,7 +52,7 @@ export function timeSheet(wish, close, chosenSeat) {
   const today = isoDate(libraryNow());
   const dayButton = (/** @type {'today' | 'tomorrow'} */ name, /** @type {string} */ day) => html`
     <button class=${`chip ${name}`} aria-pressed=${
-      !!page.start && isoDate(page.start) === day
+      !!selection.start && isoDate(selection.start) === day
     } ?disabled=${!days.has(day)}
       @click=${() => startOn(day, days)}>${say(`when.${name}`)}</button>`;
   return html`
@@ -60,7 +60,7 @@ export function timeSheet(wish, close, chosenSeat) {
       <div class="row"><h2 class="grow" id="when-title">${say('when.title')}</h2>
         <button class="quiet finish" @click=${close}>${say('when.done')}</button></div>
       <div class="days-near">
-        <button class="chip" aria-pressed=${!page.start} ?disabled=${!canStartNow()}
+        <button class="chip" aria-pressed=${!selection.start} ?disabled=${!canStartNow()}
           @click=${() => setStart(undefined)}>${say('when.now')}</button>
         ${dayButton('today', today)}${dayButton('tomorrow', daysAfter(today, 1))}${laterDays(isoDate(wish.from), days)}
       </div>
@@ -97,7 +97,7 @@ export function durationChips(wish, seatState) {
         (each) => html`
         <button class="chip" aria-pressed=${each.end.getTime() === end.getTime()}
           @click=${() => {
-            page.minutes = each.minutes;
+            selection.chooseMinutes(each.minutes);
             show();
           }}>${durationLabel(each)}</button>`,
       )}
@@ -115,11 +115,11 @@ const option = (at, chosenTime) =>
  */
 function timeSelects(wish, days) {
   const [today, chosenDay] = [isoDate(libraryNow()), isoDate(wish.from)];
-  const starts = new Set([...(days.get(chosenDay) ?? []), page.start ?? []].flat().map(Number)); // may be off-step
+  const starts = new Set([...(days.get(chosenDay) ?? []), selection.start ?? []].flat().map(Number)); // may be off-step
   const chooseStart = (/** @type {Event} */ e) =>
     setStart(selectValue(e) ? new Date(Number(selectValue(e))) : undefined);
   const chooseEnd = (/** @type {Event} */ e) => {
-    page.minutes = (Number(selectValue(e)) - wish.from.getTime()) / 60_000;
+    selection.chooseMinutes((Number(selectValue(e)) - wish.from.getTime()) / 60_000);
     show();
   };
   return html`
@@ -129,10 +129,10 @@ function timeSelects(wish, days) {
           ${
             chosenDay === today && canStartNow()
               ? html`
-            <option value="" .selected=${!page.start}>${say('when.now')}</option>`
+            <option value="" .selected=${!selection.start}>${say('when.now')}</option>`
               : nothing
           }
-          ${[...starts].sort((one, other) => one - other).map((each) => option(new Date(each), page.start))}
+          ${[...starts].sort((one, other) => one - other).map((each) => option(new Date(each), selection.start))}
         </select></label>
       <label>${say('when.end')}
         <select name="end" @change=${chooseEnd}>

@@ -17,6 +17,7 @@ import {
 } from '../../shared/domain/availability.js';
 import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import * as feedback from './feedback.js';
 import {
   rememberSeatName,
   areasByBranch,
@@ -27,9 +28,10 @@ import {
 } from './names.js';
 import { saveForOffline } from './offline.js';
 import { show } from './render.js';
+import * as selection from './selection.js';
 import { currentNotices } from './unread-notices.js';
 import { askOverview, fetchOpenDays, branchPath } from './overview.js';
-import { endOutage, page, startSession } from './page.js';
+import { page, startSession } from './page.js';
 import { daysAfter, slotAt } from '../../shared/domain/slots.js';
 import { daysAheadMax } from '../../shared/domain/starts.js';
 import { adjustStart, endForSeat, notBeforeNow, requestedPeriod, rulesForStart } from './requested-period.js';
@@ -76,7 +78,7 @@ export async function loadFirstView() {
   const room = link && (await selectLinkedRoom(link));
   const lastBranch = localStorage.getItem(lastBranchKey) ?? '';
   const isShown = Boolean(page.live && page.open);
-  const restoredArea = page.start || room ? page.area : ''; // restored after a reload, or linked
+  const restoredArea = selection.start || room ? page.area : ''; // restored after a reload, or linked
   runningEnterCalls += 1;
   try {
     if (lastBranch && !page.desk && !page.live) {
@@ -145,7 +147,7 @@ function finishRoomLink(link, room) {
   history.replaceState(null, '', '/');
   page.tab = 'seats';
   if (!room || !requestLinkedPeriod(room, parseTime(link.start_time), parseTime(link.end_time))) {
-    page.notice = say('room.link-unavailable');
+    feedback.showNotice(say('room.link-unavailable'));
   }
 }
 
@@ -161,13 +163,15 @@ function requestLinkedPeriod(room, start, end) {
   // The public page offers every hour, so a link can point into the middle of a fixed slot.
   const slot = slotAt(rulesForStart(start), start);
   const earliest = slot?.start ?? start;
-  page.start = earliest;
-  page.minutes = (+end - +notBeforeNow(start)) / 60_000;
+  selection.chooseStart(earliest);
+  selection.chooseMinutes((+end - +notBeforeNow(start)) / 60_000);
   adjustStart();
   const wish = requestedPeriod();
   const state = availability(room, wish, page.mine);
   const until = state.kind === 'short' ? endForSeat(wish, state) : wish.until;
-  const isStartKept = page.start ? page.start >= earliest && page.start <= start : earliest <= libraryNow();
+  const isStartKept = selection.start
+    ? selection.start >= earliest && selection.start <= start
+    : earliest <= libraryNow();
   return isStartKept && (slot ? until >= end : +until === +end);
 }
 
@@ -228,7 +232,7 @@ async function load(query, needsLatest) {
   if (requestNumber > requestOrder.shown) {
     requestOrder.shown = requestNumber;
     useOverview(overview);
-    endOutage();
+    feedback.endOutage();
   }
   return overview;
 }
@@ -253,9 +257,11 @@ function useOverview(overview) {
   page.waiting = overview.waitlist_entries.filter((each) => hasOffer(each) || isStillWaiting(each));
   for (const offer of page.waiting.filter((each) => hasOffer(each) && !knownOfferIds.includes(each.id))) {
     const seat = seatAndArea(offeredSeatId(offer));
-    page.announcement = offer.offer_end_time
-      ? say('waiting.heard', { ...seat, time: formatDeadline(offer.offer_end_time) })
-      : say('news.free', seat);
+    feedback.announce(
+      offer.offer_end_time
+        ? say('waiting.heard', { ...seat, time: formatDeadline(offer.offer_end_time) })
+        : say('news.free', seat),
+    );
   }
   if (overview.notices_pending) {
     loadNotices().catch(() => {}); // the next refresh retries
@@ -333,8 +339,8 @@ function announce(newNotices) {
   const currentIds = currentNotices().map(({ id }) => id);
   const toAnnounce = newNotices.filter((each) => each.kind === 'INVITED' || currentIds.includes(each.id));
   if (toAnnounce.length) {
-    page.announcement = toAnnounce.map((each) => noticeText(each, seatAndArea(each.seat_id))).join(' ');
-    page.statusMessage = ''; // the last confirmation may be outdated
+    feedback.announce(toAnnounce.map((each) => noticeText(each, seatAndArea(each.seat_id))).join(' '));
+    feedback.clearConfirmation(); // the last confirmation may be outdated
   }
 }
 
@@ -394,7 +400,7 @@ export function watchBranch(branch, area = '') {
   page.open = undefined;
   page.rules = {};
   page.laterRules = {};
-  page.chosen = undefined;
+  selection.clearSeat();
   requestedPlace = '';
   localStorage.setItem(lastBranchKey, branch);
   page.live = new LiveSeats(branch, onSeatsChanged, refreshUserData);
@@ -404,7 +410,7 @@ export function watchBranch(branch, area = '') {
 /** @param {string} area */
 export function watchArea(area) {
   page.area = area;
-  page.chosen = undefined;
+  selection.clearSeat();
   localStorage.setItem(lastAreaKey, area);
   onSeatsChanged();
 }
@@ -415,8 +421,10 @@ export function watchArea(area) {
  */
 export function showSeatOnPlan({ branch, area, seat_id: seat, start_time: start, end_time: end }) {
   const isLater = parseTime(start) > libraryNow();
-  page.start = isLater ? parseTime(start) : undefined;
-  page.minutes = isLater ? (parseTime(end).getTime() - parseTime(start).getTime()) / 60_000 : page.minutes;
+  selection.chooseStart(isLater ? parseTime(start) : undefined);
+  if (isLater) {
+    selection.chooseMinutes((parseTime(end).getTime() - parseTime(start).getTime()) / 60_000);
+  }
   page.open = undefined; // the loaded hours may not cover that day
   requestedPlace = '';
   if (branch !== page.branch) {
@@ -424,7 +432,8 @@ export function showSeatOnPlan({ branch, area, seat_id: seat, start_time: start,
   } else {
     watchArea(area);
   }
-  Object.assign(page, { chosen: seat, together: 1, people: 0, features: new Set() });
+  selection.chooseSeat(seat);
+  selection.clearFilters();
 }
 
 function refreshUserData() {
@@ -526,7 +535,8 @@ async function usePlace({ branch, area, areas, open_days: nearDays, ...place }) 
   const nextDrawDay = page.rules.daily_draw
     ? daysAfter(isoDate(libraryNow()), (page.rules.ahead_days_max ?? 0) + 1)
     : '';
-  const day = [page.start ? isoDate(page.start) : '', nextDrawDay].find((each) => each >= firstUnloadedDay) ?? '';
+  const day =
+    [selection.start ? isoDate(selection.start) : '', nextDrawDay].find((each) => each >= firstUnloadedDay) ?? '';
   const laterDays = day
     ? (await fetchOpenDays(branch, area, [firstUnloadedDay, daysAfter(day, -6)].sort()[1])).days
     : [];

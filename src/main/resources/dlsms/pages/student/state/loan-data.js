@@ -1,6 +1,7 @@
 /** Loads the allocations and the user's applications and loans. */
 
 import { ask } from '../../shared/api/api.js';
+import * as feedback from './feedback.js';
 import { page } from './page.js';
 import { createReader } from './reads.js';
 import { attentionCount, hintRows } from './loan-hints.js';
@@ -51,7 +52,7 @@ function isStale() {
 
 /** Returns the request for the user's loans, and repeats it in the background if its data may be stale. */
 export function loansRead() {
-  if (isStale() && (lastRequest.user !== page.user?.id || (!page.cachedAt && !page.isBusy))) {
+  if (isStale() && (lastRequest.user !== page.user?.id || (!page.cachedAt && !feedback.isBusy))) {
     const { user, userNotices: notices, refreshes, visit } = page;
     lastRequest = { user: user?.id ?? 0, notice: notices[0]?.id ?? '', refreshes, at: Date.now(), visit };
   }

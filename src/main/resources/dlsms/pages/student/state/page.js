@@ -3,8 +3,10 @@
 import { Problem } from '../../shared/api/api.js';
 import { rememberLanguage } from '../../shared/ui/library.js';
 import { markSignedIn, markSignedOut } from '../../shared/api/session.js';
+import * as feedback from './feedback.js';
 import { rememberSeat } from './last-seat.js';
 import { show } from './render.js';
+import * as selection from './selection.js';
 
 /** @typedef {import('./types.js').Reservation} Reservation */
 /** @typedef {import('./types.js').WaitlistEntry} WaitlistEntry */
@@ -13,8 +15,6 @@ import { show } from './render.js';
 /** @typedef {import('./types.js').Overview} Overview */
 /** @typedef {import('./types.js').Tab} Tab */
 /** @typedef {import('../../shared/domain/booking-rules.js').BookingRules} BookingRules */
-
-const defaultMinutes = 120;
 
 export const page = {
   isKnown: false,
@@ -57,32 +57,6 @@ export const page = {
   laterRules: {},
 
   /**
-   * The requested start time, or undefined for now.
-   * @type {Date | undefined}
-   */
-  start: undefined,
-  /** The requested duration. 0 means until closing time or the seat's next reservation. */
-  minutes: defaultMinutes,
-  /** @type {Set<string>} */
-  features: new Set(),
-  /** The minimum room capacity, or 0 for any. */
-  people: 0,
-  /** The number of adjacent seats requested. */
-  together: 1,
-  /** The number of weeks in which to reserve. */
-  weeks: 1,
-  /** 1 if those weeks are consecutive, or 2 for every second week. */
-  intervalWeeks: 1,
-  /** Whether the time picker is open. */
-  isPickingTime: false,
-  /** @type {Reservation | undefined} the reservation for which another seat or time is being chosen */
-  changing: undefined,
-  /** Whether desks and group rooms are shown as a list instead of a plan. */
-  isList: { desks: false, rooms: true },
-  /** @type {number | undefined} */
-  chosen: undefined,
-
-  /**
    * The user's current and future reservations.
    * @type {Reservation[]}
    */
@@ -103,38 +77,8 @@ export const page = {
    */
   cachedAt: undefined,
 
-  isBusy: false,
   /** Whether the first request has gone unanswered for a while. */
   isSlow: false,
-  /** The error message to show. */
-  notice: '',
-  /**
-   * Identifies the card whose button started the last action, so that a refusal can be shown on that card. This is the
-   * name that the card passed to `refusalSlot`, or an empty string.
-   */
-  actionCard: '',
-  /** The card whose further actions are shown, named like `actionCard`. */
-  openCard: '',
-  /** The confirmation of the user's last action, for screen readers. */
-  statusMessage: '',
-  /** An announcement of a change made by someone else, for screen readers. */
-  announcement: '',
-  /**
-   * A message about the last action's result, such as joining the waitlist. The bar below the plan shows it for as long
-   * as its `isTrue` function returns true.
-   * @type {{text: string, isTrue: () => boolean} | undefined}
-   */
-  outcome: undefined,
-  /**
-   * A suggested alternative to the refused action.
-   * @type {{text: string, act: () => void} | undefined}
-   */
-  suggestion: undefined,
-  /**
-   * The action that undoes the user's last action.
-   * @type {{text: string, freed: Reservation[], act: () => void} | undefined}
-   */
-  undo: undefined,
 };
 
 /** @type {Element | null} the control that was pressed last */
@@ -163,7 +107,9 @@ export async function attempt(work) {
   if (!pendingControls.has(control)) {
     pendingControls.add(control);
     // After a refusal the queued actions are dropped, so that its message stays visible.
-    const action = page.isBusy ? lastAction.then(() => (page.user && !page.notice ? start() : undefined)) : start();
+    const action = feedback.isBusy
+      ? lastAction.then(() => (page.user && !feedback.notice ? start() : undefined))
+      : start();
     lastAction = action.catch(() => {});
     await action.finally(() => pendingControls.delete(control));
   }
@@ -174,13 +120,7 @@ export const afterAction = (callback) => lastAction.then(callback);
 
 /** @param {() => Promise<void>} work @param {string} card */
 async function run(work, card) {
-  page.isBusy = true;
-  page.actionCard = card;
-  page.notice = '';
-  page.statusMessage = '';
-  page.announcement = '';
-  page.outcome = undefined;
-  page.suggestion = undefined;
+  feedback.beginAction(card);
   show();
   try {
     await work();
@@ -188,29 +128,12 @@ async function run(work, card) {
     if (!(error instanceof Problem)) {
       throw error;
     }
-    showProblem(error);
+    feedback.showProblem(error);
     if (error.isSignedOut) {
       clearSession();
     }
   } finally {
-    page.isBusy = false;
-    show();
-  }
-}
-
-/** The message shown for a temporary failure. It is cleared when the outage ends, unless another has replaced it. */
-let outageNotice = '';
-
-/** @param {Problem} problem */
-export function showProblem(problem) {
-  page.notice = problem.message;
-  outageNotice = problem.isOutage ? problem.message : '';
-  problem.afterOutage(endOutage);
-}
-
-export function endOutage() {
-  if (page.notice && page.notice === outageNotice) {
-    page.notice = '';
+    feedback.endAction();
     show();
   }
 }
@@ -235,22 +158,12 @@ export function clearSession() {
     mine: [],
     waiting: [],
     userNotices: [],
-    chosen: undefined,
     cachedAt: undefined,
-    changing: undefined,
-    undo: undefined,
-    suggestion: undefined,
-    announcement: '',
     overview: undefined,
     invitations: [],
-    start: undefined,
-    minutes: defaultMinutes,
-    together: 1,
-    weeks: 1,
-    features: new Set(),
-    people: 0,
-    isPickingTime: false,
   });
+  selection.clear();
+  feedback.clear();
   markSignedOut();
   clearOfflineData();
   rememberSeat(undefined);
@@ -258,14 +171,9 @@ export function clearSession() {
 
 function leaveCurrentPage() {
   page.visit += 1;
-  page.isPickingTime = false;
-  page.suggestion = undefined;
-  page.actionCard = '';
-  page.openCard = '';
+  selection.leaveView();
+  feedback.leaveView();
   document.querySelector('.page')?.scrollTo(0, 0); // with large text, the whole page scrolls
-  if (page.changing) {
-    Object.assign(page, { changing: undefined, start: undefined, minutes: defaultMinutes });
-  }
 }
 
 /** @param {Tab} tab */
@@ -273,8 +181,8 @@ export function goToTab(tab) {
   leaveCurrentPage();
   page.tab = tab;
   page.desk = undefined;
-  page.notice = '';
-  page.statusMessage = '';
+  feedback.clearNotice();
+  feedback.clearConfirmation();
   const targetUrl = tab === 'seats' ? '/' : `/#${tab}`;
   if (location.pathname + location.hash !== targetUrl) {
     history[history.state?.isSheet ? 'replaceState' : 'pushState'](null, '', targetUrl);

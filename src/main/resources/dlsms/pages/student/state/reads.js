@@ -2,7 +2,8 @@
 
 import { nothing } from '../../lib/lit-html.js';
 import { whenLoaded, Read } from '../../shared/ui/view-state.js';
-import { page, showProblem, clearSession } from './page.js';
+import * as feedback from './feedback.js';
+import { page, clearSession } from './page.js';
 import { show } from './render.js';
 
 /** @param {unknown} error */
@@ -12,7 +13,7 @@ function escalate(error) {
     throw error;
   }
   if (page.user) {
-    showProblem(problem);
+    feedback.showProblem(problem);
     clearSession();
   }
 }

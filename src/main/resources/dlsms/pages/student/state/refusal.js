@@ -1,11 +1,13 @@
 /** Shows the refusal of the user's last action beside its button. Views provide the slots in which it can appear. */
 
 import { html, nothing, render } from '../../lib/lit-html.js';
+import * as feedback from './feedback.js';
 import { page } from './page.js';
 import { show } from './render.js';
+import * as selection from './selection.js';
 
-/** The refusal on the screen, and the selection that it refers to. */
-let shownRefusal = { text: '', selection: '' };
+/** The refusal on the screen, and the fingerprint of the selection that it refers to. */
+let shownRefusal = { text: '', fingerprint: '' };
 
 /** Counts the changes in the form for guests. */
 let guestFormEdits = 0;
@@ -20,14 +22,14 @@ document.addEventListener('input', ({ target }) => {
 export const currentSelection = () =>
   [
     page.area,
-    page.chosen,
-    page.start,
-    page.minutes,
-    page.together,
-    page.weeks,
-    page.intervalWeeks,
+    selection.chosen,
+    selection.start,
+    selection.minutes,
+    selection.together,
+    selection.weeks,
+    selection.intervalWeeks,
     guestFormEdits,
-    ...page.features,
+    ...selection.features,
   ].join();
 
 /**
@@ -37,10 +39,10 @@ export const currentSelection = () =>
 export const refusalSlot = (name) => html`<div class="refusal" data-name=${name}></div>`;
 
 const refusal = () => html`
-  <div class="alert notice" role="alert"><p>${page.notice}</p>
+  <div class="alert notice" role="alert"><p>${feedback.notice}</p>
     ${
-      page.suggestion
-        ? html`<button class="main wide" @click=${page.suggestion.act}>${page.suggestion.text}</button>`
+      feedback.suggestion
+        ? html`<button class="main wide" @click=${feedback.suggestion.act}>${feedback.suggestion.text}</button>`
         : nothing
     }
   </div>`;
@@ -50,17 +52,18 @@ const refusal = () => html`
  */
 export function placeRefusal() {
   const slots = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.refusal'))];
-  const bestSlot = ['main', page.actionCard, 'top']
+  const bestSlot = ['main', feedback.actionCard, 'top']
     .map((name) => slots.find((each) => each.dataset.name === name))
     .find(Boolean);
-  const isNew = shownRefusal.text !== page.notice;
-  const selection = currentSelection();
-  if (page.notice && !isNew && shownRefusal.selection !== selection && bestSlot?.dataset.name === 'main') {
-    Object.assign(page, { notice: '', suggestion: undefined });
+  const isNew = shownRefusal.text !== feedback.notice;
+  const fingerprint = currentSelection();
+  if (feedback.notice && !isNew && shownRefusal.fingerprint !== fingerprint && bestSlot?.dataset.name === 'main') {
+    feedback.clearNotice();
+    feedback.suggest(undefined);
     show();
   }
-  shownRefusal = { text: page.notice, selection };
-  slots.forEach((slot) => render(slot === bestSlot && page.notice ? refusal() : nothing, slot));
+  shownRefusal = { text: feedback.notice, fingerprint };
+  slots.forEach((slot) => render(slot === bestSlot && feedback.notice ? refusal() : nothing, slot));
   if (isNew) {
     bestSlot?.firstElementChild?.scrollIntoView({ block: 'nearest' });
   }

@@ -14,6 +14,7 @@ import {
 import { say } from '../../shared/base/words.js';
 import { page } from './page.js';
 import { show } from './render.js';
+import * as selection from './selection.js';
 import {
   clockShiftMillis,
   daysAfter,
@@ -74,7 +75,7 @@ export function rulesOn(day) {
 export const rulesForStart = (start) => rulesOn(openingDay(start));
 
 /** Returns the booking rules for the requested start. */
-export const rulesAtRequestedStart = () => (page.start ? rulesForStart(page.start) : page.rules);
+export const rulesAtRequestedStart = () => (selection.start ? rulesForStart(selection.start) : page.rules);
 
 /** A daily draw starts accepting entries this long before it takes place. */
 const drawOpenMillis = 7 * dayMinutes * minute;
@@ -85,12 +86,12 @@ const drawOpenMillis = 7 * dayMinutes * minute;
  */
 function openDrawTime(day) {
   const { daily_draw: isOn, ahead_days_max: days, ahead_from: from = '00:00' } = rulesOn(day);
-  const at = isOn && days !== undefined && !page.changing ? toInstant(daysAfter(day, -days), from) : undefined;
+  const at = isOn && days !== undefined && !selection.changing ? toInstant(daysAfter(day, -days), from) : undefined;
   return at && at > libraryNow() && (drawEntryOn(day) || +at - +libraryNow() <= drawOpenMillis) ? at : undefined;
 }
 
 /** Returns the time of the daily draw for the requested day, provided that the user can enter that draw now. */
-export const requestedDayDrawTime = () => page.start && openDrawTime(openingDay(page.start));
+export const requestedDayDrawTime = () => selection.start && openDrawTime(openingDay(selection.start));
 
 const stayMillisMin = (rules = rulesAtRequestedStart()) =>
   Math.max(rules.minutes_min ?? 0, durationMinutesMin) * minute;
@@ -107,7 +108,7 @@ function isLongEnough(/** @type {Date} */ from, /** @type {number} */ end, rules
  */
 function stayMillisMax(/** @type {Date} */ from, rules = rulesAtRequestedStart()) {
   const dailyLimitMillis =
-    (((page.start || !rules.sitting_down_is_free) && rules.day_minutes_max) || Infinity) * minute;
+    (((selection.start || !rules.sitting_down_is_free) && rules.day_minutes_max) || Infinity) * minute;
   const millisToMidnight = dailyLimitMillis < Infinity ? +toInstant(daysAfter(isoDate(from), 1), '00:00') - +from : 0;
   return Math.min(
     elapsedMillisMax(rules, from, rules.minutes_max ?? dayMinutes),
@@ -178,7 +179,7 @@ export function endChoices({ from, until, closing }) {
 
 /** @param {Date | undefined} start undefined for now */
 export function setStart(start) {
-  page.start = start;
+  selection.chooseStart(start);
   show();
 }
 
@@ -220,24 +221,29 @@ export const canStartNow = () =>
 let proposedStart;
 
 /** Whether the user has chosen a later start. */
-export const isPlanningAhead = () => Boolean(page.start) && page.start !== proposedStart;
+export const isPlanningAhead = () => Boolean(selection.start) && selection.start !== proposedStart;
 
 /** Whether the reservation being changed still has its original start time, which is never rounded. */
-const keepsStart = () => page.changing && page.start?.getTime() === parseTime(page.changing.start_time).getTime();
+const keepsStart = () =>
+  selection.changing && selection.start?.getTime() === parseTime(selection.changing.start_time).getTime();
 
 /** Moves the requested start to the next allowed time, or back to "now" once an immediate start is allowed again. */
 export function adjustStart() {
   if (keepsStart()) {
     return;
   }
-  const chosenStart = page.start !== proposedStart && page.start && page.start > libraryNow() ? page.start : undefined;
-  page.start = chosenStart;
+  const chosenStart =
+    selection.start !== proposedStart && selection.start && selection.start > libraryNow()
+      ? selection.start
+      : undefined;
+  selection.chooseStart(chosenStart);
   if (page.open && (chosenStart || !canStartNow())) {
     const allowedStarts = [...possibleStarts().values()].flat();
-    page.start =
+    selection.chooseStart(
       allowedStarts.find((each) => !chosenStart || each >= chosenStart)
-      ?? (canStartNow() ? undefined : allowedStarts[0]);
-    proposedStart = chosenStart ? undefined : page.start;
+        ?? (canStartNow() ? undefined : allowedStarts[0]),
+    );
+    proposedStart = chosenStart ? undefined : selection.start;
   }
 }
 
@@ -280,14 +286,14 @@ function reservableUntil(from) {
  * @returns {Wish}
  */
 export function requestedPeriod() {
-  const from = notBeforeNow(page.start);
+  const from = notBeforeNow(selection.start);
   const closing = new Date(Math.min(nextClosing(page.open, from).getTime(), reservableUntil(from)));
-  const ownEnd = parseTime(page.changing?.end_time);
-  if (keepsStart() && page.minutes === (ownEnd.getTime() - from.getTime()) / minute) {
+  const ownEnd = parseTime(selection.changing?.end_time);
+  if (keepsStart() && selection.minutes === (ownEnd.getTime() - from.getTime()) / minute) {
     return { from, closing, until: ownEnd };
   }
   const length = Math.min(
-    page.minutes ? page.minutes * minute : requestedDayDrawTime() ? stayMillisMax(from) : stayMillisMin(),
+    selection.minutes ? selection.minutes * minute : requestedDayDrawTime() ? stayMillisMax(from) : stayMillisMin(),
     stayMillisMax(from),
   );
   const millisToClosing = closing.getTime() - from.getTime();
@@ -314,7 +320,7 @@ export function latestPossibleEnd({ from, closing }, seatState) {
  */
 export function endForSeat(wish, seatState) {
   const end = latestPossibleEnd(wish, seatState);
-  return page.minutes && wish.until < end ? wish.until : end;
+  return selection.minutes && wish.until < end ? wish.until : end;
 }
 
 /** @typedef {{minutes: number, end: Date}} Length 0 minutes means as long as possible */
@@ -342,7 +348,7 @@ function suggestedDurations({ from, closing }, count) {
 function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {
   const minutes = (end - from.getTime()) / minute;
   const hours = Math.round(minutes / 60) * 60;
-  const isRounded = !page.start && Math.abs(minutes - hours) <= durationMinutesMin / 2;
+  const isRounded = !selection.start && Math.abs(minutes - hours) <= durationMinutesMin / 2;
   return { minutes: isRounded ? hours : minutes, end: new Date(end) };
 }
 
@@ -351,9 +357,9 @@ function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {
  * @param {Length} length
  */
 export const durationLabel = ({ minutes, end }) =>
-  minutes && !rulesAtRequestedStart().slots && (page.start || minutes % 60 === 0)
+  minutes && !rulesAtRequestedStart().slots && (selection.start || minutes % 60 === 0)
     ? formatMinutes(minutes)
-    : say('when.to', { time: formatEnd(end, page.start ?? undefined) });
+    : say('when.to', { time: formatEnd(end, selection.start ?? undefined) });
 
 /**
  * Returns the possible durations.

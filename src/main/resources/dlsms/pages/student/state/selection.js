@@ -1,0 +1,149 @@
+/** The store of what the user has chosen: the time, the filters, the seat and the open sheet. */
+
+/** @typedef {import('./types.js').Reservation} Reservation */
+/** @typedef {{weeks: number, intervalWeeks: number}} Repetition */
+
+const defaultMinutes = 120;
+
+/**
+ * The requested start time, or undefined for now.
+ * @type {Date | undefined}
+ */
+export let start;
+/** The requested duration. 0 means until closing time or the seat's next reservation. */
+export let minutes = defaultMinutes;
+/** The number of weeks in which to reserve. */
+export let weeks = 1;
+/** 1 if those weeks are consecutive, or 2 for every second week. */
+export let intervalWeeks = 1;
+
+/** @type {ReadonlySet<string>} */
+export let features = new Set();
+/** The minimum room capacity, or 0 for any. */
+export let people = 0;
+/** The number of adjacent seats requested. */
+export let together = 1;
+
+/**
+ * The id of the seat whose sheet is open.
+ * @type {number | undefined}
+ */
+export let chosen;
+/**
+ * The reservation for which another seat or time is being chosen.
+ * @type {Reservation | undefined}
+ */
+export let changing;
+/** Whether the time picker is open. */
+export let isPickingTime = false;
+/** The card whose further actions are shown. This is the name that the card passed to `refusalSlot`. */
+export let openCard = '';
+/**
+ * Whether desks and group rooms are shown as a list instead of a plan.
+ * @type {Readonly<{desks: boolean, rooms: boolean}>}
+ */
+export let isList = { desks: false, rooms: true };
+
+/** @param {Date | undefined} time undefined for now */
+export function chooseStart(time) {
+  start = time;
+}
+
+/** @param {number} duration */
+export function chooseMinutes(duration) {
+  minutes = duration;
+}
+
+/** @param {Repetition} repetition */
+export function chooseRepetition(repetition) {
+  ({ weeks, intervalWeeks } = repetition);
+}
+
+/** @param {string} feature */
+export function toggleFeature(feature) {
+  const toggled = new Set(features);
+  if (!toggled.delete(feature)) {
+    toggled.add(feature);
+  }
+  features = toggled;
+}
+
+/** @param {number} capacity */
+export function choosePeople(capacity) {
+  people = capacity;
+}
+
+/** @param {number} seatCount */
+export function chooseTogether(seatCount) {
+  together = seatCount;
+}
+
+export function clearFilters() {
+  features = new Set();
+  people = 0;
+  together = 1;
+}
+
+/** @param {number | undefined} id */
+export function chooseSeat(id) {
+  chosen = id;
+}
+
+export const clearSeat = () => chooseSeat(undefined);
+
+export function openTimePicker() {
+  isPickingTime = true;
+}
+
+export function closeTimePicker() {
+  isPickingTime = false;
+}
+
+/** @param {Reservation | undefined} reservation */
+export function change(reservation) {
+  changing = reservation;
+}
+
+/** @param {string} name */
+export function toggleCard(name) {
+  openCard = openCard === name ? '' : name;
+}
+
+export function closeCard() {
+  openCard = '';
+}
+
+/** @param {keyof typeof isList} kind @param {boolean} asList */
+export function chooseView(kind, asList) {
+  isList = { ...isList, [kind]: asList };
+}
+
+/** Prepares for the next reservation, which is for one seat on one date. */
+export function finishReserving() {
+  together = 1;
+  weeks = 1;
+  closeTimePicker();
+}
+
+/** Closes what belongs to the current view, and abandons the change of a reservation. */
+export function leaveView() {
+  closeTimePicker();
+  closeCard();
+  if (changing) {
+    resetTime();
+  }
+}
+
+/** Forgets the choices of a user who has signed out. */
+export function clear() {
+  resetTime();
+  clearFilters();
+  clearSeat();
+  finishReserving();
+}
+
+function resetTime() {
+  changing = undefined;
+  start = undefined;
+  minutes = defaultMinutes;
+}
