@@ -53,9 +53,9 @@ class CurrentPageTest {
 
     /** Waits for the work that the page postpones until after its first view. */
     private static final String SETTLE = """
-            const { page } = await import('/modules/student/state/page.js');
+            const session = await import('/modules/student/state/session.js');
             const feedback = await import('/modules/student/state/feedback.js');
-            while (!page.isSettled || feedback.isBusy) {
+            while (!session.isSettled || feedback.isBusy) {
               await new Promise((resolve) => setTimeout(resolve, 20));
             }
             await (await import('/modules/student/messages/phone.js')).syncPushSubscription();

@@ -64,9 +64,9 @@ class OneTapTest {
     /** Returns the path or a header of each request, including those that the page postpones. */
     private List<String> calls(String part) {
         Object all = browser.run("""
-                const { page } = await import('/modules/student/state/page.js');
+                const session = await import('/modules/student/state/session.js');
                 const feedback = await import('/modules/student/state/feedback.js');
-                while (!page.isSettled || feedback.isBusy) await new Promise(requestAnimationFrame);
+                while (!session.isSettled || feedback.isBusy) await new Promise(requestAnimationFrame);
                 (await import('/modules/student/messages/phone.js')).syncPushSubscription();
                 await new Promise(requestAnimationFrame);
                 return calls.map(each => each[arguments[0]] ?? '');
@@ -158,7 +158,7 @@ class OneTapTest {
                 if (window.isCut) { await send(path, how); throw new TypeError('Failed to fetch'); }
                 """);
         browser.run("""
-                (await import('/modules/student/state/page.js')).page.live.close();
+                (await import('/modules/student/state/place.js')).live.close();
                 window.isCut = true;
                 Object.defineProperty(navigator, 'onLine', { get: () => !isCut });
                 """);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import { rememberSeat } from '/student/state/last-seat.js';
-import { page } from '/student/state/page.js';
+import * as place from '/student/state/place.js';
 import * as selection from '/student/state/selection.js';
 import {
   bestSeat,
@@ -24,11 +24,9 @@ beforeEach(() => {
   localStorage.clear();
   selection.clear();
   selection.toggleFeature('power');
-  Object.assign(page, {
-    branch: 'Main',
-    area: 'Hall',
-    live: { seats: new Map(area.map(({ seat }) => [seat.id, seat])) },
-  });
+  place.chooseBranch('Main');
+  place.chooseArea('Hall');
+  place.watch({ seats: new Map(area.map(({ seat }) => [seat.id, seat])), close() {} });
 });
 
 test('the best seat is a free favourite, or else the nearest to the last seat', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
-import { page } from '/student/state/page.js';
+import * as place from '/student/state/place.js';
 import * as selection from '/student/state/selection.js';
 import { extensionMinutesFor, possibleEnds } from '/shared/domain/slots.js';
 import { startsByDate } from '/shared/domain/starts.js';
@@ -21,8 +21,9 @@ const period = (from, until) => ({ start_time: at(from).toJSON(), end_time: at(u
 
 /** Changes the named fields of the place and the selection, and keeps the others. */
 function given(changes) {
-  const { rules, laterRules, open, start, minutes } = { ...page, ...selection, ...changes };
-  Object.assign(page, { rules, laterRules, open });
+  const { rules, laterRules, open, start, minutes } = { ...place, open: place.openPeriods, ...selection, ...changes };
+  place.setRules(rules, laterRules);
+  place.setOpenPeriods(open);
   selection.chooseStart(start);
   selection.chooseMinutes(minutes);
 }

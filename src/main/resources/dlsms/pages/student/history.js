@@ -3,9 +3,11 @@
  * time across a reload.
  */
 
-import { page } from './state/page.js';
+import * as place from './state/place.js';
 import { isPlanningAhead } from './state/requested-period.js';
+import * as route from './state/route.js';
 import * as selection from './state/selection.js';
+import * as session from './state/session.js';
 import { closeSheet } from './seats/dock.js';
 
 const timeKey = 'dlsms.chosen-time';
@@ -20,7 +22,7 @@ let isSheetEntry = Boolean(history.state?.isSheet);
 let storedTime = '';
 
 const isSheetOpen = () =>
-  Boolean(page.user && page.tab === 'seats' && !page.desk && (selection.isPickingTime || selection.chosen));
+  Boolean(session.user && route.tab === 'seats' && !route.desk && (selection.isPickingTime || selection.chosen));
 
 const timeToStore = () => ({
   start: selection.start,
@@ -28,7 +30,7 @@ const timeToStore = () => ({
   weeks: selection.weeks,
   intervalWeeks: selection.intervalWeeks,
   together: selection.together,
-  area: page.area,
+  area: place.area,
 });
 
 /** Records the open sheet and the chosen time. Call it after each render. */
@@ -65,6 +67,6 @@ export function restoreTime() {
     selection.chooseMinutes(chosenTime.minutes);
     selection.chooseRepetition(chosenTime);
     selection.chooseTogether(chosenTime.together);
-    page.area = chosenTime.area;
+    place.chooseArea(chosenTime.area);
   }
 }

@@ -10,13 +10,17 @@ import { signInPage } from './account/sign-in.js';
 import * as feedback from './state/feedback.js';
 import { loadFirstView, loadFirstViewWithRetries, refreshMine } from './state/load.js';
 import { leaveSheet, recordView, restoreTime } from './history.js';
+import * as mine from './state/mine.js';
+import { goToTab, openFromUrl } from './state/navigation.js';
 import { cachePages, showOfflineData } from './state/offline.js';
 import { loanAttentionCount } from './state/loan-data.js';
 import { loansPage } from './loans/loans.js';
 import { syncPushSubscription } from './messages/phone.js';
+import * as place from './state/place.js';
 import { show, setRenderer } from './state/render.js';
+import * as route from './state/route.js';
+import * as session from './state/session.js';
 import { newsCount } from './state/unread-notices.js';
-import { openFromUrl, goToTab, page } from './state/page.js';
 import { scannedSeatPage } from './presence/desk.js';
 import { digitsPage, arrivalPage } from './presence/here.js';
 import { isDigitsFormShown, scanNote, handleScanUrl } from './state/proof.js';
@@ -44,19 +48,19 @@ const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 
 const pages = { seats: seatsTab, mine: mySeatsTab, scan: scanTab, me: accountTab, here: arrivalPage, loans: loansPage };
 
-const currentPage = () => (isDigitsFormShown() ? digitsPage() : page.desk ? scannedSeatPage() : pages[page.tab]());
+const currentPage = () => (isDigitsFormShown() ? digitsPage() : route.desk ? scannedSeatPage() : pages[route.tab]());
 
 setRenderer(() => {
   const title = say('seats.title');
-  document.title = page.user && page.tab !== 'seats' ? `${say(`nav.${page.tab}`)} · ${title}` : title;
+  document.title = session.user && route.tab !== 'seats' ? `${say(`nav.${route.tab}`)} · ${title}` : title;
   root.toggleAttribute('aria-busy', feedback.isBusy);
   const hadFocus = root.contains(document.activeElement);
   render(
-    page.user
+    session.user
       ? shell(currentPage())
-      : page.isSlow
+      : session.isSlow
         ? loadingPage()
-        : page.isKnown
+        : session.isKnown
           ? signInPage([refusalSlot('top'), scanNote()])
           : nothing,
     root,
@@ -74,7 +78,7 @@ let wasStreamLost = false;
 
 /** When the seat stream is lost, sends a request to check the connection. If that fails too, buttons are disabled. */
 function probeConnection() {
-  const isLost = Boolean(page.live?.isKnown && page.live.mayBeStale());
+  const isLost = Boolean(place.live?.isKnown && place.live.mayBeStale());
   if (isLost && !wasStreamLost) {
     refresh();
   }
@@ -112,7 +116,7 @@ const shell = (content) => html`
         if (tab === 'mine') {
           refresh(); // the server sends no event for what the user did on another device
         }
-      }} aria-current=${!page.desk && page.tab === tab ? 'page' : 'false'}>
+      }} aria-current=${!route.desk && route.tab === tab ? 'page' : 'false'}>
         <span>${say(`nav.${tab}`)}${tab === 'mine' ? badge() : nothing}</span></a>`,
     )}
   </nav>`;
@@ -124,8 +128,8 @@ const shell = (content) => html`
 function badge() {
   const attentionCount =
     newsCount()
-    + (page.isSettled ? loanAttentionCount() : 0)
-    + Number(page.tab === 'seats' && isPlanningAhead() && page.mine.some(isCheckInDue));
+    + (session.isSettled ? loanAttentionCount() : 0)
+    + Number(route.tab === 'seats' && isPlanningAhead() && mine.reservations.some(isCheckInDue));
   return attentionCount
     ? html`<b class="badge" aria-hidden="true">${attentionCount}</b>
     <span class="unseen">${sayCount('nav.news', attentionCount)}</span>`
@@ -134,7 +138,7 @@ function badge() {
 
 /** Starts the non-essential requests, and stores this version for offline use. */
 async function startBackgroundWork() {
-  page.isSettled = true;
+  session.markSettled();
   show();
   await cachePages().catch(() => {}); // if the browser refuses, the pages only work online
   syncPushSubscription();
@@ -161,13 +165,13 @@ setInterval(() => {
 }, minute / 6);
 
 const refresh = () => {
-  if (page.user && !document.hidden && !feedback.isBusy) {
+  if (session.user && !document.hidden && !feedback.isBusy) {
     // Reload everything if the page shows saved data or has no branches. A failure is retried a minute later.
-    (page.cachedAt || !page.branches.length ? loadFirstView() : refreshMine())
+    (mine.cachedAt || !place.branches.length ? loadFirstView() : refreshMine())
       .catch((error) => {
         if (error.status === 0) {
           showOfflineData();
-          page.live?.reconnect(); // the event stream may have failed silently too
+          place.live?.reconnect(); // the event stream may have failed silently too
         }
       })
       .finally(() => {
@@ -183,9 +187,9 @@ setInterval(refresh, minute);
 const guestPollsMax = 50;
 let guestPollCount = 0;
 const isAwaitingGuests = () =>
-  page.tab === 'mine'
-  && !page.cachedAt
-  && page.mine.some(({ party }) => party?.guests.some(({ answer }) => answer === 'INVITED'));
+  route.tab === 'mine'
+  && !mine.cachedAt
+  && mine.reservations.some(({ party }) => party?.guests.some(({ answer }) => answer === 'INVITED'));
 setInterval(() => {
   guestPollCount = isAwaitingGuests() ? guestPollCount + 1 : 0;
   if (guestPollCount && guestPollCount <= guestPollsMax) {
@@ -195,7 +199,7 @@ setInterval(() => {
 
 window.addEventListener('online', refresh);
 window.addEventListener('offline', () => {
-  page.live?.markLost();
+  place.live?.markLost();
   refresh();
 });
 document.addEventListener('visibilitychange', refresh);
@@ -208,22 +212,21 @@ document.addEventListener('keydown', (event) => {
 
 /** Shows the data saved at the last visit, or a message that the server is slow. */
 function showSavedDataOrSlowNotice() {
-  if (!page.user && showOfflineData() && page.tab !== 'here' && page.tab !== 'loans') {
-    page.tab = 'mine';
-    page.desk = undefined;
+  if (!session.user && showOfflineData() && route.tab !== 'here' && route.tab !== 'loans') {
+    route.setView('mine');
   }
-  page.isSlow = true;
+  session.setSlow(true);
   show();
 }
 
 /** Requests the session, retrying until the server responds. A signed-in user stays signed in meanwhile. */
 async function loadSession() {
-  const { visit, tab, desk } = page;
+  const [visit, tab, desk] = [route.visit, route.tab, route.desk];
   const slowResponseTimer = setTimeout(showSavedDataOrSlowNotice, slowResponseMillis);
   try {
     await loadFirstViewWithRetries(showSavedDataOrSlowNotice);
-    if (page.visit === visit && (desk || tab !== 'seats' || !page.mine.length) && page.tab === 'mine') {
-      Object.assign(page, { tab, desk }); // return from the saved data to the requested page
+    if (route.visit === visit && (desk || tab !== 'seats' || !mine.reservations.length) && route.tab === 'mine') {
+      route.setView(tab, desk); // return from the saved data to the requested page
     }
   } catch (error) {
     if (!feedback.notice && !(error instanceof Problem && error.isSignedOut)) {
@@ -231,9 +234,9 @@ async function loadSession() {
     }
   }
   clearTimeout(slowResponseTimer);
-  page.isKnown = true;
+  session.markKnown();
   show();
-  if (!page.user) {
+  if (!session.user) {
     loadLibrary(show);
   }
   setTimeout(startBackgroundWork, backgroundDelayMillis);

@@ -39,7 +39,7 @@ const periodCache = new WeakMap();
 /**
  * Returns the periods in which the seat is taken, in order. They include the turnovers of other users' reservations.
  * @param {Seat} seat
- * @param {{seat_id?: number, start_time?: string, end_time?: string}[]} [ownReservations]
+ * @param {readonly {seat_id?: number, start_time?: string, end_time?: string}[]} [ownReservations]
  * @returns {Span[]}
  */
 export function takenPeriods(seat, ownReservations = []) {
@@ -79,7 +79,7 @@ function allPeriods(seat) {
 /**
  * @param {Seat} seat
  * @param {Wish} wish
- * @param {Reservation[]} ownReservations
+ * @param {readonly Reservation[]} ownReservations
  * @returns {Standing}
  */
 export function availability(seat, { from, until, closing }, ownReservations) {
@@ -150,7 +150,7 @@ export function mergedPeriods(days) {
 
 /**
  * Returns the area's next closing time. Back-to-back opening periods, such as 24-hour days, are merged.
- * @param {Period[] | undefined} openPeriods sorted by time, or undefined if not loaded yet
+ * @param {readonly Period[] | undefined} openPeriods sorted by time, or undefined if not loaded yet
  * @param {Date} from
  * @returns {Date} `from` itself if the area is closed at that time
  */
@@ -168,7 +168,7 @@ export function nextClosing(openPeriods, from) {
 }
 
 /**
- * @param {Period[]} openPeriods sorted by time
+ * @param {readonly Period[]} openPeriods sorted by time
  * @param {Date} from
  */
 export function nextOpening(openPeriods, from) {

@@ -80,7 +80,7 @@ function allowedStartsOn(day, rules, now, openings) {
 
 /**
  * Returns the allowed start times after now, grouped by local date.
- * @param {{start_time?: string, end_time?: string}[]} openPeriods
+ * @param {readonly {start_time?: string, end_time?: string}[]} openPeriods
  * @param {BookingRules | ((day: string) => BookingRules)} rules the rules for all days, or a function that returns them
  *     for a day
  * @param {Date} now

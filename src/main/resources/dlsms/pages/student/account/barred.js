@@ -3,21 +3,22 @@
 import { currentSuspensions } from '../../shared/domain/suspensions.js';
 import { formatClock, formatDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page } from '../state/page.js';
+import * as place from '../state/place.js';
+import * as session from '../state/session.js';
 
 /**
  * Returns one sentence if the user is blocked, and one for each current suspension.
  * @param {(place: {branch?: string, area?: string}) => boolean} isRelevant selects the local suspensions
  */
 export function suspensionTexts(isRelevant = () => true) {
-  const sentences = currentSuspensions(page.user ?? {})
+  const sentences = currentSuspensions(session.user ?? {})
     .filter((each) => !each.branch || isRelevant(each))
     .map(({ branch, area, end_time: end }) =>
       branch
         ? say('me.paused-here', { place: area || branch, day: formatDay(parseTime(end)) })
         : say('me.paused', { day: formatDay(parseTime(end)), time: formatClock(parseTime(end)) }),
     );
-  return page.user?.blocked ? [say('me.blocked'), ...sentences] : sentences;
+  return session.user?.blocked ? [say('me.blocked'), ...sentences] : sentences;
 }
 
 /**
@@ -25,7 +26,7 @@ export function suspensionTexts(isRelevant = () => true) {
  * @param {import('../../shared/domain/booking-rules.js').BookingRules} rules
  */
 export function exclusionReason({ group_refusal: refusal, groups_only: groups = '' }) {
-  const { role, blocked, group = '' } = page.user ?? {};
+  const { role, blocked, group = '' } = session.user ?? {};
   return role !== 'STUDENT'
     ? undefined
     : blocked
@@ -41,6 +42,6 @@ export function exclusionReason({ group_refusal: refusal, groups_only: groups = 
  */
 export function reasonCannotReserve(rules) {
   const isHere = (/** @type {{branch?: string, area?: string}} */ { branch, area }) =>
-    branch === page.branch && (!area || area === page.area);
-  return page.user?.role !== 'STUDENT' ? undefined : (exclusionReason(rules) ?? suspensionTexts(isHere)[0]);
+    branch === place.branch && (!area || area === place.area);
+  return session.user?.role !== 'STUDENT' ? undefined : (exclusionReason(rules) ?? suspensionTexts(isHere)[0]);
 }

@@ -4,10 +4,11 @@ import { fetchAllRules, ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { isoDate, libraryNow, weekdayList, weekdayOf } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page } from '../state/page.js';
+import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
 import { daysAfter, firstDateOn } from '../../shared/domain/slots.js';
 import { rulesOn } from '../state/requested-period.js';
+import * as session from '../state/session.js';
 import { ruleLists } from '../../shared/domain/rule-texts.js';
 
 /** @typedef {import('../../shared/domain/booking-rules.js').BookingRules} BookingRules */
@@ -16,8 +17,8 @@ import { ruleLists } from '../../shared/domain/rule-texts.js';
 const periodsMax = 10;
 
 const readPeriods = createReader(async () => {
-  const { branch, area } = page;
-  const group = page.user?.group ?? '';
+  const [branch, area] = [place.branch, place.area];
+  const group = session.user?.group ?? '';
   const futurePeriods = (await fetchAllRules())
     .filter(
       (each) => (each.branch || branch) === branch && (each.area || area) === area && (each.group || group) === group,
@@ -35,14 +36,14 @@ const readPeriods = createReader(async () => {
 });
 
 /** Loads the booking rules of future periods. They are reloaded whenever today's rules are. */
-export const laterRulesRead = () => readPeriods({ subject: [page.branch, page.area].join(), version: page.rules });
+export const laterRulesRead = () => readPeriods({ subject: [place.branch, place.area].join(), version: place.rules });
 
 /**
  * Returns the rules, omitting `limits_for_desk_staff` unless the user is desk staff.
  * @param {BookingRules} rules @returns {BookingRules}
  */
 function rulesForUser(rules) {
-  const permissions = page.user?.permissions ?? [];
+  const permissions = session.user?.permissions ?? [];
   const isDeskStaff = permissions.includes('desk') && !permissions.includes('manage');
   return isDeskStaff ? rules : { ...rules, limits_for_desk_staff: undefined };
 }
@@ -55,7 +56,7 @@ function rulesForUser(rules) {
 export function currentRulesView(group) {
   const week = Array.from({ length: 7 }, (_, days) => daysAfter(isoDate(libraryNow()), days));
   if (!week.some((day) => rulesOn(day).sources?.some((each) => each.weekdays?.length))) {
-    return ruleLists(rulesForUser(page.rules), group);
+    return ruleLists(rulesForUser(place.rules), group);
   }
   /** @type {Map<string, string[]>} */
   const daysByRules = new Map();

@@ -16,15 +16,20 @@ import { whenLoaded } from '../../shared/ui/view-state.js';
 import { sayCount, language, languages, say, switchLanguage } from '../../shared/base/words.js';
 import { messageSettings, settingsRead, setEmailLanguage } from '../messages/messages.js';
 import * as feedback from '../state/feedback.js';
+import * as mine from '../state/mine.js';
 import { areaOf } from '../state/names.js';
-import { attempt, page, clearSession } from '../state/page.js';
 import { turnOffPush, pushSettingsCard } from '../messages/phone.js';
 import { myDataView } from '../privacy/my-data.js';
+import * as place from '../state/place.js';
 import { createReader, loadingStatus } from '../state/reads.js';
 import { show } from '../state/render.js';
+import * as route from '../state/route.js';
+import * as session from '../state/session.js';
+import { clearSession } from '../state/sign-in-and-out.js';
 import { suspensionTexts } from './barred.js';
 import { currentRulesView, laterRulesView, laterRulesRead } from './later-rules.js';
 import { termsCard, termsRead } from './terms-card.js';
+import { attempt } from '../actions/attempt.js';
 
 const signOut = () =>
   attempt(async () => {
@@ -57,10 +62,10 @@ function setPassword(event) {
       throw error;
     }
     // Setting a password has ended all sessions, including this one.
-    const session = { student_id: page.user?.student_id, password: body.password, cookie: true };
+    const credentials = { student_id: session.user?.student_id, password: body.password, cookie: true };
     await ask('/v1/sessions', {
       verb: 'POST',
-      body: { ...session, stay_signed_in: staysSignedIn() || undefined },
+      body: { ...credentials, stay_signed_in: staysSignedIn() || undefined },
     }).catch((error) => {
       error.message = `${say('me.password-set')} ${error.message}`;
       throw error;
@@ -72,8 +77,8 @@ function setPassword(event) {
 
 const setUpSecondFactor = () =>
   attempt(async () => {
-    if (await addSecondFactor(page.user?.student_id ?? '')) {
-      page.user = (await ask('/v1/sessions/current')).user;
+    if (await addSecondFactor(session.user?.student_id ?? '')) {
+      session.setUser((await ask('/v1/sessions/current')).user);
       feedback.confirm(say('me.factor-on'));
     }
   });
@@ -112,7 +117,7 @@ function section(name, title, content) {
   return html`
     <details class="card ${name}" @toggle=${toggle}><summary>${title}</summary>
       ${
-        document.querySelector(`.${name}[open]`) ? content([page.visit, closeCounts[name]].join()) : nothing
+        document.querySelector(`.${name}[open]`) ? content([route.visit, closeCounts[name]].join()) : nothing
       }</details>`;
 }
 
@@ -138,16 +143,16 @@ function calendar(subject) {
 let isLogoRequested = false;
 
 export function accountTab() {
-  if (!isLogoRequested && !page.cachedAt) {
+  if (!isLogoRequested && !mine.cachedAt) {
     isLogoRequested = true;
     loadLibrary(show);
   }
-  const user = /** @type {Partial<import('dlsms/api').components['schemas']['User']>} */ (page.user ?? {});
-  const methods = page.cachedAt ? undefined : signInMethods(show);
+  const user = /** @type {Partial<import('dlsms/api').components['schemas']['User']>} */ (session.user ?? {});
+  const methods = mine.cachedAt ? undefined : signInMethods(show);
   const password = newPasswordOptions(methods);
   const hasNoPassword = isFromUniversity() || (methods?.directory && user.linked_services?.length);
   const noShowCount = user.no_show_times?.length ?? 0;
-  const branch = page.branches.find((each) => each.id === page.branch);
+  const branch = place.branches.find((each) => each.id === place.branch);
   const area = areaOf();
   return html`
     <main class="reads me">
@@ -165,7 +170,7 @@ export function accountTab() {
       </section>
       <section class="card">
         <h2>${say('me.rules')}</h2>
-        <p class="small">${[branch?.name, area?.name ?? page.area].filter(Boolean).join(' · ')}</p>
+        <p class="small">${[branch?.name, area?.name ?? place.area].filter(Boolean).join(' · ')}</p>
         ${currentRulesView(user.group ?? '')}
         ${laterRulesView(user.group ?? '')}
         ${branch?.contact ? html`<p>${say('me.contact', { contact: area?.contact || branch.contact })}</p>` : nothing}

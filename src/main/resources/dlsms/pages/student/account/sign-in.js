@@ -17,9 +17,11 @@ import {
 import { say } from '../../shared/base/words.js';
 import * as feedback from '../state/feedback.js';
 import { loadFirstViewWithRetries } from '../state/load.js';
-import { attempt, clearOfflineData, page } from '../state/page.js';
+import { clearOfflineData } from '../state/offline.js';
 import { show } from '../state/render.js';
+import * as route from '../state/route.js';
 import { freeByArea, totalFreeText, welcomeTitle } from './welcome.js';
+import { attempt } from '../actions/attempt.js';
 
 /** @typedef {'password' | 'code' | 'new'} Way */
 
@@ -114,7 +116,7 @@ export function signInPage(notice) {
         ? html`
       ${staySignedInBox(methods)}
       <p class="university" @click=${() =>
-        saveReturnFragment(['loans', 'mine'].includes(page.tab) || linkedRoom() ? location.hash : '')}>
+        saveReturnFragment(['loans', 'mine'].includes(route.tab) || linkedRoom() ? location.hash : '')}>
         ${universityLinks(methods, location.pathname, wantsToStaySignedIn)}</p>
       ${
         methods.passwords && !isPasswordFormOpen

@@ -3,14 +3,14 @@
 import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { termsText, termsTitle } from '../../shared/ui/terms.js';
-import { page } from '../state/page.js';
 import { createReader } from '../state/reads.js';
+import * as route from '../state/route.js';
 
 const readTerms = createReader(
   () => /** @type {Promise<import('../../shared/ui/terms.js').Terms>} */ (ask('/v1/terms')),
 );
 
-export const termsRead = () => readTerms({ version: page.visit });
+export const termsRead = () => readTerms({ version: route.visit });
 
 export function termsCard() {
   const terms = termsRead().value;

@@ -3,8 +3,8 @@
 import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
-import { page } from '../state/page.js';
 import { show } from '../state/render.js';
+import * as route from '../state/route.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['FreePlace']} Place */
 
@@ -33,7 +33,7 @@ function refreshFreeCounts() {
 }
 
 export function welcomeTitle() {
-  const { desk } = page;
+  const desk = route.desk;
   if (desk !== cache.desk) {
     Object.assign(cache, { desk, label: '' });
     if (desk) {

@@ -16,9 +16,12 @@ import { areaQuotas } from '../../shared/domain/rule-texts.js';
 import * as feedback from '../state/feedback.js';
 import { rememberSeat } from '../state/last-seat.js';
 import { addOwnRecords, refreshAfterAction, rulesAt, showSeatOnPlan } from '../state/load.js';
+import * as mine from '../state/mine.js';
 import { seatName, seatTextValues, groupTextValues, areaName } from '../state/names.js';
-import { attempt, goToTab, page } from '../state/page.js';
+import { goToTab } from '../state/navigation.js';
+import * as place from '../state/place.js';
 import { withProof } from '../state/proof.js';
+import { attempt } from './attempt.js';
 import { isTaken, alternativeOfferHandler } from './other-time.js';
 import { extensionMinutesFor } from '../../shared/domain/slots.js';
 import { notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
@@ -181,11 +184,11 @@ export function reserveAny(request, fallbackSeats) {
 
 /** @param {AnySeats} request @param {Wanted[]} fallbackSeats */
 async function createAny(request, fallbackSeats) {
-  const { area } = page;
-  const [rules, seatArea] = [rulesAtRequestedStart(), page.live?.seats.get(fallbackSeats[0].seat_id ?? 0)?.area];
+  const area = place.area;
+  const [rules, seatArea] = [rulesAtRequestedStart(), place.live?.seats.get(fallbackSeats[0].seat_id ?? 0)?.area];
   // Identify the request by the user's selection, because its body also changes with the clock and the free seats.
   const intent = JSON.stringify([
-    page.branch,
+    place.branch,
     area,
     selection.start,
     selection.minutes,
@@ -214,7 +217,7 @@ async function createAny(request, fallbackSeats) {
       say('any.elsewhere', { wanted: areaName(area), area: areaName(first.area) }),
       ...limits.map((limit) => `${areaName(area)}: ${limit}`),
     ].join(' ');
-    feedback.showOutcome(text, () => page.mine.some(({ id }) => id === first.id));
+    feedback.showOutcome(text, () => mine.reservations.some(({ id }) => id === first.id));
     return `${text} ${message}`;
   }
   return message;
@@ -457,8 +460,8 @@ export function changeEnd(group, end) {
  */
 export const joinWaitlist = (from, until, seat) =>
   act(async () => {
-    const place = seat ? { seat_id: seat } : { branch: page.branch, area: page.area };
-    const entry = await post('/v1/waitlist', { ...place, desired_time: from, desired_end_time: until });
+    const where = seat ? { seat_id: seat } : { branch: place.branch, area: place.area };
+    const entry = await post('/v1/waitlist', { ...where, desired_time: from, desired_end_time: until });
     return showWaiting(entry, say('waiting.said'));
   }, true);
 
@@ -468,7 +471,7 @@ export const joinWaitlist = (from, until, seat) =>
  */
 async function showWaiting(entry, text) {
   await addOwnRecords([], [entry]);
-  feedback.showOutcome(text, () => page.waiting.some((each) => each.id === entry.id && !each.notify_time));
+  feedback.showOutcome(text, () => mine.waiting.some((each) => each.id === entry.id && !each.notify_time));
   return text;
 }
 

@@ -5,11 +5,12 @@ import { refusalText } from '../../shared/api/refusals.js';
 import { overlaps } from '../../shared/domain/availability.js';
 import { dayMillis, parseTime } from '../../shared/base/times.js';
 import * as feedback from '../state/feedback.js';
-import { afterAction, page } from '../state/page.js';
 import { currentSelection } from '../state/refusal.js';
 import { elapsedMillisMax } from '../../shared/domain/slots.js';
 import { show } from '../state/render.js';
 import { endChoices, laterStartAction, rulesForStart } from '../state/requested-period.js';
+import * as route from '../state/route.js';
+import { afterAction } from './attempt.js';
 
 /** @typedef {import('../state/types.js').Wanted} Wanted */
 /** @typedef {{text: string, act: () => void}} WayOut */
@@ -75,7 +76,7 @@ async function offerAlternative(refusal, request, fingerprint) {
 
 /** @param {Problem} refusal */
 const nextQuotaPeriodOffer = ({ reason, details }) =>
-  quotaRefusals.test(reason) && page.tab === 'seats' && !page.desk
+  quotaRefusals.test(reason) && route.tab === 'seats' && !route.desk
     ? laterStartAction(parseTime(details.possible_from_time))
     : undefined;
 

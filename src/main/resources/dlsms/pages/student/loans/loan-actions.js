@@ -5,8 +5,9 @@ import { html } from '../../lib/lit-html.js';
 import * as feedback from '../state/feedback.js';
 import { refreshLoans } from '../state/loan-data.js';
 import { loanText } from '../state/loan-words.js';
-import { attempt, page } from '../state/page.js';
 import { show } from '../state/render.js';
+import * as route from '../state/route.js';
+import { attempt } from '../actions/attempt.js';
 
 /**
  * Renders the page and focuses the first element found, trying the selectors in order.
@@ -69,10 +70,10 @@ export const submitChange = (path, body, getConfirmation) =>
  */
 export function confirmingButton(id, { text, question, yes: confirmLabel }, act) {
   const setPendingAction = (/** @type {string} */ actionId) => {
-    actionToConfirm = { id: actionId, visit: page.visit };
+    actionToConfirm = { id: actionId, visit: route.visit };
     showAndFocus('.question .no', `[data-asks="${id}"]`);
   };
-  return actionToConfirm.id === id && actionToConfirm.visit === page.visit
+  return actionToConfirm.id === id && actionToConfirm.visit === route.visit
     ? html`
     <div class="question" role="group" aria-labelledby="question">
       <p id="question">${question}</p>

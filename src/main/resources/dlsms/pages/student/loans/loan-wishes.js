@@ -9,8 +9,10 @@ import { byName, toSearchText } from '../../shared/base/words.js';
 import { submitChange, showAndFocus, showTop } from './loan-actions.js';
 import * as feedback from '../state/feedback.js';
 import { placeName, loanText } from '../state/loan-words.js';
-import { attempt, page } from '../state/page.js';
 import { show } from '../state/render.js';
+import * as route from '../state/route.js';
+import * as session from '../state/session.js';
+import { attempt } from '../actions/attempt.js';
 
 /** @typedef {import('../state/loan-data.js').Allocation} Allocation */
 /** @typedef {import('../state/loan-data.js').Place} Place */
@@ -40,9 +42,9 @@ const draft = {
 export const choosePreferences = ({ id }, application) =>
   attempt(async () => {
     const { places } = /** @type {Allocation} */ (await ask(`/v1/allocations/${id}`));
-    if (draft.user !== page.user?.id || draft.allocation !== id) {
+    if (draft.user !== session.user?.id || draft.allocation !== id) {
       Object.assign(draft, {
-        user: page.user?.id,
+        user: session.user?.id,
         allocation: id,
         wishes: [...(application?.wishes ?? [])],
         anyOther: application?.any_other ?? false,
@@ -53,7 +55,7 @@ export const choosePreferences = ({ id }, application) =>
       });
     }
     draft.places = places.sort((one, other) => byName(one.area, other.area) || byName(one.label, other.label));
-    if (page.tab === 'loans') {
+    if (route.tab === 'loans') {
       // Add a history entry so that the back button returns to the allocations. After a reload, it already exists.
       history[history.state?.wishesFor ? 'replaceState' : 'pushState']({ wishesFor: id }, '');
       showTop();
@@ -74,7 +76,7 @@ function close() {
  */
 export function preferencesPage({ allocations, applications }) {
   const allocation = allocations.find(({ id }) => id === draft.allocation && id === history.state?.wishesFor);
-  if (!allocation || draft.user !== page.user?.id) {
+  if (!allocation || draft.user !== session.user?.id) {
     return undefined;
   }
   const withdrawnIds = new Set(allocation.out_place_ids);

@@ -11,7 +11,7 @@ import { loansRead } from '../state/loan-data.js';
 import { hasKey } from '../state/loan-hints.js';
 import { preferencesPage } from './loan-wishes.js';
 import { formatTerm, loanText } from '../state/loan-words.js';
-import { page } from '../state/page.js';
+import * as mine from '../state/mine.js';
 
 /** @typedef {import('../state/loan-data.js').Allocation} Allocation */
 
@@ -26,7 +26,7 @@ export function loansPage() {
       <h1 tabindex="-1">${say('nav.loans')}</h1>
       ${offlineNotice()}
       ${confirmationText() ? html`<p class="done">${confirmationText()}</p>` : nothing}
-      ${overview && read.problem && !page.cachedAt ? failureView(read, loanText('old')) : nothing}
+      ${overview && read.problem && !mine.cachedAt ? failureView(read, loanText('old')) : nothing}
       ${whenLoaded(read, sections, isEmpty ? loanText('none') : '')}
     </main>`
   );

@@ -4,9 +4,11 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { hasChannel, topics } from '../../shared/domain/message-topics.js';
 import { language, say } from '../../shared/base/words.js';
-import { attempt, page } from '../state/page.js';
 import { createReader } from '../state/reads.js';
 import { show } from '../state/render.js';
+import * as route from '../state/route.js';
+import * as session from '../state/session.js';
+import { attempt } from '../actions/attempt.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['MessageSettings']} MessageSettings */
 /** @typedef {import('dlsms/api').components['schemas']['MessageChoice']} MessageChoice */
@@ -22,7 +24,7 @@ const emailState = {
 
 const readSettings = createReader(() => /** @type {Promise<MessageSettings>} */ (ask(path)));
 
-export const settingsRead = () => readSettings({ version: page.visit });
+export const settingsRead = () => readSettings({ version: route.visit });
 
 /** @param {object} body */
 async function change(body) {
@@ -40,7 +42,7 @@ export const setEmailLanguage = (languageTag) => ask(path, { verb: 'PATCH', body
  * `page_language`, or `language` if the cluster runs below level 4 and lacks that field.
  */
 export const syncMessageLanguage = () =>
-  page.user?.language
+  session.user?.language
   || change({ page_language: language }).catch(
     (error) => (error.needsUpgrade || error.status === 400) && change({ language }),
   );
@@ -112,7 +114,7 @@ const codeForm = () => html`
     <label>${say('messages.code')}
       <input name="code" inputmode="numeric" autocomplete="one-time-code" required></label>
     ${
-      page.user?.linked_services?.length
+      session.user?.linked_services?.length
         ? nothing
         : html`
       <label>${say('me.old-password')}

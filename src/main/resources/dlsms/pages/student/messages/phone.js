@@ -5,9 +5,11 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
 import { syncMessageLanguage, topicSwitches } from './messages.js';
 import * as feedback from '../state/feedback.js';
+import * as mine from '../state/mine.js';
 import { startWorker } from '../state/offline.js';
-import { attempt, page } from '../state/page.js';
 import { show } from '../state/render.js';
+import * as session from '../state/session.js';
+import { attempt } from '../actions/attempt.js';
 
 /** Storage key for the user who enabled push notifications here. The next user to sign in must not receive them. */
 const subscriberKey = 'dlsms.notified';
@@ -35,14 +37,14 @@ const mustInstall = () => /** @type {any} */ (navigator).standalone === false;
 
 /** Checks and renews the push subscription once per user, because the browser or the server may have dropped it. */
 async function checkSubscription() {
-  const user = page.user?.id;
+  const user = session.user?.id;
   Object.assign(pushState, { user, key: '', isOn: false, isRefused: false });
-  const key = page.overview?.push_key ?? '';
+  const key = mine.overview?.push_key ?? '';
   if (key && supportsPush()) {
     if (localStorage.getItem(subscriberKey) !== String(user)) {
       await dropSubscription();
     } else if (Notification.permission === 'granted') {
-      await subscribe(key, page.overview?.push_subscription_keys);
+      await subscribe(key, mine.overview?.push_subscription_keys);
     }
   }
   pushState.key = key;
@@ -51,7 +53,7 @@ async function checkSubscription() {
 
 /** Updates this browser's push subscription if the signed-in user has changed. */
 export function syncPushSubscription() {
-  if (page.user && page.overview && pushState.user !== page.user.id) {
+  if (session.user && mine.overview && pushState.user !== session.user.id) {
     checkSubscription().catch(() => {}); // the browser may refuse; the next visit retries
   }
 }
@@ -73,7 +75,7 @@ async function subscribe(key, registeredKeys = []) {
   if (!registeredKeys.includes(keys?.p256dh ?? '')) {
     await ask(subscriptionsPath, { verb: 'POST', body: { endpoint, ...keys } });
   }
-  localStorage.setItem(subscriberKey, String(page.user?.id));
+  localStorage.setItem(subscriberKey, String(session.user?.id));
   pushState.isOn = true;
 }
 

@@ -15,8 +15,10 @@ import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js'
 import { nearestTo } from '../seats/choice.js';
 import { rulesAt, watchBranch } from '../state/load.js';
 import { reportButton } from './empty.js';
+import * as mine from '../state/mine.js';
 import { seatTextValues, rememberSeatName, areaName, locationText } from '../state/names.js';
-import { goToTab, page } from '../state/page.js';
+import { goToTab } from '../state/navigation.js';
+import * as place from '../state/place.js';
 import { validScanProof } from '../state/proof.js';
 import { createReader } from '../state/reads.js';
 import { refusalSlot } from '../state/refusal.js';
@@ -24,7 +26,9 @@ import { reportNote, waitlistButton } from '../seats/sheet.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { durationChips } from '../seats/when.js';
 import { canReserve, endForSeat, latestPossibleEnd, requestedPeriod } from '../state/requested-period.js';
+import * as route from '../state/route.js';
 import * as selection from '../state/selection.js';
+import * as session from '../state/session.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
@@ -32,28 +36,28 @@ import * as selection from '../state/selection.js';
 
 /** Reads the scanned seat and its actions, and switches to its area. The result is undefined if it doesn't exist. */
 const readDesk = createReader(async () => {
-  const { desk: id = 0, visit } = page;
+  const [id, visit] = [route.desk ?? 0, route.visit];
   selection.chooseStart(undefined);
   /** @type {[Seat, {actions: SeatAction[]}] | undefined} */
   const responses = await Promise.all([ask(`/v1/seats/${id}`), ask(`/v1/seats/${id}/actions`)]).catch((error) =>
     [400, 404].includes(error.status) ? undefined : Promise.reject(error),
   );
-  if (!responses || page.visit !== visit || !page.user) {
+  if (!responses || route.visit !== visit || !session.user) {
     return undefined;
   }
   const [seat, { actions }] = responses;
   rememberSeatName({ seat_id: id, seat_label: seat.label, group_room: isRoom(seat) }); // the plan may load later
-  if (page.branch !== seat.branch) {
+  if (place.branch !== seat.branch) {
     watchBranch(seat.branch, seat.area);
   }
-  page.area = seat.area;
+  place.chooseArea(seat.area);
   return { seat, actions };
 });
 
 export function scannedSeatPage() {
-  const id = page.desk ?? 0;
-  const read = readDesk({ subject: [id, page.visit].join() });
-  const seat = read.value || page.cachedAt ? (page.live?.seats.get(id) ?? read.value?.seat) : undefined;
+  const id = route.desk ?? 0;
+  const read = readDesk({ subject: [id, route.visit].join() });
+  const seat = read.value || mine.cachedAt ? (place.live?.seats.get(id) ?? read.value?.seat) : undefined;
   if (!seat) {
     return html`<main class="reads"><h1>${say(read.isLoaded ? 'desk.unknown' : 'seats.title')}</h1>
       ${whenLoaded(read, () => nothing)}
@@ -63,18 +67,18 @@ export function scannedSeatPage() {
   const inOneHour = new Date(libraryNow().getTime() + 3.6e6);
   const isHere = (/** @type {import('../state/types.js').Reservation} */ each) =>
     each.seat_id === id && overlaps(each, libraryNow(), inOneHour);
-  const ownReservation = page.mine.find(isHere);
+  const ownReservation = mine.reservations.find(isHere);
   return html`
     <main class="reads desk">
       <small>${locationText(seat)}</small>
       <h1 class=${displayWidth(seatLabel(seat)) > 9 ? 'long' : ''}>${seatLabel(seat)}</h1>
       ${offlineNotice()}
-      ${page.user && !ownReservation && seat.people > 1 ? invitationList(isHere) : nothing}
+      ${session.user && !ownReservation && seat.people > 1 ? invitationList(isHere) : nothing}
       ${
         ownReservation
           ? reservationCard(ownReservation)
           : html`
-        <fieldset ?disabled=${!!page.cachedAt}>${seatOptions(
+        <fieldset ?disabled=${!!mine.cachedAt}>${seatOptions(
           seat,
           wish,
           read.value?.actions ?? [],
@@ -87,7 +91,7 @@ export function scannedSeatPage() {
 
 /** @param {Seat} seat @param {Wish} wish @param {SeatAction[]} actions */
 function seatOptions(seat, wish, actions) {
-  const seatState = availability(seat, wish, page.mine);
+  const seatState = availability(seat, wish, mine.reservations);
   const isFree = canReserve({ now: seatState }, wish);
   const { until: end, old: reservationToMove } = resolveOverlap(
     seat,
@@ -156,8 +160,8 @@ function reserveFirstButton(seat, seatState, refusalText) {
  * @param {import('../state/types.js').Reservation} [oldReservation] the user's reservation that would have to move
  */
 function takenNotice(seat, seatState, wish, oldReservation) {
-  const freeSeats = [...(page.live?.seats.values() ?? [])]
-    .map((each) => ({ seat: each, now: availability(each, wish, page.mine), fits: true }))
+  const freeSeats = [...(place.live?.seats.values() ?? [])]
+    .map((each) => ({ seat: each, now: availability(each, wish, mine.reservations), fits: true }))
     .filter(
       (each) =>
         each.now.kind === 'free'
@@ -177,7 +181,7 @@ function takenNotice(seat, seatState, wish, oldReservation) {
           : say('desk.next-area', { ...seatTextValues(nearestSeat.seat.id), area })
       }</p>
       ${takeSeatButton(nearestSeat.seat, wish.from, endForSeat(wish, nearestSeat.now))}`
-        : page.live?.isKnown
+        : place.live?.isKnown
           ? html`<p>${say('desk.none')}</p>`
           : nothing
     }

@@ -8,8 +8,8 @@ import { say } from '../../shared/base/words.js';
 import { actWithProof } from '../actions/actions.js';
 import { refusalMessage } from '../reservations/card.js';
 import { seatTextValues } from '../state/names.js';
-import { page } from '../state/page.js';
 import { createReader } from '../state/reads.js';
+import * as route from '../state/route.js';
 
 /**
  * @typedef {object} Report
@@ -18,7 +18,7 @@ import { createReader } from '../state/reads.js';
  */
 
 const readReport = createReader(async () => {
-  const { actions } = await ask(`/v1/seats/${page.desk}/actions`);
+  const { actions } = await ask(`/v1/seats/${route.desk}/actions`);
   const action = actions.find((/** @type {{kind: string}} */ each) => each.kind === 'REPORT_EMPTY');
   return /** @type {Report} */ ({ action });
 });
@@ -33,7 +33,7 @@ const send = (seat, report) =>
 
 /** Renders the button for reporting the scanned seat as empty, if it can be reported. */
 export const reportButton = () =>
-  whenLoaded(readReport({ subject: [page.desk, page.visit].join() }), (report) => {
+  whenLoaded(readReport({ subject: [route.desk, route.visit].join() }), (report) => {
     const { action, said: confirmation } = report;
     if (confirmation) {
       return html`<p class="done">${confirmation}</p>`;
@@ -42,6 +42,6 @@ export const reportButton = () =>
       return nothing;
     }
     return action.allowed || action.reason === 'CODE_NEEDED'
-      ? html`<button class="wide empty" @click=${() => send(page.desk ?? 0, report)}>${say('empty.report')}</button>`
+      ? html`<button class="wide empty" @click=${() => send(route.desk ?? 0, report)}>${say('empty.report')}</button>`
       : html`<p><b>${say('empty.report')}</b><br><small>${refusalMessage(action)}</small></p>`;
   });

@@ -8,10 +8,14 @@ import { reservationCards } from '../reservations/card.js';
 import { invitationList } from '../reservations/invitations.js';
 import * as feedback from '../state/feedback.js';
 import { refreshMine, watchBranch, watchArea } from '../state/load.js';
-import { attempt, goToTab, page } from '../state/page.js';
+import * as mine from '../state/mine.js';
+import { goToTab } from '../state/navigation.js';
+import * as place from '../state/place.js';
 import { endArrival, exchangeCode, proof } from '../state/proof.js';
 import { show } from '../state/render.js';
 import * as selection from '../state/selection.js';
+import * as session from '../state/session.js';
+import { attempt } from '../actions/attempt.js';
 
 /** @typedef {import('../state/proof.js').Scan} Scan */
 
@@ -54,7 +58,7 @@ function tryAgain(scan) {
  * @param {Scan} scan
  */
 function findSeat({ ticket }) {
-  if (ticket?.branch && ticket.branch !== page.branch) {
+  if (ticket?.branch && ticket.branch !== place.branch) {
     watchBranch(ticket.branch, ticket.area);
   } else if (ticket?.area) {
     watchArea(ticket.area);
@@ -79,8 +83,11 @@ function result(scan) {
   if (checkedInReservations?.length) {
     const hasArrived = (/** @type {import('../state/types.js').Reservation} */ each) =>
       checkedInReservations.some(({ id }) => id === each.id);
-    const isGuest = checkedInReservations.some((each) => each.user_id !== page.user?.id);
-    const cards = [...reservationCards(page.mine.filter(hasArrived)), ...(isGuest ? invitationList(hasArrived) : [])];
+    const isGuest = checkedInReservations.some((each) => each.user_id !== session.user?.id);
+    const cards = [
+      ...reservationCards(mine.reservations.filter(hasArrived)),
+      ...(isGuest ? invitationList(hasArrived) : []),
+    ];
     return cards.length
       ? html`<h1 class="done">${say('here.arrived')}</h1>${cards}`
       : html`<h1>${say('nav.here')}</h1>${mySeatsButton()}`;

@@ -7,9 +7,12 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { labelCharsMax, seatLabel } from '../../shared/domain/availability.js';
 import { comparisonKey, toSearchText, say } from '../../shared/base/words.js';
 import * as feedback from '../state/feedback.js';
-import { openFromUrl, attempt, page } from '../state/page.js';
+import { openFromUrl } from '../state/navigation.js';
+import * as place from '../state/place.js';
 import { handleScanUrl } from '../state/proof.js';
 import { show } from '../state/render.js';
+import * as route from '../state/route.js';
+import { attempt } from '../actions/attempt.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {{detect: (image: HTMLVideoElement) => Promise<{rawValue: string}[]>}} Detector */
@@ -53,7 +56,7 @@ async function startCamera() {
   const detector = new BarcodeDetector({ formats: ['qr_code'] });
   const detectCode = async () => {
     const video = document.querySelector('video');
-    if (!camera || page.tab !== 'scan' || !video) {
+    if (!camera || route.tab !== 'scan' || !video) {
       stopCamera();
       return;
     }
@@ -91,7 +94,7 @@ function openTypedSeat(event) {
   event.preventDefault();
   const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('seat')).trim();
   attempt(async () => {
-    const shownSeats = [...(page.live?.seats.values() ?? [])];
+    const shownSeats = [...(place.live?.seats.values() ?? [])];
     const seat = await findByName(name, shownSeats, async () => (await ask('/v1/branches/-/seats')).seats);
     if (seat) {
       openScanned(`/s/${seat.id}`);

@@ -7,7 +7,7 @@ import { formatClock, formatEnd, formatMinutes, parseTime, currentZone, weekdayL
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { languageName, loadTexts, locale, say } from '../../shared/base/words.js';
 import { seatTextValues, rememberSeatName } from '../state/names.js';
-import { page } from '../state/page.js';
+import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
 
 /** @typedef {import('../../shared/api/personal-file.js').PersonalData} PersonalData */
@@ -94,7 +94,7 @@ const periodOf = (each) =>
 const joinParts = (...parts) => parts.filter(Boolean).join(' · ');
 
 /** @param {string} [id] */
-const branchName = (id = '') => page.branches.find((each) => each.id === id)?.name ?? id;
+const branchName = (id = '') => place.branches.find((each) => each.id === id)?.name ?? id;
 
 /** @param {PersonalData} data @returns {[string, string | undefined | false][]} */
 const facts = ({ account, ...data }) => [
@@ -222,8 +222,8 @@ const seatLists = (data) => [
   ]),
 ];
 
-/** @param {{area?: string, label?: string}} [place] */
-const placeName = (place) => place && `${place.area} / ${place.label}`;
+/** @param {{area?: string, label?: string}} [lent] */
+const placeName = (lent) => lent && `${lent.area} / ${lent.label}`;
 
 /** @param {PersonalData} data */
 const loanLists = (data) => [

@@ -19,10 +19,13 @@ import {
 import { sayCount, say } from '../../shared/base/words.js';
 import { changePresence, changeEnd, cancelOrCheckOut, reportProblem } from '../actions/actions.js';
 import { rulesAt, showSeatOnPlan } from '../state/load.js';
+import * as mine from '../state/mine.js';
 import { seatTextValues, groupTextValues, locationText } from '../state/names.js';
-import { goToTab, page } from '../state/page.js';
+import { goToTab } from '../state/navigation.js';
+import * as place from '../state/place.js';
 import { refusalSlot } from '../state/refusal.js';
 import { show } from '../state/render.js';
+import * as route from '../state/route.js';
 import * as selection from '../state/selection.js';
 import { partySection, pendingText } from './party.js';
 import { entryRow, inSheetIfOpen, toggleCard } from './rows.js';
@@ -75,7 +78,7 @@ const cardName = ({ id }) => `reservation-${id}`;
 async function toggleOptions(reservation) {
   Object.assign(optionsMenu, { actions: [], isAskingWhat: false });
   toggleCard(cardName(reservation));
-  if (selection.openCard && !page.cachedAt) {
+  if (selection.openCard && !mine.cachedAt) {
     const answer = await ask(`/v1/seats/${reservation.seat_id}/actions`).catch(() => ({}));
     optionsMenu.actions = answer.reservation_id === reservation.id ? answer.actions : [];
     show();
@@ -100,7 +103,7 @@ function timesOf(reservation) {
  * @param {Reservation} reservation
  */
 const sameBatch = (reservation) =>
-  page.mine.filter((each) => (each.series_id || each.id) === (reservation.series_id || reservation.id));
+  mine.reservations.filter((each) => (each.series_id || each.id) === (reservation.series_id || reservation.id));
 
 /**
  * Returns the reservations that share this reservation's card: those with the same batch, times and status.
@@ -172,7 +175,7 @@ function availableActions(group) {
         ? { text: say('mine.on-plan'), act: () => showOnPlan(reservation) }
         : { text: say('change.act'), isPlain: true, act: () => beginChange(reservation) };
     const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => cancelOrCheckOut(series) };
-    const seat = page.live?.seats.get(reservation.seat_id);
+    const seat = place.live?.seats.get(reservation.seat_id);
     const isExcused = reservation.interrupted || (seat && isReported(seat, parseTime(reservation.start_time)));
     const countsAsNoShow =
       hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation) && !isExcused;
@@ -191,7 +194,7 @@ function availableActions(group) {
   const shouldOfferExtension =
     end.getTime() - libraryNow().getTime() < endsSoonMillis
     && !group.some((each) => {
-      const seat = page.live?.seats.get(each.seat_id);
+      const seat = place.live?.seats.get(each.seat_id);
       const turnovers = seat?.turnovers?.filter((slot) => slot.turnover_before) ?? [];
       return [...(seat?.taken ?? []), ...turnovers].some((slot) => overlaps(slot, end, extendedEnd));
     });
@@ -245,7 +248,7 @@ function brokenForm(reservation) {
 
 /** @param {Reservation} reservation */
 const willCarryCheckInOver = (reservation) =>
-  !timesOf(reservation).hasBegun && page.overview?.carried_check_in_ids?.includes(reservation.id);
+  !timesOf(reservation).hasBegun && mine.overview?.carried_check_in_ids?.includes(reservation.id);
 
 /**
  * Whether the user can check in now, and loses the seat unless they do.
@@ -291,7 +294,8 @@ function status(reservation) {
 
 /** Renders an offline notice with the time of the last update, or nothing while online. */
 export function offlineNotice() {
-  const lastUpdateTime = page.live?.mayBeStale() && page.live.isKnown ? new Date(page.live.lostAt ?? 0) : page.cachedAt;
+  const lastUpdateTime =
+    place.live?.mayBeStale() && place.live.isKnown ? new Date(place.live.lostAt ?? 0) : mine.cachedAt;
   return lastUpdateTime
     ? html`<p class="offline" role="status">
     ${say('mine.as-of', { day: formatShortDay(lastUpdateTime), time: formatClock(lastUpdateTime) })}</p>`
@@ -300,7 +304,7 @@ export function offlineNotice() {
 
 /** Renders a note that a card's buttons are disabled because the page is offline. */
 export const disabledOfflineNote = () =>
-  page.cachedAt ? html`<small class="why">${say('offline.waits')}</small>` : nothing;
+  mine.cachedAt ? html`<small class="why">${say('offline.waits')}</small>` : nothing;
 
 /**
  * Whether a reservation is listed on the card of an earlier reservation in its series, rather than on a card of its
@@ -310,7 +314,7 @@ export const disabledOfflineNote = () =>
 const isLaterDate = (reservation) =>
   !timesOf(reservation).canCheckIn && sameBatch(reservation)[0].start_time !== reservation.start_time;
 
-/** Returns the first reservation of each stay or series. @param {Reservation[]} reservations */
+/** Returns the first reservation of each stay or series. @param {readonly Reservation[]} reservations */
 const firstOfEach = (reservations) => reservations.filter((each) => groupOf(each)[0] === each && !isLaterDate(each));
 
 /** If the reservation is the first of a series, returns the later ones. @param {Reservation} first */
@@ -325,7 +329,7 @@ export const reservationCards = (reservations) => firstOfEach(reservations).map(
 
 /** Renders cards for the current stays, or else for the next one, and rows for the later ones. */
 export function cardsAndRows() {
-  const stays = firstOfEach(page.mine);
+  const stays = firstOfEach(mine.reservations);
   const current = stays.filter((each, at) => !at || timesOf(each).canCheckIn);
   return {
     cards: current.map((each) => inSheetIfOpen(cardName(each), seriesCard(each))),
@@ -378,7 +382,7 @@ function seatsText(reservation) {
 
 /**
  * Renders a card. The bar below the plan hides the parts of class `detail` until the options are opened.
- * @param {Reservation} reservation one of `page.mine`
+ * @param {Reservation} reservation one of `mine.reservations`
  * @param {Reservation[]} restOfSeries the further reservations of its series
  */
 export function reservationCard(reservation, restOfSeries = []) {
@@ -386,13 +390,13 @@ export function reservationCard(reservation, restOfSeries = []) {
   const { start, end, hasBegun } = timesOf(reservation);
   const { seat, context } = groupTextValues(group);
   const kind = group.length > 1 ? 'several' : context ? 'room' : 'mine';
-  const isInView = reservation.branch === page.branch && reservation.area === page.area;
+  const isInView = reservation.branch === place.branch && reservation.area === place.area;
   const [mainAction, ...otherActions] = [...availableActions(group), ...reportActions(group)];
   const checkOut = otherActions.find((each) => each.isCheckOut);
-  const isOpen = selection.openCard === cardName(reservation) && !page.cachedAt;
+  const isOpen = selection.openCard === cardName(reservation) && !mine.cachedAt;
   // If the card covers several seats and their reservations have not begun, the button that shows the plan appears
   // under "Options" rather than on the card itself.
-  const hidesPlanButton = page.desk || (page.tab === 'seats' && isInView) || (group.length > 1 && !hasBegun);
+  const hidesPlanButton = route.desk || (route.tab === 'seats' && isInView) || (group.length > 1 && !hasBegun);
   const elapsedMillis = libraryNow().getTime() - start.getTime();
   const progress = Math.min(Math.max(elapsedMillis / (end.getTime() - start.getTime()), 0), 1);
   return html`
@@ -412,21 +416,21 @@ export function reservationCard(reservation, restOfSeries = []) {
         ${
           isCheckInDue(reservation) ? html`<small class="detail">${say('mine.released', { context })}</small>` : nothing
         }
-        ${page.cachedAt ? html`<p class="code detail">${say('mine.code')} <b>${reservation.id}</b></p>` : nothing}
+        ${mine.cachedAt ? html`<p class="code detail">${say('mine.code')} <b>${reservation.id}</b></p>` : nothing}
       </div>
       ${partySection(reservation)}
-      <button class=${mainAction.isPlain ? 'next' : 'main next'} ?disabled=${!!page.cachedAt} @click=${mainAction.act}>
+      <button class=${mainAction.isPlain ? 'next' : 'main next'} ?disabled=${!!mine.cachedAt} @click=${mainAction.act}>
         ${mainAction.text}</button>
       ${
         checkOut
           ? html`
-        <button class="check-out" ?disabled=${!!page.cachedAt} @click=${checkOut.act}>${checkOut.text}</button>`
+        <button class="check-out" ?disabled=${!!mine.cachedAt} @click=${checkOut.act}>${checkOut.text}</button>`
           : nothing
       }
       <button class="options" aria-label=${say('mine.options')} title=${say('mine.options')} aria-expanded=${isOpen}
-        ?disabled=${!!page.cachedAt} @click=${() => toggleOptions(reservation)}>···</button>
+        ?disabled=${!!mine.cachedAt} @click=${() => toggleOptions(reservation)}>···</button>
       ${
-        page.cachedAt || hidesPlanButton
+        mine.cachedAt || hidesPlanButton
           ? nothing
           : html`
         <button class="quiet locate detail" @click=${() => showOnPlan(reservation)}>${say('mine.on-plan')}</button>`

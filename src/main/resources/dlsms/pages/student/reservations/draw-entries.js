@@ -6,11 +6,13 @@ import { formatDeadline, libraryNow, formatPeriod, parseTime, formatWeekday } fr
 import { say } from '../../shared/base/words.js';
 import { act } from '../actions/actions.js';
 import { refreshMine, showSeatOnPlan } from '../state/load.js';
+import * as mine from '../state/mine.js';
 import { locationText } from '../state/names.js';
-import { goToTab, page } from '../state/page.js';
+import { goToTab } from '../state/navigation.js';
 import { refusalSlot } from '../state/refusal.js';
 import { show } from '../state/render.js';
 import { openingDay, drawEntryOn } from '../state/requested-period.js';
+import * as route from '../state/route.js';
 import { entryRow } from './rows.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['DailyDrawEntry']} Entry */
@@ -18,7 +20,7 @@ import { entryRow } from './rows.js';
 /** The minimum reload delay. The actual delay is up to three times as long, to spread the requests of many phones. */
 const reloadMillis = 10_000;
 
-const drawEntries = () => page.overview?.draw_entries ?? [];
+const drawEntries = () => mine.overview?.draw_entries ?? [];
 
 /** @param {Entry} entry */
 const isDue = (entry) => parseTime(entry.draw_time) <= libraryNow();
@@ -33,7 +35,7 @@ let isReloadScheduled = false;
  * draw.
  */
 export function awaitResults() {
-  if (!isReloadScheduled && !page.cachedAt && drawEntries().some(isDue)) {
+  if (!isReloadScheduled && !mine.cachedAt && drawEntries().some(isDue)) {
     isReloadScheduled = true;
     setTimeout(
       async () => {
@@ -83,12 +85,12 @@ const card = (entry) => html`
       <small>${statusText(entry)}
         ${entry.weekdays.length ? say('daily.repeats', { days: dayNames(entry.weekdays) }) : nothing}</small></div>
     ${
-      page.tab === 'mine' && !isDue(entry)
+      route.tab === 'mine' && !isDue(entry)
         ? html`
-      <button class="edit" ?disabled=${!!page.cachedAt} @click=${() => edit(entry)}>${say('daily.change')}</button>`
+      <button class="edit" ?disabled=${!!mine.cachedAt} @click=${() => edit(entry)}>${say('daily.change')}</button>`
         : nothing
     }
-    <button class="withdraw" ?disabled=${!!page.cachedAt} @click=${() => withdraw(entry)}>${say(
+    <button class="withdraw" ?disabled=${!!mine.cachedAt} @click=${() => withdraw(entry)}>${say(
       'daily.withdraw',
     )}</button>
     ${refusalSlot(`entry-${entry.id}`)}

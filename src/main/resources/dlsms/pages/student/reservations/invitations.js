@@ -6,9 +6,9 @@ import { formatDeadline, libraryNow, formatPeriod, parseTime } from '../../share
 import { say } from '../../shared/base/words.js';
 import { act, changePresence } from '../actions/actions.js';
 import { loadAreaNames } from '../state/load.js';
+import * as mine from '../state/mine.js';
 import { locationText } from '../state/names.js';
 import { isUnanswered } from '../state/unread-notices.js';
-import { page } from '../state/page.js';
 import { refusalSlot } from '../state/refusal.js';
 import { laterDates } from './card.js';
 import { isPending } from '../../shared/domain/availability.js';
@@ -31,7 +31,7 @@ const sendAnswer = (invitation, accept, wholeSeries = false) =>
  * @param {(invitation: Reservation) => boolean} [isWanted]
  */
 export function invitationList(isWanted = () => true) {
-  const visibleInvitations = page.cachedAt ? [] : page.invitations.filter(isWanted);
+  const visibleInvitations = mine.cachedAt ? [] : mine.invitations.filter(isWanted);
   loadAreaNames(visibleInvitations);
   return visibleInvitations.flatMap((each) => {
     const series = visibleInvitations.filter((other) => (other.series_id || other.id) === (each.series_id || each.id));

@@ -12,9 +12,12 @@ import { awaitResults, drawEntryRows } from './draw-entries.js';
 import { loadAreaNames, noticesMax } from '../state/load.js';
 import { invitationList } from './invitations.js';
 import { loanRows, loansRead } from '../state/loan-data.js';
+import * as mine from '../state/mine.js';
 import { seatTextValues, rememberSeatName, locationText, seatAndArea } from '../state/names.js';
+import { goToTab, linkedStayId } from '../state/navigation.js';
+import * as route from '../state/route.js';
+import * as session from '../state/session.js';
 import { markRead, currentNotices, lastReadTime, noticesUnreadSince } from '../state/unread-notices.js';
-import { goToTab, linkedStayId, page } from '../state/page.js';
 import { createReader, loadingStatus } from '../state/reads.js';
 import { rowList } from './rows.js';
 import { freeSeatCard, waitlistCards, waitlistRow } from './waits.js';
@@ -61,12 +64,15 @@ const readPastReservations = createReader(async () => {
  * current and future reservations changes.
  */
 const pastReservationsRequest = () =>
-  readPastReservations({ version: [page.visit, ...page.mine.map((each) => each.id)].join() });
+  readPastReservations({ version: [route.visit, ...mine.reservations.map((each) => each.id)].join() });
 
 /** Renders only the stay that the URL names. Returns undefined if the user has no such stay. */
 function linkedStayView() {
   const isLinked = (/** @type {Reservation} */ each) => (each.first_id || each.id) === linkedStayId();
-  const cards = [...page.mine.filter(isLinked).map((each) => reservationCard(each)), ...invitationList(isLinked)];
+  const cards = [
+    ...mine.reservations.filter(isLinked).map((each) => reservationCard(each)),
+    ...invitationList(isLinked),
+  ];
   const pastReservations = (pastReservationsRequest().value ?? []).filter(isLinked);
   return cards.length || pastReservations.length
     ? html`
@@ -84,10 +90,10 @@ export const mySeatsTab = () => linkedStayView() ?? allStaysView();
 function allStaysView() {
   awaitResults();
   const { cards, rows } = cardsAndRows();
-  const waiting = page.waiting.filter((each) => !hasOffer(each));
+  const waiting = mine.waiting.filter((each) => !hasOffer(each));
   const drawRows = drawEntryRows();
   const invitationCards = invitationList();
-  const visit = [page.user?.id, page.visit].join();
+  const visit = [session.user?.id, route.visit].join();
   initialReadMarker = initialReadMarker.visit === visit ? initialReadMarker : { visit, until: lastReadTime() };
   markRead();
   const unreadNotices = noticesUnreadSince(initialReadMarker.until);
@@ -110,14 +116,14 @@ function allStaysView() {
         )}</section>`
           : nothing
       }
-      ${waitlistCards(page.waiting.filter(hasOffer))}
+      ${waitlistCards(mine.waiting.filter(hasOffer))}
       ${waiting.map(freeSeatCard)}
       ${cards}
       ${invitationCards}
       ${rowList('mine.later', rows)}
       ${rowList('mine.waiting', [...waiting.map(waitlistRow), ...drawRows])}
       ${
-        page.mine.length || page.waiting.length || invitationCards.length || drawRows.length
+        mine.reservations.length || mine.waiting.length || invitationCards.length || drawRows.length
           ? nothing
           : html`
         <p>${say('mine.none')}</p>
@@ -150,7 +156,7 @@ const noticeList = (notices, closureNoticeIds) => html`
 
 /** @param {Reservation} reservation */
 function pastReservation({ id, seat_id: seat, start_time: start, end_time: end, status, ...place }) {
-  const cause = page.userNotices.find((each) => each.reservation_id === id && each.kind in causeTextKeys);
+  const cause = mine.notices.find((each) => each.reservation_id === id && each.kind in causeTextKeys);
   const outcomeText = say(cause ? causeTextKeys[cause.kind] : statusTextKeys[/** @type {'COMPLETED'} */ (status)]);
   return html`
     <li><small>${formatDatedPeriod(start, end)}</small>

@@ -6,12 +6,13 @@ import { isRoom, overlaps, availability } from '../../shared/domain/availability
 import { formatEnd, libraryNow, formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { moveTo } from '../actions/actions.js';
+import * as mine from '../state/mine.js';
 import { seatTextValues } from '../state/names.js';
-import { page } from '../state/page.js';
 import { isCheckInDue } from './card.js';
 import { approvalWarning, peopleMin } from './party.js';
 import { endChoices, notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
+import * as session from '../state/session.js';
 
 /** @typedef {import('../state/types.js').Reservation} Reservation */
 /** @typedef {import('../state/types.js').Seat} Seat */
@@ -42,14 +43,14 @@ const canMoveToKind = (ownReservation, seat) =>
  * @returns {{until: Date, old?: Reservation}}
  */
 export function resolveOverlap(seat, from, until) {
-  const overlappingStays = selection.changing ? [] : page.mine.filter((each) => overlaps(each, from, until));
+  const overlappingStays = selection.changing ? [] : mine.reservations.filter((each) => overlaps(each, from, until));
   const currentStay = overlappingStays.find(
     (each) => canMoveToKind(each, seat) && (parseTime(each.start_time) <= libraryNow() || isCheckInDue(each)),
   );
   if (currentStay && !selection.start) {
     return { until, old: currentStay };
   }
-  const seatsMax = (page.user?.role === 'STUDENT' && rulesAtRequestedStart().seats_at_a_time_max) || Infinity;
+  const seatsMax = (session.user?.role === 'STUDENT' && rulesAtRequestedStart().seats_at_a_time_max) || Infinity;
   const oldReservation = overlappingStays.find(({ start_time: start }) => {
     const at = Math.max(+parseTime(start), +from);
     return overlappingStays.filter((each) => overlaps(each, new Date(at), new Date(at + 1))).length >= seatsMax;

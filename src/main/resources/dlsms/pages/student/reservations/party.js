@@ -7,7 +7,8 @@ import { formatDeadline } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { act } from '../actions/actions.js';
 import { rulesAt } from '../state/load.js';
-import { page } from '../state/page.js';
+import * as mine from '../state/mine.js';
+import * as place from '../state/place.js';
 import { show } from '../state/render.js';
 
 /** @typedef {import('../../shared/domain/booking-rules.js').BookingRules} BookingRules */
@@ -147,13 +148,13 @@ const guestLine = ({ name, invited_as: invitedAs = '', answer }) =>
  * @param {Reservation} reservation
  */
 export function partySection(reservation) {
-  const seat = page.live?.seats.get(reservation.seat_id ?? 0);
+  const seat = place.live?.seats.get(reservation.seat_id ?? 0);
   const { people = 1, guests = [] } = reservation.party ?? {};
   const isShared = isRoom(seat) || reservation.group_room || people > 1;
   if (!isShared && !reservation.party && !reservation.room_answer) {
     return nothing;
   }
-  const isOpen = editedReservationId === reservation.id && !page.cachedAt;
+  const isOpen = editedReservationId === reservation.id && !mine.cachedAt;
   const initialParty = { people, guests: guests.map((each) => each.invited_as ?? '') };
   return html`
     <div class="party detail">
@@ -169,7 +170,7 @@ export function partySection(reservation) {
           ? html`<div class="row">
         <small class="grow">${say('party.count', { count: people })}</small>
         ${
-          page.cachedAt
+          mine.cachedAt
             ? nothing
             : html`<button class="quiet" aria-expanded=${isOpen} @click=${() => toggle(reservation)}>
           ${say('party.change')}</button>`

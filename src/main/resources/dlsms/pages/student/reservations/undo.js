@@ -5,12 +5,13 @@ import { overlaps } from '../../shared/domain/availability.js';
 import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import * as feedback from '../state/feedback.js';
-import { page } from '../state/page.js';
+import * as mine from '../state/mine.js';
+import * as place from '../state/place.js';
 import { show } from '../state/render.js';
 
 /** @param {import('../state/types.js').Reservation} freed */
 const isOfferedToWaitlist = ({ seat_id: seat, start_time: start, end_time: end }) =>
-  page.live?.seats.get(seat)?.taken?.some((each) => each.offered && overlaps(each, parseTime(start), parseTime(end)));
+  place.live?.seats.get(seat)?.taken?.some((each) => each.offered && overlaps(each, parseTime(start), parseTime(end)));
 
 export function undoBar() {
   const undo = feedback.undo;
@@ -24,7 +25,7 @@ export function undoBar() {
       ${
         isSeatOffered
           ? nothing
-          : html`<button class="quiet again" aria-describedby="undone" ?disabled=${!!page.cachedAt}
+          : html`<button class="quiet again" aria-describedby="undone" ?disabled=${!!mine.cachedAt}
         @click=${undo.act}>${say('undo.act')}</button>`
       }
       <button class="quiet" aria-label=${say('seats.close')}

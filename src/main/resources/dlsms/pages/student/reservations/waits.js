@@ -15,8 +15,10 @@ import { reserve, leaveWaitlist } from '../actions/actions.js';
 import { disabledOfflineNote } from './card.js';
 import { rulesAt, showSeatOnPlan } from '../state/load.js';
 import { enablePushButton } from '../messages/phone.js';
+import * as mine from '../state/mine.js';
 import { seatTextValues, locationText } from '../state/names.js';
-import { goToTab, page } from '../state/page.js';
+import { goToTab } from '../state/navigation.js';
+import * as place from '../state/place.js';
 import { refusalSlot } from '../state/refusal.js';
 import { asksForPeople, peopleForm } from './party.js';
 import { entryRow } from './rows.js';
@@ -24,7 +26,7 @@ import { notBeforeNow, requestedPeriod } from '../state/requested-period.js';
 
 /** @typedef {import('../state/types.js').WaitlistEntry} WaitlistEntry */
 
-export const waitlistCards = (entries = page.waiting) =>
+export const waitlistCards = (entries = mine.waiting) =>
   entries.map((each) => (offeredSeatId(each) ? offerCard(each) : [freeSeatCard(each), waitingCard(each)]));
 
 /** @param {WaitlistEntry} entry */
@@ -48,15 +50,15 @@ const usefulMinutesMin = 15;
  * @param {WaitlistEntry} entry
  */
 export function freeSeatCard(entry) {
-  if (page.cachedAt || !page.live || page.live.mayBeStale()) {
+  if (mine.cachedAt || !place.live || place.live.mayBeStale()) {
     return nothing;
   }
   const from = notBeforeNow(entry.desired_time ? parseTime(entry.desired_time) : undefined);
   const until = new Date(+from + Math.max(usefulMinutesMin, rulesAt(entry).minutes_min ?? 0) * 60_000);
-  const seat = alreadyFreeSeat(entry, [...page.live.seats.values()], {
+  const seat = alreadyFreeSeat(entry, [...place.live.seats.values()], {
     from,
     until,
-    closing: nextClosing(page.open, from),
+    closing: nextClosing(place.openPeriods, from),
   });
   if (!seat) {
     return nothing;
@@ -86,7 +88,7 @@ function waitingCard(entry) {
         <small>${say('waiting.place', { place: entry.place ?? 0 })}</small>
         <small class="detail">${say('waiting.then', seatTextValues(id))}</small></div>
       ${enablePushButton()}
-      <button ?disabled=${!!page.cachedAt} @click=${() => leaveWaitlist(entry)}>${say('waiting.stop')}</button>
+      <button ?disabled=${!!mine.cachedAt} @click=${() => leaveWaitlist(entry)}>${say('waiting.stop')}</button>
       ${disabledOfflineNote()}
       ${refusalSlot(`wait-${entry.id}`)}
     </section>`;
@@ -103,7 +105,7 @@ function offerCard(entry) {
     ? { from: notBeforeNow(parseTime(entry.offered_start_time)), until: parseTime(entry.offered_end_time) }
     : { from, until };
   const seat = seatTextValues(id);
-  const room = page.live?.seats.get(id);
+  const room = place.live?.seats.get(id);
   const rules = rulesAt(room ?? entry);
   const answerBy = entry.offer_end_time;
   const deadlineText =
@@ -122,10 +124,10 @@ function offerCard(entry) {
           ? peopleForm({ seat: room, rules }, say('waiting.take', seat), (people) =>
               reserve({ id }, from, until, people),
             )
-          : html`<button class="main" ?disabled=${!!page.cachedAt} @click=${() => reserve({ id }, from, until)}>
+          : html`<button class="main" ?disabled=${!!mine.cachedAt} @click=${() => reserve({ id }, from, until)}>
         ${say('waiting.take', seat)}</button>`
       }
-      <button ?disabled=${!!page.cachedAt} @click=${() => leaveWaitlist(entry)}>${say('waiting.refuse')}</button>
+      <button ?disabled=${!!mine.cachedAt} @click=${() => leaveWaitlist(entry)}>${say('waiting.refuse')}</button>
       ${disabledOfflineNote()}
       ${refusalSlot(`wait-${entry.id}`)}
     </section>`;
@@ -134,10 +136,10 @@ function offerCard(entry) {
 /** @param {WaitlistEntry} entry */
 function locationLine(entry) {
   const { branch, area } = entry;
-  const seat = page.live?.seats.get(offeredSeatId(entry) || entry.seat_id);
-  const place = { branch: branch || seat?.branch, area: area || seat?.area };
-  const isInView = place.branch === page.branch && place.area === page.area;
-  return html`<p class="where ${isInView ? 'detail' : ''}">${locationText(place)}</p>`;
+  const seat = place.live?.seats.get(offeredSeatId(entry) || entry.seat_id);
+  const where = { branch: branch || seat?.branch, area: area || seat?.area };
+  const isInView = where.branch === place.branch && where.area === place.area;
+  return html`<p class="where ${isInView ? 'detail' : ''}">${locationText(where)}</p>`;
 }
 
 /**
@@ -159,7 +161,7 @@ function requestedTime(entry) {
   const wish = requestedPeriod();
   const until = new Date(from.getTime() + wish.until.getTime() - wish.from.getTime());
   // The offered time ends with the period that is held for the user, or else where somebody else's begins.
-  const seat = page.live?.seats.get(offeredSeatId(entry));
+  const seat = place.live?.seats.get(offeredSeatId(entry));
   const limits = [...(seat?.taken ?? []), ...(seat?.turnovers?.filter((each) => each.turnover_before) ?? [])]
     .map((each) => +parseTime(entry.held && each.offered ? each.end_time : each.start_time))
     .filter((limit) => limit > +from);

@@ -7,11 +7,12 @@ import { sayCount, say } from '../../shared/base/words.js';
 import { reserve, joinWaitlist } from '../actions/actions.js';
 import { nearestTo, adjacencyTest } from './choice.js';
 import { watchArea } from '../state/load.js';
+import * as mine from '../state/mine.js';
 import { seatTextValues, areaName } from '../state/names.js';
-import { page } from '../state/page.js';
 import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
 import { asksForPeople } from '../reservations/party.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
+import * as place from '../state/place.js';
 import { show } from '../state/render.js';
 import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
@@ -113,11 +114,11 @@ function sameAreaSuggestion(wish, matchingSeats) {
 function otherAreaSuggestion(wish) {
   /** @type {Map<string, number>} */
   const freeCountByArea = new Map();
-  for (const seat of page.live?.seats.values() ?? []) {
+  for (const seat of place.live?.seats.values() ?? []) {
     if (
-      seat.area !== page.area
+      seat.area !== place.area
       && !isReported(seat, wish.from)
-      && availability(seat, wish, page.mine).kind === 'free'
+      && availability(seat, wish, mine.reservations).kind === 'free'
     ) {
       freeCountByArea.set(seat.area, (freeCountByArea.get(seat.area) ?? 0) + 1);
     }
@@ -146,7 +147,7 @@ export const noFreeSeatView = (wish, seats, offersAreas) => html`
     )}
     ${offersAreas ? otherAreaSuggestion(wish) : nothing}
     ${
-      page.waiting.length
+      mine.waiting.length
         ? nothing
         : html`
       <button class="wait" @click=${() => joinWaitlist(wish.from, wish.until)}>

@@ -6,8 +6,9 @@
 import { ask } from '../../shared/api/api.js';
 import { parseTime } from '../../shared/base/times.js';
 import * as feedback from '../state/feedback.js';
+import * as mine from '../state/mine.js';
 import { branchPath } from '../state/overview.js';
-import { page } from '../state/page.js';
+import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
@@ -25,10 +26,10 @@ export function withLaterFreeTime(seats, { from, until }) {
     return seats;
   }
   const period = { start_time: from.toISOString(), end_time: until.toISOString() };
-  const query = new URLSearchParams({ area: page.area, available_only: 'true', ...period });
+  const query = new URLSearchParams({ area: place.area, available_only: 'true', ...period });
   const { value: freeSeats = [] } = readFreeSeats({
-    subject: `${branchPath(page.branch)}/seats?${query}`,
-    version: [page.refreshes, page.mine.length, feedback.notice].join(),
+    subject: `${branchPath(place.branch)}/seats?${query}`,
+    version: [mine.refreshes, mine.reservations.length, feedback.notice].join(),
   });
   return seats.map((seat) => {
     const freeSeat = isListTooShort(seat) && freeSeats.find(({ id }) => id === seat.id);

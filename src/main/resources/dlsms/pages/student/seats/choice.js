@@ -5,7 +5,7 @@ import { seatPosition } from '../../shared/ui/seat-plan.js';
 import { isRoom } from '../../shared/domain/availability.js';
 import { lastSeat } from '../state/last-seat.js';
 import { areaOf } from '../state/names.js';
-import { page } from '../state/page.js';
+import * as place from '../state/place.js';
 import * as selection from '../state/selection.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
@@ -24,7 +24,7 @@ const sampleSize = 15;
  */
 export function bestSeat(freeSeats) {
   const favouriteIds = favourites();
-  const previousSeat = page.live?.seats.get(lastSeat());
+  const previousSeat = place.live?.seats.get(lastSeat());
   return freeSeats.find((each) => favouriteIds.includes(each.seat.id ?? 0)) ?? nearestTo(previousSeat, freeSeats);
 }
 
@@ -40,11 +40,11 @@ const favouritesMax = 3;
  * @param {number} count the number of seats together
  */
 export function anySeatPreferences(freeSeats, count) {
-  const { branch, area } = page;
+  const [branch, area] = [place.branch, place.area];
   const features = [...selection.features];
   const favouriteIds = favourites().filter((id) => freeSeats.some(({ seat }) => seat.id === id && !isRoom(seat)));
   const nearSeatId = [...(count > 1 ? favouriteIds : []), lastSeat()].find(
-    (id) => page.live?.seats.get(id)?.area === area,
+    (id) => place.live?.seats.get(id)?.area === area,
   );
   return [
     ...favouriteIds.slice(0, count > 1 ? 0 : favouritesMax).map((id) => ({ seat_id: id })),

@@ -12,7 +12,8 @@ import {
   isoTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page } from '../state/page.js';
+import * as mine from '../state/mine.js';
+import * as place from '../state/place.js';
 
 /** @typedef {{start: number, end: number}} Day */
 
@@ -30,11 +31,11 @@ const startOfHour = (at) => at.getTime() - ((at.getTime() - toInstant(isoDate(at
  * only a part that includes `from`.
  */
 function barPeriod(/** @type {Date} */ from) {
-  const period = (page.open ?? []).find(
+  const period = (place.openPeriods ?? []).find(
     (each) => parseTime(each.start_time) <= from && parseTime(each.end_time) > from,
   );
   const openingMillis = period ? parseTime(period.start_time).getTime() : 0;
-  const end = period ? nextClosing(page.open, from).getTime() : Infinity;
+  const end = period ? nextClosing(place.openPeriods, from).getTime() : Infinity;
   if (end - openingMillis <= hoursMax * hour) {
     return { start: openingMillis, end };
   }
@@ -78,7 +79,7 @@ export function dayBar(seat, from, until) {
   const x = (/** @type {number} */ at) => positionOf(day, at);
   const segment = (/** @type {string} */ kind, /** @type {number} */ first, /** @type {number} */ last) =>
     svg`<rect class=${kind} height="100%" x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
-  const takenSpans = takenPeriods(seat, page.mine).filter((each) => each.start < end && each.end > start);
+  const takenSpans = takenPeriods(seat, mine.reservations).filter((each) => each.start < end && each.end > start);
   const times = takenSpans
     .filter((each) => !each.turnover)
     .map(

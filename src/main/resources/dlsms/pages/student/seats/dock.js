@@ -6,8 +6,10 @@ import { formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { entryCardFor } from '../reservations/draw-entries.js';
 import * as feedback from '../state/feedback.js';
+import * as mine from '../state/mine.js';
 import { seatTextValues } from '../state/names.js';
-import { goToTab, page } from '../state/page.js';
+import { goToTab } from '../state/navigation.js';
+import * as place from '../state/place.js';
 import { refusalSlot } from '../state/refusal.js';
 import { reservationCard, isCheckInDue } from '../reservations/card.js';
 import { requestedSeatCount } from './series-controls.js';
@@ -47,13 +49,13 @@ export function closeSheet() {
  * @param {unknown} reserveControls the controls for reserving, which are shown unless something else comes first
  */
 export function dock(wish, area, reserveControls) {
-  const isOffline = page.cachedAt || page.live?.mayBeStale(); // seat sheets are not shown offline
+  const isOffline = mine.cachedAt || place.live?.mayBeStale(); // seat sheets are not shown offline
   const chosenSeat = isOffline ? undefined : area.find(({ seat }) => seat.id === selection.chosen);
   const userCard = selection.changing || chosenSeat ? undefined : ownCard(wish, area);
   const chosenReservation =
     chosenSeat?.now.kind === 'yours'
     && !selection.changing
-    && page.mine.find((each) => each.seat_id === selection.chosen && overlaps(each, wish.from, wish.until));
+    && mine.reservations.find((each) => each.seat_id === selection.chosen && overlaps(each, wish.from, wish.until));
   return html`
     <div class="dock ${chosenSeat || selection.isPickingTime ? 'raised' : ''}">
       ${selection.changing ? changeBanner(selection.changing) : nothing}
@@ -71,12 +73,12 @@ export function dock(wish, area, reserveControls) {
  * @param {Shown[]} area
  */
 function ownCard(wish, area) {
-  const reportedStay = page.mine.find((each) => each.reported_empty);
-  const offer = page.waiting.find((each) => hasPressingOffer(each, wish));
+  const reportedStay = mine.reservations.find((each) => each.reported_empty);
+  const offer = mine.waiting.find((each) => hasPressingOffer(each, wish));
   const stay =
-    page.mine.find((each) => isCheckInDue(each) && !isPlanningAhead())
-    ?? page.mine.find((each) => overlaps(each, wish.from, wish.until));
-  const entry = page.waiting.find((each) => isWaitingFor(each, wish));
+    mine.reservations.find((each) => isCheckInDue(each) && !isPlanningAhead())
+    ?? mine.reservations.find((each) => overlaps(each, wish.from, wish.until));
+  const entry = mine.waiting.find((each) => isWaitingFor(each, wish));
   if (reportedStay) {
     return reservationCard(reportedStay);
   }
@@ -102,8 +104,8 @@ function ownCard(wish, area) {
  */
 function isWaitingFor({ branch, area, seat_id: seat, desired_time: start, desired_end_time: end }, { from, until }) {
   return (
-    branch === page.branch
-    && (page.live?.seats.get(seat)?.area || area || page.area) === page.area
+    branch === place.branch
+    && (place.live?.seats.get(seat)?.area || area || place.area) === place.area
     && (end ? overlaps({ start_time: start, end_time: end }, from, until) : !selection.start)
   );
 }

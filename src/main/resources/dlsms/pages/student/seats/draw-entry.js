@@ -6,8 +6,9 @@ import { formatClock, isoDate, formatDay, shownDeadline, libraryNow, parseTime }
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { act } from '../actions/actions.js';
+import * as mine from '../state/mine.js';
 import { branchPath } from '../state/overview.js';
-import { page } from '../state/page.js';
+import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
 import { daysAfter } from '../../shared/domain/slots.js';
@@ -15,7 +16,9 @@ import { show } from '../state/render.js';
 import { rulesAtRequestedStart, openingDay, drawEntryOn } from '../state/requested-period.js';
 import { exclusionReason } from '../account/barred.js';
 import { refusalSlot } from '../state/refusal.js';
+import * as route from '../state/route.js';
 import * as selection from '../state/selection.js';
+import * as session from '../state/session.js';
 import { timePicker } from './dock.js';
 import { entryCardFor } from '../reservations/draw-entries.js';
 import { editPreference, preferenceList, seatsMatching, suggestedPreferences } from './draw-preferences.js';
@@ -39,8 +42,8 @@ const readDraw = createReader(
 /** Loads the requested day's draw. It is reloaded together with the overview. @param {Wish} wish */
 const drawOf = ({ from }) =>
   readDraw({
-    subject: `${branchPath(page.branch)}/draws/${openingDay(from)}?area=${encodeURIComponent(page.area)}`,
-    version: page.overview,
+    subject: `${branchPath(place.branch)}/draws/${openingDay(from)}?area=${encodeURIComponent(place.area)}`,
+    version: mine.overview,
   });
 
 /**
@@ -87,11 +90,11 @@ export function drawPage(wish, area, drawTime) {
   const read = drawOf(wish);
   const draw = read.value;
   const entry = drawEntryOn(openingDay(wish.from));
-  const key = [page.user?.id, page.branch, page.visit, entry?.id].join();
+  const key = [session.user?.id, place.branch, route.visit, entry?.id].join();
   draft = draft.key === key ? draft : { key };
   const preferences =
     draft.preferences
-    ?? (entry?.branch === page.branch
+    ?? (entry?.branch === place.branch
       ? entry.preferences
       : suggestedPreferences(area.filter((each) => each.fits).map((each) => each.seat)));
   const weekdays = draft.weekdays ?? entry?.weekdays ?? [];
@@ -115,7 +118,7 @@ export function drawPage(wish, area, drawTime) {
             wish.from,
             draw?.draw_time ? parseTime(draw.draw_time) : drawTime,
           )}</h2>
-            <p>${say('daily.no-hurry')} ${page.overview?.draw_losses ? say('daily.priority') : nothing}</p></section>`
+            <p>${say('daily.no-hurry')} ${mine.overview?.draw_losses ? say('daily.priority') : nothing}</p></section>`
         }
         ${preferenceList(preferences, (newPreferences) => change({ preferences: newPreferences }))}
         <label class="card tick"><input type="checkbox" name="weekdays" .checked=${weekdays.length > 0}
@@ -130,10 +133,10 @@ export function drawPage(wish, area, drawTime) {
             ? html`<p class="barred">${exclusionReason(rules)}</p>`
             : isShared
               ? peopleForm({ seat: undefined, rules, known: initialParty }, button, send)
-              : html`<button class="main wide" ?disabled=${!!page.cachedAt} @click=${() => send()}>${button}</button>`
+              : html`<button class="main wide" ?disabled=${!!mine.cachedAt} @click=${() => send()}>${button}</button>`
         }
         <div class="small entries">${
-          page.cachedAt
+          mine.cachedAt
             ? say('offline.waits')
             : whenLoaded(read, ({ entries, seats }) => sayCount('daily.entries', entries, { seats }))
         }</div>

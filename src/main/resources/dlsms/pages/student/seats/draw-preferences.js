@@ -5,7 +5,7 @@ import { isRoom } from '../../shared/domain/availability.js';
 import { say } from '../../shared/base/words.js';
 import { lastSeat } from '../state/last-seat.js';
 import { seatTextValues, areaName, locationText } from '../state/names.js';
-import { page } from '../state/page.js';
+import * as place from '../state/place.js';
 import { show } from '../state/render.js';
 import * as selection from '../state/selection.js';
 import { isFavourite } from './choice.js';
@@ -22,11 +22,11 @@ const preferencesMax = 5;
 let editedIndex;
 
 /** @param {string} area empty for the whole branch @param {string[]} features @returns {Preference} */
-const anySeatIn = (area, features = []) => ({ branch: page.branch, area, features });
+const anySeatIn = (area, features = []) => ({ branch: place.branch, area, features });
 
 /** @param {Preference} preference */
 export const seatsMatching = ({ seat_id: id, area, features }) =>
-  [...(page.live?.seats.values() ?? [])].filter((seat) =>
+  [...(place.live?.seats.values() ?? [])].filter((seat) =>
     id ? seat.id === id : (!area || seat.area === area) && features.every((each) => seat.features.includes(each)),
   );
 
@@ -45,7 +45,7 @@ export function suggestedPreferences(seats) {
   const features = [...new Set([...selection.features, ...requiredFeatures])].filter((each) => each !== 'favourite');
   return [
     firstSeat ? { ...anySeatIn(firstSeat.area), seat_id: firstSeat.id } : [],
-    anySeatIn(page.area, features),
+    anySeatIn(place.area, features),
     anySeatIn('', requiredFeatures),
   ].flat();
 }
@@ -53,7 +53,7 @@ export function suggestedPreferences(seats) {
 /** Returns a preference's title and description. @param {Preference} preference */
 function describe({ seat_id: id, branch, area, features }) {
   if (id) {
-    const seat = page.live?.seats.get(id);
+    const seat = place.live?.seats.get(id);
     return [
       seat ? seatTitle(seat) : say('seats.seat', seatTextValues(id)),
       isFavourite(id) ? say('daily.favourite') : areaName(area),
@@ -152,7 +152,7 @@ export function preferenceList(preferences, save) {
     editedIndex = wholeBranchIndex < 0 ? preferences.length : wholeBranchIndex;
     save([
       ...preferences.slice(0, editedIndex),
-      anySeatIn(wholeBranchIndex < 0 ? '' : page.area),
+      anySeatIn(wholeBranchIndex < 0 ? '' : place.area),
       ...preferences.slice(editedIndex),
     ]);
   };

@@ -7,7 +7,7 @@ import { formatEnd, formatTimeOrDate } from '../../shared/base/times.js';
 import { byName, say } from '../../shared/base/words.js';
 import { watchBranch, watchArea } from '../state/load.js';
 import { favourites } from './choice.js';
-import { page } from '../state/page.js';
+import * as place from '../state/place.js';
 import { show } from '../state/render.js';
 import * as selection from '../state/selection.js';
 import { areaDescription } from './pictures.js';
@@ -36,8 +36,8 @@ function toggle(feature) {
 
 /** Returns the ids and names of the areas that have seats. */
 export function areasWithSeats() {
-  const ids = new Set([...(page.live?.seats.values() ?? [])].map((seat) => seat.area ?? ''));
-  const names = new Map(page.areas.map((each) => [each.id, each.name]));
+  const ids = new Set([...(place.live?.seats.values() ?? [])].map((seat) => seat.area ?? ''));
+  const names = new Map(place.areas.map((each) => [each.id, each.name]));
   return [...ids].map((id) => ({ id, name: names.get(id) || id })).sort((one, other) => byName(one.name, other.name));
 }
 
@@ -46,7 +46,7 @@ export function areasWithSeats() {
  * @param {'desks' | 'rooms'} kind what the page shows
  */
 export function seatsHeader(wish, kind, showsSeats = true) {
-  const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
+  const seats = [...(place.live?.seats.values() ?? [])].filter((seat) => seat.area === place.area);
   // A selected filter stays visible in an area without that feature, so that it can be turned off.
   const usefulFeatures = featuresIn(seats).filter((each) => each !== 'group_room' || !seats.every(isRoom));
   const shownFeatures = [...new Set([...allFeatures(), ...selection.features])].filter(
@@ -65,16 +65,16 @@ export function seatsHeader(wish, kind, showsSeats = true) {
                 watchBranch(selectValue(e));
                 show();
               }}>
-            ${page.branches.map(
+            ${place.branches.map(
               (each) => html`
-              <option value=${each.id} ?selected=${each.id === page.branch}>${each.name}</option>`,
+              <option value=${each.id} ?selected=${each.id === place.branch}>${each.name}</option>`,
             )}
           </select>
           <select class="area" aria-label=${say('seats.area')}
               @change=${(/** @type {Event} */ e) => watchArea(selectValue(e))}>
             ${areasWithSeats().map(
               ({ id, name }) => html`
-              <option value=${id} .selected=${id === page.area}>${name}</option>`,
+              <option value=${id} .selected=${id === place.area}>${name}</option>`,
             )}
           </select>
         </div>

@@ -4,7 +4,8 @@ import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, formatEnd, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page } from '../state/page.js';
+import * as mine from '../state/mine.js';
+import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
 import { refusalMessage } from '../reservations/card.js';
 import { asksForPeople } from '../reservations/party.js';
@@ -32,8 +33,8 @@ export function reachedLimit(proposal, wish) {
   const [start, end] = [wish.from, endForSeat(wish, proposal.now)].map((each) => each.toISOString());
   path = `/v1/seats/${proposal.seat.id}/actions?start_time=${start}&end_time=${end}`;
   const action = readActions({
-    subject: [page.branch, page.area, selection.start, page.mine.map((each) => each.end_time)].join(),
-    version: [selection.chosen, selection.minutes, page.refreshes].join(),
+    subject: [place.branch, place.area, selection.start, mine.reservations.map((each) => each.end_time)].join(),
+    version: [selection.chosen, selection.minutes, mine.refreshes].join(),
   }).value?.actions[0];
   if (action?.kind !== 'RESERVE' || !/_(ENOUGH|MANY_OPEN|TOO_LONG)$/.test(action.reason)) {
     return undefined;

@@ -5,7 +5,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { isRoom, seatLabel } from '../../shared/domain/availability.js';
 import { say } from '../../shared/base/words.js';
 import { watchArea } from '../state/load.js';
-import { page } from '../state/page.js';
+import * as place from '../state/place.js';
 import { show } from '../state/render.js';
 import * as selection from '../state/selection.js';
 
@@ -65,7 +65,7 @@ export function sizeFilter(seats) {
 
 /** Renders a button that switches from an area without group rooms to one that has them. */
 function roomsButton() {
-  const room = [...(page.live?.seats.values() ?? [])].find(isRoom);
+  const room = [...(place.live?.seats.values() ?? [])].find(isRoom);
   const showRooms = () => {
     /** @type {HTMLElement} */ (document.querySelector('select.area')).focus(); // this button disappears
     watchArea(room?.area ?? '');

@@ -26,8 +26,8 @@ import { seatsHeader } from './header.js';
 import { seatList } from './list.js';
 import { PanZoom } from './moves.js';
 import * as feedback from '../state/feedback.js';
+import * as mine from '../state/mine.js';
 import { areaOf } from '../state/names.js';
-import { page } from '../state/page.js';
 import { requestedRoomSize } from './rooms.js';
 import { reachedLimit } from './limits.js';
 import { asksForPeople } from '../reservations/party.js';
@@ -35,6 +35,7 @@ import { requestedSeatCount, requestedWeeks } from './series-controls.js';
 import { anySeatSheet, barredSheet, seatSheet, walkInOnlySheet, offlineSheet } from './sheet.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { noFreeSeatView, noAdjacentSeatsView } from './alternatives.js';
+import * as place from '../state/place.js';
 import { show } from '../state/render.js';
 import {
   requestedDayDrawTime,
@@ -44,13 +45,14 @@ import {
   openingDay,
   drawEntryOn,
 } from '../state/requested-period.js';
+import * as route from '../state/route.js';
 import * as selection from '../state/selection.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 
 /** Returns the user's reservations, excluding the reservation being changed. */
-const otherReservations = () => page.mine.filter((each) => each !== selection.changing);
+const otherReservations = () => mine.reservations.filter((each) => each !== selection.changing);
 
 /**
  * @param {import('dlsms/api').components['schemas']['Taken']} turnover
@@ -85,15 +87,15 @@ const withoutChangedReservation = (seat) =>
 function areaSeats(wish) {
   const features = [...selection.features];
   const favouriteIds = features.includes('favourite') ? new Set(favourites()) : undefined;
-  const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
+  const seats = [...(place.live?.seats.values() ?? [])].filter((seat) => seat.area === place.area);
   const size = requestedRoomSize(seats);
-  const mine = otherReservations();
+  const ownReservations = otherReservations();
   return withLaterFreeTime(seats, wish)
     .map(withoutChangedReservation)
     .sort((one, other) => (one.id ?? 0) - (other.id ?? 0))
     .map((seat) => ({
       seat,
-      now: availability(seat, wish, mine),
+      now: availability(seat, wish, ownReservations),
       fits:
         (seat.people ?? 1) >= size
         && features.every((each) =>
@@ -143,7 +145,7 @@ const hasOverlappingReservation = (wish) => otherReservations().some((each) => o
 /** @param {Wish} wish */
 const hasSeatOfferOrDrawEntry = (wish) =>
   hasOverlappingReservation(wish)
-  || page.waiting.some((each) => hasPressingOffer(each, wish))
+  || mine.waiting.some((each) => hasPressingOffer(each, wish))
   || Boolean(selection.start && drawEntryOn(openingDay(wish.from)));
 
 /**
@@ -167,7 +169,7 @@ function anySeatCandidates(wish, area, proposedSeats) {
   if (proposedSeats.length && !isRoom(proposedSeats[0].seat)) {
     return proposedSeats;
   }
-  const isWaiting = page.waiting.some(
+  const isWaiting = mine.waiting.some(
     (each) =>
       !each.area
       && !each.seat_id
@@ -176,7 +178,7 @@ function anySeatCandidates(wish, area, proposedSeats) {
   const mayLookElsewhere = !hasSeatOfferOrDrawEntry(wish) && !isWaiting && selection.together === 1;
   const seatElsewhere =
     mayLookElsewhere
-    && [...(page.live?.seats.values() ?? [])].find(
+    && [...(place.live?.seats.values() ?? [])].find(
       (seat) =>
         !isRoom(seat)
         && [...selection.features].every((each) => seat.features.includes(each))
@@ -196,16 +198,16 @@ let lastSheet = nothing;
 let seatToReveal;
 
 export function seatsTab() {
-  if (!page.branches.length && !page.live) {
+  if (!place.branches.length && !place.live) {
     return html`<main class="reads"><h1>${say('seats.title')}</h1><p>${say('seats.none-yet')}</p></main>`;
   }
-  if (!page.live?.isKnown) {
+  if (!place.live?.isKnown) {
     return html`<main class="reads"><h1>${say('seats.title')}</h1>
       ${
-        page.live?.mayBeStale() || page.cachedAt ? html`<p role="status">${say('seats.unknown')}</p>` : loading()
+        place.live?.mayBeStale() || mine.cachedAt ? html`<p role="status">${say('seats.unknown')}</p>` : loading()
       }</main>`;
   }
-  selection.change(page.mine.find((each) => each.id === selection.changing?.id));
+  selection.change(mine.reservations.find((each) => each.id === selection.changing?.id));
   adjustStart();
   const wish = requestedPeriod();
   const seats = areaSeats(wish);
@@ -214,7 +216,7 @@ export function seatsTab() {
   const hasOpenDraw = drawTime && !isDrawClosed(wish);
   return html`
     ${seatsHeader(wish, kindOf(seats), !hasOpenDraw)}
-    ${hasOpenDraw ? drawPage(wish, seats, drawTime) : seatsPage(wish, seats, page.live.mayBeStale())}`;
+    ${hasOpenDraw ? drawPage(wish, seats, drawTime) : seatsPage(wish, seats, place.live.mayBeStale())}`;
 }
 
 /**
@@ -303,7 +305,7 @@ function legend({ from, until, closing }, freeCount, seats) {
   const isOpen = closing >= until;
   const text = isOpen ? sayCount('seats.free-count', freeCount) : closedUntil(from, closing);
   const selectionKey = [
-    page.area,
+    place.area,
     selection.start,
     selection.minutes,
     selection.people,
@@ -330,7 +332,7 @@ function legend({ from, until, closing }, freeCount, seats) {
 
 /** @param {Date} from @param {Date} closing */
 function closedUntil(from, closing) {
-  const opens = nextOpening(page.open ?? [], from);
+  const opens = nextOpening(place.openPeriods ?? [], from);
   return closing > from
     ? say('seats.closes-at', { time: formatClock(closing) })
     : opens
@@ -352,7 +354,7 @@ export function updatePlan() {
     return;
   }
   const isNew = layOutIfChanged(viewport);
-  const selectionKey = [selection.chosen, selection.together, page.visit, page.mine.length].join();
+  const selectionKey = [selection.chosen, selection.together, route.visit, mine.reservations.length].join();
   if (isNew || selectionKey !== lastRevealed) {
     lastRevealed = selectionKey;
     panZoom?.reveal(viewport.querySelector(`[data-seat="${seatToReveal}"]`));
@@ -365,7 +367,13 @@ export function updatePlan() {
  */
 function layOutIfChanged(viewport) {
   const area = areaOf();
-  const layoutKey = [page.branch, page.area, page.live?.layout, area?.plan?.shapes?.length, area?.picture?.hash].join();
+  const layoutKey = [
+    place.branch,
+    place.area,
+    place.live?.layout,
+    area?.plan?.shapes?.length,
+    area?.picture?.hash,
+  ].join();
   if (panZoom?.scroller === viewport && lastLayout === layoutKey) {
     return false;
   }

@@ -17,8 +17,8 @@ import { isFavourite, anySeatPreferences, toggleFavourite } from './choice.js';
 import { featureName } from '../../shared/api/features.js';
 import { toggleTimePicker } from './header.js';
 import * as feedback from '../state/feedback.js';
+import * as mine from '../state/mine.js';
 import { seatTextValues } from '../state/names.js';
-import { page } from '../state/page.js';
 import { dayAxis, dayBar } from './day.js';
 import { hasSpace, moveOffer, resolveOverlap, tooSmallNote } from '../reservations/own-seat.js';
 import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from '../reservations/party.js';
@@ -109,7 +109,7 @@ export function seatSheet(group, wish, area, restriction) {
  * @param {Seat} seat @param {Wish} wish
  */
 export function waitlistButton({ id }, { from, until }) {
-  const entry = page.waiting.find(
+  const entry = mine.waiting.find(
     (each) =>
       each.seat_id === id && overlaps({ start_time: each.desired_time, end_time: each.desired_end_time }, from, until),
   );

@@ -6,9 +6,11 @@
 import { ask } from '../../shared/api/api.js';
 import { overlaps } from '../../shared/domain/availability.js';
 import { isoDate, parseTime } from '../../shared/base/times.js';
+import * as mine from './mine.js';
 import { branchPath } from './overview.js';
-import { page } from './page.js';
+import * as place from './place.js';
 import { createReader } from './reads.js';
+import * as route from './route.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 
 /** @typedef {import('./types.js').Notice} Notice */
@@ -24,7 +26,7 @@ const [daysBefore, dayCount] = [2, 5];
  * @param {Notice} notice
  */
 async function isClosed({ seat_id: id, start_time: start, end_time: end }) {
-  const seat = page.live?.seats.get(id) ?? (await ask(`/v1/seats/${id}`));
+  const seat = place.live?.seats.get(id) ?? (await ask(`/v1/seats/${id}`));
   const path = `${branchPath(seat.branch)}/openDays?from_date=${daysAfter(isoDate(parseTime(start)), -daysBefore)}`;
   const isOpen = async (/** @type {string} */ area) => {
     /** @type {{days: import('dlsms/api').components['schemas']['OpenDay'][]}} */
@@ -35,7 +37,7 @@ async function isClosed({ seat_id: id, start_time: start, end_time: end }) {
 }
 
 const readClosedNoticeIds = createReader(async (ids) => {
-  const notices = page.userNotices.filter(({ id }) => ids.split(',').includes(id));
+  const notices = mine.notices.filter(({ id }) => ids.split(',').includes(id));
   const closedFlags = await Promise.all(notices.map(isClosed));
   return notices.filter((_, at) => closedFlags[at]).map(({ id }) => id);
 });
@@ -46,5 +48,5 @@ const readClosedNoticeIds = createReader(async (ids) => {
  */
 export function idsOfClosureNotices(notices) {
   const ids = notices.filter(({ kind }) => kind === 'CANCELLED' || kind === 'MEETING_CANCELLED').map(({ id }) => id);
-  return (ids.length && readClosedNoticeIds({ subject: ids.join(), version: page.visit }).value) || [];
+  return (ids.length && readClosedNoticeIds({ subject: ids.join(), version: route.visit }).value) || [];
 }

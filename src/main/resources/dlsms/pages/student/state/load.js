@@ -18,6 +18,7 @@ import {
 import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import * as feedback from './feedback.js';
+import * as mine from './mine.js';
 import {
   rememberSeatName,
   areasByBranch,
@@ -27,11 +28,14 @@ import {
   knowsSeatName,
 } from './names.js';
 import { saveForOffline } from './offline.js';
+import * as place from './place.js';
 import { show } from './render.js';
+import * as route from './route.js';
 import * as selection from './selection.js';
+import * as session from './session.js';
+import { startSession } from './sign-in-and-out.js';
 import { currentNotices } from './unread-notices.js';
 import { askOverview, fetchOpenDays, branchPath } from './overview.js';
-import { page, startSession } from './page.js';
 import { daysAfter, slotAt } from '../../shared/domain/slots.js';
 import { daysAheadMax } from '../../shared/domain/starts.js';
 import { adjustStart, endForSeat, notBeforeNow, requestedPeriod, rulesForStart } from './requested-period.js';
@@ -55,18 +59,19 @@ const rules = new Map();
 useZone(localStorage.getItem(zoneKey) ?? undefined);
 
 /**
- * Returns today's booking rules for a branch and area. If `place` is a future reservation in the current area, returns
+ * Returns today's booking rules for a branch and area. If `where` is a future reservation in the current area, returns
  * the rules for the day of that reservation instead.
- * @param {{branch?: string, area?: string, start_time?: string}} place
+ * @param {{branch?: string, area?: string, start_time?: string}} where
  */
-export function rulesAt(place) {
-  const isLater = place.start_time && parseTime(place.start_time) > libraryNow();
-  return isLater && placeKey(place) === placeKey(page) && Object.keys(page.laterRules).length
-    ? rulesForStart(parseTime(place.start_time))
-    : (rules.get(placeKey(place)) ?? {});
+export function rulesAt(where) {
+  const isLater = where.start_time && parseTime(where.start_time) > libraryNow();
+  const isHere = where.branch === place.branch && where.area === place.area;
+  return isLater && isHere && Object.keys(place.laterRules).length
+    ? rulesForStart(parseTime(where.start_time))
+    : (rules.get(placeKey(where)) ?? {});
 }
 
-/** @param {{branch?: string, area?: string}} place */
+/** @param {{branch?: string, area?: string}} where */
 const placeKey = ({ branch, area }) => String([branch, area]);
 
 /** The number of `loadFirstView` calls in progress. Each also loads the current area's rules and opening hours. */
@@ -77,16 +82,16 @@ export async function loadFirstView() {
   const link = linkedRoom();
   const room = link && (await selectLinkedRoom(link));
   const lastBranch = localStorage.getItem(lastBranchKey) ?? '';
-  const isShown = Boolean(page.live && page.open);
-  const restoredArea = selection.start || room ? page.area : ''; // restored after a reload, or linked
+  const isShown = Boolean(place.live && place.openPeriods);
+  const restoredArea = selection.start || room ? place.area : ''; // restored after a reload, or linked
   runningEnterCalls += 1;
   try {
-    if (lastBranch && !page.desk && !page.live) {
+    if (lastBranch && !route.desk && !place.live) {
       watchBranch(lastBranch, restoredArea);
     }
-    const { user, place } = await load(
+    const { user, place: loaded } = await load(
       isShown
-        ? { branch: page.branch, area: page.area }
+        ? { branch: place.branch, area: place.area }
         : {
             branch: lastBranch,
             area: restoredArea || (localStorage.getItem(lastAreaKey) ?? ''),
@@ -94,15 +99,15 @@ export async function loadFirstView() {
           },
       isShown,
     );
-    page.refreshes += 1;
-    page.branches = place?.branches ?? [];
-    useLibraryExceptLogo(place?.library ?? {});
-    useOwnFeatures(place?.seat_features);
-    if (place?.branch && !page.desk) {
-      if (place.branch !== page.live?.branch) {
-        watchBranch(place.branch);
+    mine.countRefresh();
+    place.setBranches(loaded?.branches ?? []);
+    useLibraryExceptLogo(loaded?.library ?? {});
+    useOwnFeatures(loaded?.seat_features);
+    if (loaded?.branch && !route.desk) {
+      if (loaded.branch !== place.live?.branch) {
+        watchBranch(loaded.branch);
       }
-      await usePlace(place);
+      await usePlace(loaded);
     }
     if (link) {
       finishRoomLink(link, room);
@@ -145,7 +150,7 @@ async function selectLinkedRoom(link) {
  */
 function finishRoomLink(link, room) {
   history.replaceState(null, '', '/');
-  page.tab = 'seats';
+  route.setView('seats', route.desk);
   if (!room || !requestLinkedPeriod(room, parseTime(link.start_time), parseTime(link.end_time))) {
     feedback.showNotice(say('room.link-unavailable'));
   }
@@ -167,7 +172,7 @@ function requestLinkedPeriod(room, start, end) {
   selection.chooseMinutes((+end - +notBeforeNow(start)) / 60_000);
   adjustStart();
   const wish = requestedPeriod();
-  const state = availability(room, wish, page.mine);
+  const state = availability(room, wish, mine.reservations);
   const until = state.kind === 'short' ? endForSeat(wish, state) : wish.until;
   const isStartKept = selection.start
     ? selection.start >= earliest && selection.start <= start
@@ -187,14 +192,14 @@ export async function loadFirstViewWithRetries(afterFailure = () => {}) {
         if (!(error instanceof Problem && error.isTemporary)) {
           throw error;
         }
-        page.isSlow = true;
+        session.setSlow(true);
         afterFailure();
         show();
         await new Promise((resolve) => setTimeout(resolve, retryMillis));
       }
     }
   } finally {
-    page.isSlow = false;
+    session.setSlow(false);
   }
 }
 
@@ -204,7 +209,7 @@ export async function loadFirstViewWithRetries(afterFailure = () => {}) {
  */
 export async function refreshMine(needsLatest = false) {
   await load({ own_only: true }, needsLatest);
-  page.refreshes += 1;
+  mine.countRefresh();
 }
 
 /**
@@ -213,7 +218,7 @@ export async function refreshMine(needsLatest = false) {
  * @param {boolean} hasFailed
  */
 export const refreshAfterAction = (hasFailed) =>
-  hasFailed && page.live ? loadPlace(load, true) : load({ own_only: true }, hasFailed);
+  hasFailed && place.live ? loadPlace(load, true) : load({ own_only: true }, hasFailed);
 
 /** Counters that keep a late response from replacing newer data. */
 const requestOrder = { sent: 0, shown: 0, added: 0 };
@@ -239,23 +244,24 @@ async function load(query, needsLatest) {
 
 /** @param {import('./overview.js').Overview} overview */
 function useOverview(overview) {
-  Object.assign(page, { overview, user: page.user && overview.user, mine: overview.reservations, cachedAt: undefined });
+  session.setUser(session.user && overview.user);
+  mine.useOverview(overview);
   rememberSeatNames(Object.entries(overview.seat_labels), overview.group_room_ids);
   if (overview.invitations) {
     useInvitations(overview.invitations);
   } else {
     // older nodes omit invitations from the overview
     ask('/v1/users/me/invitations')
-      .then((all) => page.overview === overview && useInvitations(all.reservations))
+      .then((all) => mine.overview === overview && useInvitations(all.reservations))
       .then(show, () => {});
   }
   overview.own_rules.forEach((each) => rules.set(placeKey(each), each));
   for (const area of overview.own_areas) {
     rememberAreas(area.branch, [area, ...(areasByBranch.get(area.branch) ?? []).filter(({ id }) => id !== area.id)]);
   }
-  const knownOfferIds = page.waiting.filter(hasOffer).map((each) => each.id);
-  page.waiting = overview.waitlist_entries.filter((each) => hasOffer(each) || isStillWaiting(each));
-  for (const offer of page.waiting.filter((each) => hasOffer(each) && !knownOfferIds.includes(each.id))) {
+  const knownOfferIds = mine.waiting.filter(hasOffer).map((each) => each.id);
+  mine.setWaiting(overview.waitlist_entries.filter((each) => hasOffer(each) || isStillWaiting(each)));
+  for (const offer of mine.waiting.filter((each) => hasOffer(each) && !knownOfferIds.includes(each.id))) {
     const seat = seatAndArea(offeredSeatId(offer));
     feedback.announce(
       offer.offer_end_time
@@ -274,12 +280,12 @@ function useOverview(overview) {
 /** @param {Reservation[]} invitations */
 function useInvitations(invitations) {
   invitations.forEach(rememberSeatName);
-  page.invitations = invitations;
+  mine.setInvitations(invitations);
 }
 
 function cacheOwnReservations() {
-  page.mine.forEach(rememberSeatName);
-  if (page.user) {
+  mine.reservations.forEach(rememberSeatName);
+  if (session.user) {
     saveForOffline();
   }
 }
@@ -292,16 +298,14 @@ function cacheOwnReservations() {
 export async function addOwnRecords(reservations, entries = []) {
   // A reload may be needed: a reservation can end a waitlist entry, and a new entry can get an offer immediately.
   const isIncomplete =
-    page.waiting.length || !entries.every(isStillWaiting) || reservations.some((each) => !rules.has(placeKey(each)));
+    mine.waiting.length || !entries.every(isStillWaiting) || reservations.some((each) => !rules.has(placeKey(each)));
   requestOrder.added += 1;
-  page.mine = [...page.mine.filter((old) => !reservations.some(({ id }) => id === old.id)), ...reservations].sort(
-    (one, other) => +parseTime(one.start_time) - +parseTime(other.start_time) || one.id - other.id,
-  );
+  mine.addReservations(reservations);
   cacheOwnReservations();
   if (isIncomplete) {
     await refreshAfterAction(false).catch(() => {}); // the write has succeeded even if this fails
   } else {
-    page.waiting = entries;
+    mine.setWaiting(entries);
   }
 }
 
@@ -320,8 +324,8 @@ async function loadNotices() {
 /** @param {import('./types.js').Notice[]} notices */
 function useNotices(notices) {
   const latestId = notices[0]?.id ?? '';
-  const newNotices = notices.filter((each) => !page.userNotices.some(({ id }) => id === each.id));
-  page.userNotices = notices;
+  const newNotices = notices.filter((each) => !mine.notices.some(({ id }) => id === each.id));
+  mine.setNotices(notices);
   if (newestNoticeId !== undefined && newestNoticeId !== latestId) {
     // A new notice may mean that staff have closed this area, so reload it. Skip draw results, which imply no closure
     // and reach thousands of pages at once.
@@ -370,7 +374,7 @@ const branchesWithAreaNames = new Set();
  */
 export function loadAreaNames(records) {
   for (const { branch } of records) {
-    if (branch && branch !== page.branch && !branchesWithAreaNames.has(branch)) {
+    if (branch && branch !== place.branch && !branchesWithAreaNames.has(branch)) {
       branchesWithAreaNames.add(branch);
       loadAreas(branch).catch(() => branchesWithAreaNames.delete(branch));
     }
@@ -381,7 +385,7 @@ export function loadAreaNames(records) {
 async function loadAreas(branch) {
   const { areas } = await ask(`${branchPath(branch)}/areas`);
   rememberAreas(branch, areas);
-  if (page.user && !page.cachedAt) {
+  if (session.user && !mine.cachedAt) {
     saveForOffline();
   }
   show();
@@ -393,23 +397,18 @@ async function loadAreas(branch) {
  * @param {string} [area]
  */
 export function watchBranch(branch, area = '') {
-  page.live?.close();
-  page.branch = branch;
-  page.area = area;
-  page.areas = [];
-  page.open = undefined;
-  page.rules = {};
-  page.laterRules = {};
+  place.chooseBranch(branch);
+  place.chooseArea(area);
   selection.clearSeat();
   requestedPlace = '';
   localStorage.setItem(lastBranchKey, branch);
-  page.live = new LiveSeats(branch, onSeatsChanged, refreshUserData);
+  place.watch(new LiveSeats(branch, onSeatsChanged, refreshUserData));
   loadPlaceIfDue();
 }
 
 /** @param {string} area */
 export function watchArea(area) {
-  page.area = area;
+  place.chooseArea(area);
   selection.clearSeat();
   localStorage.setItem(lastAreaKey, area);
   onSeatsChanged();
@@ -425,9 +424,9 @@ export function showSeatOnPlan({ branch, area, seat_id: seat, start_time: start,
   if (isLater) {
     selection.chooseMinutes((parseTime(end).getTime() - parseTime(start).getTime()) / 60_000);
   }
-  page.open = undefined; // the loaded hours may not cover that day
+  place.setOpenPeriods(undefined); // the loaded hours may not cover that day
   requestedPlace = '';
-  if (branch !== page.branch) {
+  if (branch !== place.branch) {
     watchBranch(branch, area);
   } else {
     watchArea(area);
@@ -437,12 +436,12 @@ export function showSeatOnPlan({ branch, area, seat_id: seat, start_time: start,
 }
 
 function refreshUserData() {
-  if (page.cachedAt && page.isKnown) {
+  if (mine.cachedAt && session.isKnown) {
     // The page is showing data saved for offline use, and has no action buttons. Reload everything.
     loadFirstView()
       .catch(() => {})
       .finally(show); // a failure is retried every minute
-  } else if (page.live?.seats.size) {
+  } else if (place.live?.seats.size) {
     // Reload the user's data only if the seats have been received. Until then the page is still starting, and has only
     // just requested the user's data.
     refreshMine(true)
@@ -455,14 +454,16 @@ let lastOffersFingerprint = '';
 
 // Handles a seat update. Reloads the user's data if the offers have changed, because one may be for this user.
 function onSeatsChanged() {
-  const seats = [...(page.live?.seats.values() ?? [])];
-  if ((seats.length || !page.area) && !seats.some((each) => each.area === page.area)) {
+  const seats = [...(place.live?.seats.values() ?? [])];
+  if ((seats.length || !place.area) && !seats.some((each) => each.area === place.area)) {
     const seatInLastArea = seats.find((each) => each.area === localStorage.getItem(lastAreaKey));
-    page.area = (page.mine.find((each) => each.branch === page.branch) ?? seatInLastArea ?? seats[0])?.area ?? '';
+    place.chooseArea(
+      (mine.reservations.find((each) => each.branch === place.branch) ?? seatInLastArea ?? seats[0])?.area ?? '',
+    );
   }
   loadPlaceIfDue();
   const currentOffers = offersFingerprint(seats);
-  if (page.waiting.length && currentOffers !== lastOffersFingerprint) {
+  if (mine.waiting.length && currentOffers !== lastOffersFingerprint) {
     refreshMine(true)
       .catch(() => {})
       .finally(show);
@@ -477,7 +478,7 @@ let placeRequestedAt = 0;
 
 const placeCacheMillis = 3_600_000;
 
-const placeAndDateKey = () => [page.branch, page.area, isoDate(libraryNow())].join();
+const placeAndDateKey = () => [place.branch, place.area, isoDate(libraryNow())].join();
 
 /** The request counter for rules and opening hours, used to ignore stale responses. */
 let placeRequestCount = 0;
@@ -490,8 +491,8 @@ function refreshPlace() {
 /** Loads the plans, booking rules and opening hours of the current area, at most once an hour. */
 function loadPlaceIfDue() {
   if (
-    page.user
-    && page.area
+    session.user
+    && place.area
     && !runningEnterCalls
     && (requestedPlace !== placeAndDateKey() || Date.now() - placeRequestedAt > placeCacheMillis)
   ) {
@@ -507,9 +508,9 @@ async function loadPlace(source, needsLatest) {
   placeRequestCount += 1;
   const request = placeRequestCount;
   try {
-    const { place } = await source({ branch: page.branch, area: page.area }, needsLatest);
-    if (request === placeRequestCount && place?.branch === page.branch && place.area === page.area) {
-      await usePlace(place);
+    const { place: loaded } = await source({ branch: place.branch, area: place.area }, needsLatest);
+    if (request === placeRequestCount && loaded?.branch === place.branch && loaded.area === place.area) {
+      await usePlace(loaded);
     }
   } catch (error) {
     requestedPlace = '';
@@ -517,30 +518,32 @@ async function loadPlace(source, needsLatest) {
   }
 }
 
-/** @param {import('dlsms/api').components['schemas']['PlaceOverview']} place */
-async function usePlace({ branch, area, areas, open_days: nearDays, ...place }) {
+/** @param {import('dlsms/api').components['schemas']['PlaceOverview']} overview */
+async function usePlace({ branch, area, areas, open_days: nearDays, ...loaded }) {
   useZone(nearDays.time_zone);
   localStorage.setItem(zoneKey, nearDays.time_zone);
   rememberAreas(branch, areas);
   // An older node reports only the rules of the requested area.
-  for (const { id } of place.other_area_rules ? areas : [{ id: area }]) {
-    const areaRules = place.other_area_rules?.find((each) => each.area === id);
-    rules.set(placeKey({ branch, area: id }), areaRules ?? place.booking_rules);
+  for (const { id } of loaded.other_area_rules ? areas : [{ id: area }]) {
+    const areaRules = loaded.other_area_rules?.find((each) => each.area === id);
+    rules.set(placeKey({ branch, area: id }), areaRules ?? loaded.booking_rules);
   }
-  Object.assign(page, { area, areas, rules: place.booking_rules, laterRules: place.later_rules });
+  place.setAreas(areas);
+  place.chooseArea(area);
+  place.setRules(loaded.booking_rules, loaded.later_rules);
   [requestedPlace, placeRequestedAt] = [placeAndDateKey(), Date.now()];
   // The overview has two weeks of opening hours. If the chosen start or the day of the next daily draw is later, also
   // load the hours around that day.
   const firstUnloadedDay = daysAfter(isoDate(libraryNow()), daysAheadMax + 1);
-  const nextDrawDay = page.rules.daily_draw
-    ? daysAfter(isoDate(libraryNow()), (page.rules.ahead_days_max ?? 0) + 1)
+  const nextDrawDay = place.rules.daily_draw
+    ? daysAfter(isoDate(libraryNow()), (place.rules.ahead_days_max ?? 0) + 1)
     : '';
   const day =
     [selection.start ? isoDate(selection.start) : '', nextDrawDay].find((each) => each >= firstUnloadedDay) ?? '';
   const laterDays = day
     ? (await fetchOpenDays(branch, area, [firstUnloadedDay, daysAfter(day, -6)].sort()[1])).days
     : [];
-  if (page.rules === place.booking_rules) {
-    page.open = [...nearDays.days, ...laterDays].flatMap((each) => each.open_periods ?? []);
+  if (place.rules === loaded.booking_rules) {
+    place.setOpenPeriods([...nearDays.days, ...laterDays].flatMap((each) => each.open_periods ?? []));
   }
 }

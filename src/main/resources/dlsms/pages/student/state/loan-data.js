@@ -2,10 +2,12 @@
 
 import { ask } from '../../shared/api/api.js';
 import * as feedback from './feedback.js';
-import { page } from './page.js';
+import * as mine from './mine.js';
 import { createReader } from './reads.js';
 import { attentionCount, hintRows } from './loan-hints.js';
 import { loadLoanTexts } from './loan-words.js';
+import * as route from './route.js';
+import * as session from './session.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Allocation']} Allocation */
 /** @typedef {import('dlsms/api').components['schemas']['Application']} Application */
@@ -25,10 +27,10 @@ let latestRead;
 const readLoans = createReader(async () => {
   const [{ allocations }, { loans }] = await Promise.all([ask('/v1/allocations'), ask('/v1/users/me/loans')]);
   const { applications } = allocations.length ? await ask('/v1/users/me/applications') : { applications: [] };
-  if (allocations.length || loans.length || page.tab === 'loans') {
+  if (allocations.length || loans.length || route.tab === 'loans') {
     await loadLoanTexts();
   }
-  const lacksMail = allocations.length > 0 && page.tab === 'loans' && (await lacksEmailAddress());
+  const lacksMail = allocations.length > 0 && route.tab === 'loans' && (await lacksEmailAddress());
   return /** @type {Overview} */ ({ allocations, applications, loans, lacksMail });
 });
 
@@ -40,21 +42,26 @@ async function lacksEmailAddress() {
 
 /** Whether the loans need reloading. The page refreshes every minute and when the tab reappears. */
 function isStale() {
-  const wasRefreshed = lastRequest.refreshes !== page.refreshes;
+  const wasRefreshed = lastRequest.refreshes !== mine.refreshes;
   return (
-    lastRequest.user !== page.user?.id
-    || lastRequest.notice !== (page.userNotices[0]?.id ?? '')
-    || (knownLoans() && !['mine', 'loans'].includes(page.tab)
+    lastRequest.user !== session.user?.id
+    || lastRequest.notice !== (mine.notices[0]?.id ?? '')
+    || (knownLoans() && !['mine', 'loans'].includes(route.tab)
       ? wasRefreshed && Date.now() - lastRequest.at > hintRefreshMillis
-      : wasRefreshed || lastRequest.visit !== page.visit)
+      : wasRefreshed || lastRequest.visit !== route.visit)
   );
 }
 
 /** Returns the request for the user's loans, and repeats it in the background if its data may be stale. */
 export function loansRead() {
-  if (isStale() && (lastRequest.user !== page.user?.id || (!page.cachedAt && !feedback.isBusy))) {
-    const { user, userNotices: notices, refreshes, visit } = page;
-    lastRequest = { user: user?.id ?? 0, notice: notices[0]?.id ?? '', refreshes, at: Date.now(), visit };
+  if (isStale() && (lastRequest.user !== session.user?.id || (!mine.cachedAt && !feedback.isBusy))) {
+    lastRequest = {
+      user: session.user?.id ?? 0,
+      notice: mine.notices[0]?.id ?? '',
+      refreshes: mine.refreshes,
+      at: Date.now(),
+      visit: route.visit,
+    };
   }
   latestRead = readLoans({ version: lastRequest });
   return latestRead;
@@ -63,16 +70,16 @@ export function loansRead() {
 export const refreshLoans = () => latestRead?.start();
 
 /** Returns the user's loans if a page has loaded them. */
-export const knownLoans = () => (lastRequest.user === page.user?.id ? latestRead?.value : undefined);
+export const knownLoans = () => (lastRequest.user === session.user?.id ? latestRead?.value : undefined);
 
 /** Counts the offers and overdue keys. */
 export function loanAttentionCount() {
-  const overview = page.overview?.loans_need_attention && !page.cachedAt && loansRead().value;
+  const overview = mine.overview?.loans_need_attention && !mine.cachedAt && loansRead().value;
   return overview ? attentionCount(overview) : 0;
 }
 
 /** Renders the rows under "My seats" that link to the loans page. */
 export function loanRows() {
   const overview = loansRead().value;
-  return overview && !page.cachedAt && (overview.allocations.length || overview.loans.length) ? hintRows(overview) : [];
+  return overview && !mine.cachedAt && (overview.allocations.length || overview.loans.length) ? hintRows(overview) : [];
 }

@@ -4,7 +4,8 @@ import { html } from '../../lib/lit-html.js';
 import { formatDate } from '../../shared/base/times.js';
 import { comparisonKey } from '../../shared/base/words.js';
 import { formatLoanDeadline, placeName, loanText } from './loan-words.js';
-import { goToTab, page } from './page.js';
+import { goToTab } from './navigation.js';
+import * as session from './session.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Allocation']} Allocation */
 /** @typedef {import('dlsms/api').components['schemas']['Application']} Application */
@@ -23,7 +24,7 @@ export const hasKey = (loan) => loan.key_state === 'OUT' && !loan.is_code;
  * @param {{groups: string[]}} terms
  */
 export const isForMyGroup = ({ groups }) =>
-  !groups.length || groups.some((group) => comparisonKey(group) === comparisonKey(page.user?.group ?? ''));
+  !groups.length || groups.some((group) => comparisonKey(group) === comparisonKey(session.user?.group ?? ''));
 
 /**
  * Returns the hints, most urgent first.

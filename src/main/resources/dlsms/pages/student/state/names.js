@@ -2,7 +2,7 @@
 
 import { textContext, isRoom, seatLabel } from '../../shared/domain/availability.js';
 import { floorName } from '../../shared/ui/library.js';
-import { page } from './page.js';
+import * as place from './place.js';
 
 /** @typedef {import('./types.js').Area} Area */
 /** @typedef {import('./types.js').Reservation} Reservation */
@@ -15,12 +15,12 @@ const otherSeatNames = new Map();
 
 /** @param {number | undefined} id */
 export function seatName(id = 0) {
-  const seat = page.live?.seats.get(id);
+  const seat = place.live?.seats.get(id);
   return seat ? seatLabel(seat) : (otherSeatNames.get(id) ?? String(id));
 }
 
 /** Whether a seat's name is known without a request. @param {number} id */
-export const knowsSeatName = (id) => otherSeatNames.has(id) || Boolean(page.live?.seats.has(id));
+export const knowsSeatName = (id) => otherSeatNames.has(id) || Boolean(place.live?.seats.has(id));
 
 /**
  * The ids of the group rooms among {@link otherSeatNames}.
@@ -34,7 +34,7 @@ const roomIds = new Set();
  * @param {number | undefined} id
  */
 export function seatTextValues(id = 0, seat = seatName(id)) {
-  const liveSeat = page.live?.seats.get(id);
+  const liveSeat = place.live?.seats.get(id);
   return { seat, context: textContext(liveSeat ? isRoom(liveSeat) : roomIds.has(id)) };
 }
 
@@ -63,7 +63,7 @@ export const seatNames = (reservations) => [...new Set(reservations.map((each) =
 /** @param {string} [id] the id of an area in the current branch */
 export const areaName = (id = '') => areaOf(id)?.name ?? id;
 
-export const areaOf = (id = page.area) => page.areas.find((each) => each.id === id);
+export const areaOf = (id = place.area) => place.areas.find((each) => each.id === id);
 
 /**
  * The areas of each branch in which the user has a reservation or a waitlist entry.
@@ -78,11 +78,11 @@ export function rememberAreas(branch, areas) {
 
 /**
  * Returns a location, such as “Silent Study Zone · Floor 2 · City Campus”.
- * @param {{branch?: string, area?: string}} place
+ * @param {{branch?: string, area?: string}} where
  */
 export function locationText({ branch = '', area = '' }) {
   const knownArea = areasByBranch.get(branch)?.find((each) => each.id === area);
-  const library = page.branches.find((each) => each.id === branch)?.name ?? branch;
+  const library = place.branches.find((each) => each.id === branch)?.name ?? branch;
   return [knownArea?.name ?? area, floorName(knownArea?.floor), library].filter(Boolean).join(' · ');
 }
 
@@ -91,6 +91,6 @@ export function locationText({ branch = '', area = '' }) {
  * @param {number} [id] the seat's id
  */
 export function seatAndArea(id = 0) {
-  const area = areaName(page.live?.seats.get(id)?.area);
+  const area = areaName(place.live?.seats.get(id)?.area);
   return seatTextValues(id, area ? `${seatName(id)} (${area})` : seatName(id));
 }

@@ -2,25 +2,38 @@
 
 import { textsAddress } from '../../shared/base/language.js';
 import { staysSignedIn } from '../../shared/api/session.js';
+import * as mine from './mine.js';
 import { seatName, rememberSeatName, areasByBranch, rememberSeatNames, rememberAreas } from './names.js';
-import { offlineDataKey, page } from './page.js';
+import * as place from './place.js';
+import * as session from './session.js';
+
+/** The storage key of the saved data. */
+const offlineDataKey = 'dlsms.kept';
 
 /** A cookie that expires when the browser closes, like the session of a user who didn't choose to stay signed in. */
 const browserSessionCookie = 'dlsms_kept=yes';
 
 export function saveForOffline() {
   document.cookie = `${browserSessionCookie}; Path=/; SameSite=Strict`;
-  const seatNames = page.mine.map((each) => [each.seat_id, seatName(each.seat_id)]);
+  const seatNames = mine.reservations.map((each) => [each.seat_id, seatName(each.seat_id)]);
   const areas = [...areasByBranch].map(([branch, branchAreas]) => [
     branch,
     branchAreas.map(({ id, name, floor }) => ({ id, name, floor })),
   ]);
-  const { user, mine, branches } = page;
   localStorage.setItem(
     offlineDataKey,
-    JSON.stringify({ user, mine, called: seatNames, branches, areas, asOf: Date.now() }),
+    JSON.stringify({
+      user: session.user,
+      mine: mine.reservations,
+      called: seatNames,
+      branches: place.branches,
+      areas,
+      asOf: Date.now(),
+    }),
   );
 }
+
+export const clearOfflineData = () => localStorage.removeItem(offlineDataKey);
 
 /**
  * Shows the saved reservations.
@@ -31,13 +44,15 @@ export function showOfflineData() {
   if (!text || !(staysSignedIn() || document.cookie.includes(browserSessionCookie))) {
     return false;
   }
-  const { user, mine, called: savedSeatNames, branches = [], areas = [], asOf } = JSON.parse(text);
-  mine.forEach(rememberSeatName);
+  const { user, mine: reservations, called: savedSeatNames, branches = [], areas = [], asOf } = JSON.parse(text);
+  reservations.forEach(rememberSeatName);
   rememberSeatNames(savedSeatNames);
   for (const [branch, branchAreas] of areas) {
     rememberAreas(branch, areasByBranch.get(branch) ?? branchAreas);
   }
-  Object.assign(page, { user, mine, branches, cachedAt: new Date(asOf) });
+  session.setUser(user);
+  place.setBranches(branches);
+  mine.useSaved(reservations, new Date(asOf));
   return true;
 }
 

@@ -4,8 +4,8 @@ import { ask, Problem } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page } from './page.js';
 import { show } from './render.js';
+import * as route from './route.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ScanTicket']} Ticket */
 
@@ -72,7 +72,7 @@ export const endArrival = () => sessionStorage.removeItem(pendingScanKey);
 
 /** Renders the scan result for a user who has not signed in yet. */
 export function scanNote() {
-  const scan = page.tab === 'here' ? proof.scan : undefined;
+  const scan = route.tab === 'here' ? proof.scan : undefined;
   return scan?.problem
     ? html`<p class="alert" role="alert">${scan.problem.message}</p>`
     : scan?.ticket
@@ -90,7 +90,7 @@ export function validScanProof() {
 }
 
 /** Whether the form for the screen's digits is shown. Navigating to another page closes it. */
-export const isDigitsFormShown = () => proof.asked?.visit === page.visit;
+export const isDigitsFormShown = () => proof.asked?.visit === route.visit;
 
 /**
  * Runs an action that may need a presence code. It tries without a code, then with the saved ticket, and finally asks
@@ -101,7 +101,7 @@ export const isDigitsFormShown = () => proof.asked?.visit === page.visit;
  * @param {(digits: string) => unknown} send retries the action
  */
 export async function withProof(work, digits, send) {
-  const { visit } = page;
+  const visit = route.visit;
   const scanTicket = validScanProof();
   for (const code of digits ? [digits] : scanTicket ? [undefined, scanTicket] : [undefined]) {
     try {

@@ -3,8 +3,11 @@
 import { nothing } from '../../lib/lit-html.js';
 import { whenLoaded, Read } from '../../shared/ui/view-state.js';
 import * as feedback from './feedback.js';
-import { page, clearSession } from './page.js';
+import * as mine from './mine.js';
 import { show } from './render.js';
+import * as route from './route.js';
+import * as session from './session.js';
+import { clearSession } from './sign-in-and-out.js';
 
 /** @param {unknown} error */
 function escalate(error) {
@@ -12,7 +15,7 @@ function escalate(error) {
   if (!problem.isSignedOut) {
     throw error;
   }
-  if (page.user) {
+  if (session.user) {
     feedback.showProblem(problem);
     clearSession();
   }
@@ -29,7 +32,7 @@ function escalate(error) {
 export function createReader(work) {
   /** @type {{read: Read<T>, owner: string, version: unknown, occasion: string} | undefined} */
   let latestEntry;
-  const currentViewKey = () => [page.user?.id, page.visit, page.refreshes].join();
+  const currentViewKey = () => [session.user?.id, route.visit, mine.refreshes].join();
 
   /** @param {string} subject */
   function create(subject) {
@@ -40,14 +43,14 @@ export function createReader(work) {
         return request().finally(show);
       },
       isShown: () =>
-        latestEntry?.read === read && latestEntry.occasion === currentViewKey() && !page.cachedAt && !document.hidden,
+        latestEntry?.read === read && latestEntry.occasion === currentViewKey() && !mine.cachedAt && !document.hidden,
       escalate,
     });
     return read;
   }
 
   return ({ subject = '', version }) => {
-    const ownerKey = [page.user?.id, subject].join();
+    const ownerKey = [session.user?.id, subject].join();
     const previousEntry = latestEntry?.owner === ownerKey ? latestEntry : undefined;
     latestEntry = {
       read: previousEntry?.read ?? create(subject),
@@ -75,5 +78,5 @@ export function createReader(work) {
 export function loadingStatus(...reads) {
   const unfinishedReads = reads.filter((each) => !each.isLoaded);
   const read = unfinishedReads.find((each) => each.problem) ?? unfinishedReads[0];
-  return read && !page.cachedAt ? whenLoaded(read, () => nothing) : nothing;
+  return read && !mine.cachedAt ? whenLoaded(read, () => nothing) : nothing;
 }

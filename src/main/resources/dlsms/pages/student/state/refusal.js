@@ -2,7 +2,7 @@
 
 import { html, nothing, render } from '../../lib/lit-html.js';
 import * as feedback from './feedback.js';
-import { page } from './page.js';
+import * as place from './place.js';
 import { show } from './render.js';
 import * as selection from './selection.js';
 
@@ -21,7 +21,7 @@ document.addEventListener('input', ({ target }) => {
 /** Returns a fingerprint of the user's selected seat, time, filters and guests, used to detect changes. */
 export const currentSelection = () =>
   [
-    page.area,
+    place.area,
     selection.chosen,
     selection.start,
     selection.minutes,

@@ -12,7 +12,8 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { page } from './page.js';
+import * as mine from './mine.js';
+import * as place from './place.js';
 import { show } from './render.js';
 import * as selection from './selection.js';
 import {
@@ -33,13 +34,15 @@ import { daysAheadMax, timesOfDay, startsByDate, pickerStep } from '../../shared
  * @param {Date} start
  */
 export function openingDay(start) {
-  const openPeriod = page.open?.find((each) => parseTime(each.start_time) <= start && start < parseTime(each.end_time));
+  const openPeriod = place.openPeriods?.find(
+    (each) => parseTime(each.start_time) <= start && start < parseTime(each.end_time),
+  );
   return isoDate(openPeriod ? parseTime(openPeriod.start_time) : start);
 }
 
 /** Returns the user's entry in the daily draw for a date. @param {string} day */
 export const drawEntryOn = (day) =>
-  page.overview?.draw_entries?.find((each) => openingDay(parseTime(each.start_time)) === day);
+  mine.overview?.draw_entries?.find((each) => openingDay(parseTime(each.start_time)) === day);
 
 const minute = 60_000;
 const dayMinutes = 1440;
@@ -56,9 +59,9 @@ const longStayMillis = 16 * 60 * minute;
  * @param {string} day
  */
 export function rulesOn(day) {
-  const changeDates = Object.keys(page.laterRules);
+  const changeDates = Object.keys(place.laterRules);
   const hasWeekdayRules = changeDates.some((first) =>
-    page.laterRules[first].sources?.some((each) => each.weekdays?.length),
+    place.laterRules[first].sources?.some((each) => each.weekdays?.length),
   );
   let lookupDay = day;
   while (hasWeekdayRules && lookupDay > daysAfter(isoDate(libraryNow()), daysAheadMax)) {
@@ -68,14 +71,14 @@ export function rulesOn(day) {
     .filter((first) => first <= lookupDay)
     .sort()
     .pop();
-  return effectiveDate ? page.laterRules[effectiveDate] : page.rules;
+  return effectiveDate ? place.laterRules[effectiveDate] : place.rules;
 }
 
 /** Returns the booking rules for a start. @param {Date} start */
 export const rulesForStart = (start) => rulesOn(openingDay(start));
 
 /** Returns the booking rules for the requested start. */
-export const rulesAtRequestedStart = () => (selection.start ? rulesForStart(selection.start) : page.rules);
+export const rulesAtRequestedStart = () => (selection.start ? rulesForStart(selection.start) : place.rules);
 
 /** A daily draw starts accepting entries this long before it takes place. */
 const drawOpenMillis = 7 * dayMinutes * minute;
@@ -123,7 +126,7 @@ function stayMillisMax(/** @type {Date} */ from, rules = rulesAtRequestedStart()
 function allowedEnds(from, rules = rulesAtRequestedStart()) {
   const last = from.getTime() + stayMillisMax(from, rules);
   // A slot ends early if the area closes during it.
-  const closing = rules.slots && page.open ? nextClosing(page.open, from).getTime() : Infinity;
+  const closing = rules.slots && place.openPeriods ? nextClosing(place.openPeriods, from).getTime() : Infinity;
   const ends = possibleEnds(rules, from)?.map((end) => (closing > from.getTime() ? Math.min(end, closing) : end));
   return ends && [...new Set(ends)].filter((end) => isLongEnough(from, end, rules) && end <= last);
 }
@@ -187,7 +190,7 @@ export function setStart(start) {
 export function possibleStarts() {
   const rules = (/** @type {string} */ day) =>
     openDrawTime(day) ? { ...rulesOn(day), ahead_days_max: undefined } : rulesOn(day);
-  return startsByDate(page.open ?? [], rules, libraryNow());
+  return startsByDate(place.openPeriods ?? [], rules, libraryNow());
 }
 
 /**
@@ -211,8 +214,8 @@ export function laterStartAction(from) {
 
 /** Whether the rules allow a stay that starts now. */
 export const canStartNow = () =>
-  (isWalkInOnly(page.rules) || (!page.rules.reserve_before_minutes && !page.rules.reserve_before_days))
-  && (!page.rules.slots || Boolean(allowedEnds(notBeforeNow(undefined), page.rules)?.length));
+  (isWalkInOnly(place.rules) || (!place.rules.reserve_before_minutes && !place.rules.reserve_before_days))
+  && (!place.rules.slots || Boolean(allowedEnds(notBeforeNow(undefined), place.rules)?.length));
 
 /**
  * The start time that was selected automatically because starting now is not allowed.
@@ -237,7 +240,7 @@ export function adjustStart() {
       ? selection.start
       : undefined;
   selection.chooseStart(chosenStart);
-  if (page.open && (chosenStart || !canStartNow())) {
+  if (place.openPeriods && (chosenStart || !canStartNow())) {
     const allowedStarts = [...possibleStarts().values()].flat();
     selection.chooseStart(
       allowedStarts.find((each) => !chosenStart || each >= chosenStart)
@@ -275,7 +278,7 @@ function reservableUntil(from) {
   if (aheadDays === undefined || midnight - from.getTime() > dayMinutes * minute) {
     return Infinity;
   }
-  const overnightPeriod = page.open?.find(
+  const overnightPeriod = place.openPeriods?.find(
     (each) => parseTime(each.start_time).getTime() < midnight && parseTime(each.end_time).getTime() > midnight,
   );
   return overnightPeriod ? parseTime(overnightPeriod.end_time).getTime() : midnight;
@@ -287,7 +290,7 @@ function reservableUntil(from) {
  */
 export function requestedPeriod() {
   const from = notBeforeNow(selection.start);
-  const closing = new Date(Math.min(nextClosing(page.open, from).getTime(), reservableUntil(from)));
+  const closing = new Date(Math.min(nextClosing(place.openPeriods, from).getTime(), reservableUntil(from)));
   const ownEnd = parseTime(selection.changing?.end_time);
   if (keepsStart() && selection.minutes === (ownEnd.getTime() - from.getTime()) / minute) {
     return { from, closing, until: ownEnd };

@@ -3,7 +3,8 @@
 import { hasOffer, offeredSeatId, overlaps } from '../../shared/domain/availability.js';
 import { isoDate, dayMillis, libraryNow, parseTime } from '../../shared/base/times.js';
 import { knownLoans } from './loan-data.js';
-import { page } from './page.js';
+import * as mine from './mine.js';
+import * as session from './session.js';
 
 /** @typedef {import('./types.js').Notice} Notice */
 /** @typedef {(notice: Notice, later: Notice[]) => unknown} Check */
@@ -23,13 +24,13 @@ const isRecent = (notice) => +libraryNow() - +parseTime(notice.create_time) < re
  * @param {Notice} notice
  */
 const stayOf = (notice) =>
-  [...page.mine, ...page.invitations].find(
+  [...mine.reservations, ...mine.invitations].find(
     (each) =>
       each.id === notice.reservation_id && each.start_time === notice.start_time && each.end_time === notice.end_time,
   );
 
 /** @param {Notice} notice */
-const isWaiting = ({ start_time: start }) => page.waiting.some((each) => !start || each.desired_time === start);
+const isWaiting = ({ start_time: start }) => mine.waiting.some((each) => !start || each.desired_time === start);
 
 /** Whether no later notice is about the same allocation or loan. @type {Check} */
 const isLatest = (notice, laterNotices) =>
@@ -53,7 +54,7 @@ const loanOf = (notice) => knownLoans()?.loans.find(({ id }) => id === notice.lo
 
 /** @param {Notice} notice */
 const hasDrawEntry = ({ start_time: start, end_time: end }) =>
-  page.overview?.draw_entries?.some((each) => !each.excluded && each.start_time === start && each.end_time === end);
+  mine.overview?.draw_entries?.some((each) => !each.excluded && each.start_time === start && each.end_time === end);
 
 /**
  * Whether the user still needs to replace the reservation that a notice is about. This is true until the reservation's
@@ -66,13 +67,13 @@ function needsReplacement(notice) {
   const until = end > noticeTime ? end : new Date(+noticeTime + dayMillis);
   return (
     until > libraryNow()
-    && !page.mine.some(
+    && !mine.reservations.some(
       (each) => parseTime(each.create_time) > noticeTime && overlaps(each, parseTime(notice.start_time), until),
     )
   );
 }
 
-const user = () => page.overview?.user;
+const user = () => mine.overview?.user;
 
 /**
  * The condition under which each kind of notice is listed. Other kinds describe past events and are listed while
@@ -85,7 +86,7 @@ const relevanceChecks = [
   [['RESERVED', 'MOVED', 'CHANGED', 'SEAT_RESTORED', 'DRAW_WON', 'MEETING_MOVED', 'MEETING_CHANGED'], stayOf],
   [
     ['ACCESSIBILITY_LOST'],
-    (notice) => [...page.mine, ...page.invitations].some(({ id }) => id === notice.reservation_id),
+    (notice) => [...mine.reservations, ...mine.invitations].some(({ id }) => id === notice.reservation_id),
   ],
   [['REPORTED_EMPTY'], (notice) => stayOf(notice)?.reported_empty],
   [['APPROVED'], (notice) => stayOf(notice)?.party?.approved],
@@ -96,7 +97,7 @@ const relevanceChecks = [
     ['MEETING_CANCELLED'],
     (notice) =>
       isInFuture(notice.end_time)
-      && !page.invitations.some((each) => each.seat_id === notice.seat_id && each.end_time === notice.end_time),
+      && !mine.invitations.some((each) => each.seat_id === notice.seat_id && each.end_time === notice.end_time),
   ],
   [
     ['NO_SHOW', 'STAYED_AWAY'],
@@ -107,20 +108,20 @@ const relevanceChecks = [
       ),
   ],
   [['CLOSED_THEN', 'DRAW_LOST'], isWaiting],
-  [['WAITS_ON'], (notice) => isWaiting(notice) && !page.waiting.some((each) => offeredSeatId(each) === notice.seat_id)],
+  [['WAITS_ON'], (notice) => isWaiting(notice) && !mine.waiting.some((each) => offeredSeatId(each) === notice.seat_id)],
   [
     ['WAIT_ENDED', 'TAKEN_OFF_WAITLIST'],
     (notice) =>
-      isRecent(notice) && !page.waiting.some((each) => parseTime(each.create_time) > parseTime(notice.create_time)),
+      isRecent(notice) && !mine.waiting.some((each) => parseTime(each.create_time) > parseTime(notice.create_time)),
   ],
   [
     ['DRAW_STOPPED'],
-    (notice) => isRecent(notice) && !page.overview?.draw_entries?.some((each) => each.weekdays.length),
+    (notice) => isRecent(notice) && !mine.overview?.draw_entries?.some((each) => each.weekdays.length),
   ],
   [
     ['WAIT_CHANGED'],
     (notice) =>
-      page.waiting.some((each) => each.desired_time === notice.start_time && each.desired_end_time === notice.end_time),
+      mine.waiting.some((each) => each.desired_time === notice.start_time && each.desired_end_time === notice.end_time),
   ],
   [['DRAW_CHANGED'], hasDrawEntry],
   [['DRAW_SKIPPED'], (notice) => isInFuture(notice.end_time) && !hasDrawEntry(notice)],
@@ -156,13 +157,13 @@ const subjectOf = (notice) =>
 
 /** Returns the notices that still apply, newest first and without duplicates. */
 export const currentNotices = () =>
-  page.userNotices.filter((notice, at) => {
-    const laterNotices = page.userNotices.slice(0, at);
+  mine.notices.filter((notice, at) => {
+    const laterNotices = mine.notices.slice(0, at);
     const isRelevant = relevanceChecks.find(([kinds]) => kinds.includes(notice.kind))?.[1] ?? isRecent;
     return isRelevant(notice, laterNotices) && !laterNotices.some((each) => subjectOf(each) === subjectOf(notice));
   });
 
-const lastReadStorageKey = () => `dlsms.seen.${page.user?.id}`;
+const lastReadStorageKey = () => `dlsms.seen.${session.user?.id}`;
 
 /** Returns the time of the newest notice that the user has read on this device. */
 export const lastReadTime = () => Number(localStorage.getItem(lastReadStorageKey()));
@@ -171,8 +172,8 @@ export const noticesUnreadSince = (since = lastReadTime()) =>
   currentNotices().filter((each) => +parseTime(each.create_time) > since);
 
 export function markRead() {
-  if (page.userNotices.length) {
-    localStorage.setItem(lastReadStorageKey(), String(+parseTime(page.userNotices[0].create_time)));
+  if (mine.notices.length) {
+    localStorage.setItem(lastReadStorageKey(), String(+parseTime(mine.notices[0].create_time)));
   }
 }
 
@@ -182,5 +183,5 @@ export const isUnanswered = ({ party }) => party?.guests[0]?.answer === 'INVITED
 /** Counts the unread notices, the offers and the unanswered invitations. A series counts once. */
 export const newsCount = () =>
   noticesUnreadSince().length
-  + page.waiting.filter(hasOffer).length
-  + new Set(page.invitations.filter(isUnanswered).map((each) => each.series_id || each.id)).size;
+  + mine.waiting.filter(hasOffer).length
+  + new Set(mine.invitations.filter(isUnanswered).map((each) => each.series_id || each.id)).size;
