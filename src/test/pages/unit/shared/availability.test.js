@@ -8,6 +8,7 @@ import {
   nextOpening,
   availability,
   isStillWaiting,
+  isTaken,
 } from '/shared/domain/availability.js';
 import { setNow } from '../environment.js';
 
@@ -25,6 +26,22 @@ test('a seat is free until its next reservation or closing time', () => {
   check({}, 'free', '20:00');
   check({ taken: [period('08:00', '10:00'), period('12:00', '13:00')] }, 'free', '12:00');
   check({ more_taken_from: at('15:00').toJSON() }, 'free', '15:00');
+});
+
+test('a refusal says "taken" only if somebody else has the seat', () => {
+  const reasons = [
+    'SEAT_TAKEN',
+    'SEAT_TURNOVER',
+    'OFFERED',
+    'SEAT_CLOSED_THEN',
+    'HAS_SEAT_THEN',
+    'CARD_TAKEN',
+    undefined,
+  ];
+  assert.deepEqual(
+    reasons.filter((reason) => isTaken({ reason })),
+    ['SEAT_TAKEN', 'SEAT_TURNOVER', 'OFFERED'],
+  );
 });
 
 test('a seat is partly free if a reservation starts within the period', () => {

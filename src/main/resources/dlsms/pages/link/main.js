@@ -8,7 +8,7 @@ import '../shared/ui/prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
 import { nameAndLogo, legalLinks, loadLibrary } from '../shared/ui/library.js';
 import { refusalText } from '../shared/api/refusals.js';
-import { textContext } from '../shared/domain/availability.js';
+import { textContext, isTaken } from '../shared/domain/availability.js';
 import { formatEnd, parseTime, useZone, formatTimeOrDate } from '../shared/base/times.js';
 import { localName, say } from '../shared/base/words.js';
 
@@ -28,8 +28,8 @@ const texts = /** @type {const} */ ({
   DECLINE_INVITATION: ['link.invited', 'invitation.decline', 'invitation.declined'],
 });
 
-/** The refusal reasons for an offer that ended before its link was opened. */
-const expiredOfferReasons = ['SEAT_TAKEN', 'SEAT_TURNOVER', 'OFFERED', 'WAITLIST_ENTRY_UNKNOWN'];
+/** Whether a refusal means that an offer ended before its link was opened. @param {string} [reason] */
+const isOfferOver = (reason) => isTaken({ reason }) || reason === 'WAITLIST_ENTRY_UNKNOWN';
 
 /** @type {ActionLink | undefined} */
 let link;
@@ -111,7 +111,7 @@ function linkView({ action, state, reason, text, details, whole_series: isForSer
       <a class="main" href="/#mine">${say('mine.title')}</a>`
           : html`
       <p class="state" role="status">${
-        action === 'TAKE_SEAT' && expiredOfferReasons.includes(reason ?? '')
+        action === 'TAKE_SEAT' && isOfferOver(reason)
           ? say('link.offer-over')
           : refusalText({ reason, detail: text, details })
       }</p>

@@ -105,6 +105,13 @@ export function availability(seat, { from, until, closing }, ownReservations) {
 }
 
 /**
+ * Whether a refusal means that somebody else has the seat for a part of the time: by a reservation, by the turnover
+ * around one, or by an offer from the waitlist. Another seat or a shorter stay may then work.
+ * @param {{reason?: string}} refusal
+ */
+export const isTaken = ({ reason = '' }) => ['SEAT_TAKEN', 'SEAT_TURNOVER', 'OFFERED'].includes(reason);
+
+/**
  * Whether the seat has a report that is still open at that time. The pages never suggest such a seat.
  * @param {Seat} seat @param {Date} from
  */

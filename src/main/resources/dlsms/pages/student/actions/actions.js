@@ -11,7 +11,7 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { isPending } from '../../shared/domain/availability.js';
+import { isPending, isTaken } from '../../shared/domain/availability.js';
 import { areaQuotas } from '../../shared/domain/rule-texts.js';
 import * as feedback from '../state/feedback.js';
 import { rememberSeat } from '../state/last-seat.js';
@@ -22,7 +22,7 @@ import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
 import { withProof } from '../state/proof.js';
 import { attempt } from './attempt.js';
-import { isTaken, alternativeOfferHandler } from './other-time.js';
+import { alternativeOfferHandler } from './other-time.js';
 import { extensionMinutesFor } from '../../shared/domain/slots.js';
 import { notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';

@@ -2,7 +2,7 @@
 
 import { ask, Problem } from '../../shared/api/api.js';
 import { refusalText } from '../../shared/api/refusals.js';
-import { overlaps } from '../../shared/domain/availability.js';
+import { overlaps, isTaken } from '../../shared/domain/availability.js';
 import { dayMillis, parseTime } from '../../shared/base/times.js';
 import * as feedback from '../state/feedback.js';
 import { currentSelection } from '../state/refusal.js';
@@ -30,9 +30,6 @@ const endDependentRefusals = /TOO_LONG$|^(GAP_TOO_SHORT|HAS_SEAT_THEN|CLOSED|SEA
 
 /** The quota refusals. Their details include the start of the next quota period. */
 const quotaRefusals = /^(DAY|WEEK|MONTH|TERM)_(TOO_LONG|HAS_ENOUGH)$/;
-
-/** @param {Problem} refusal */
-export const isTaken = ({ reason }) => ['SEAT_TAKEN', 'SEAT_TURNOVER', 'OFFERED'].includes(reason);
 
 /**
  * Returns a handler that rethrows a refusal, and looks for an alternative once the action has finished.

@@ -3,7 +3,7 @@
 import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
 import { displayWidth, seatStateText } from '../../shared/ui/seat-plan.js';
-import { isReported, isRoom, seatLabel, overlaps, availability } from '../../shared/domain/availability.js';
+import { isReported, isRoom, seatLabel, overlaps, availability, isTaken } from '../../shared/domain/availability.js';
 import { formatEnd, libraryNow } from '../../shared/base/times.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { say } from '../../shared/base/words.js';
@@ -113,10 +113,7 @@ function seatOptions(seat, wish, actions) {
   // still be free for a shorter stay.
   const refusalText = refusalMessage(
     actions.find(
-      (each) =>
-        each.kind === 'SIT_DOWN'
-        && !/TAKEN$|TURNOVER$/.test(each.reason ?? '')
-        && !(each.reason === 'CODE_NEEDED' && validScanProof()),
+      (each) => each.kind === 'SIT_DOWN' && !isTaken(each) && !(each.reason === 'CODE_NEEDED' && validScanProof()),
     ),
   );
   return html`
