@@ -13,7 +13,7 @@ const oldest = { chrome: 96, firefox: 95, safari: 15.2, safari_ios: 15.2 };
 const optional = [
   'BarcodeDetector', // the student types the number of the seat
   'HTMLDialogElement.showModal',
-  'HTMLDialogElement.close', // staff/dialog.js
+  'HTMLDialogElement.close', // shared/ui/dialog.js
   'supportedValuesOf', // staff type the time zone
   'CanvasImageSmoothing.imageSmoothingQuality', // a picture is scaled down less smoothly
   'TouchEvent.touches',

@@ -26,6 +26,10 @@ import {
   may,
   show,
   clearSession,
+  switchPage,
+  markSlow,
+  markKnown,
+  forgetUser,
 } from './common/desk.js';
 import { openDialog } from '../shared/ui/dialog.js';
 import { firstStepsPage, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
@@ -33,6 +37,7 @@ import { errorAlert, tabs, inputValue } from './common/components.js';
 import { setPersonOpener } from './reservations/find.js';
 import { attentionCount } from './reservations/needs.js';
 import { todayPage } from './reservations/today.js';
+import * as feedback from './common/feedback.js';
 import { zoneNotice } from './common/time-zone.js';
 import { hasFailedWith } from './common/view-state.js';
 
@@ -196,11 +201,8 @@ async function showRequestedPage() {
   const name = requestedPage();
   const page = await pages[name].page();
   if (name === requestedPage() && desk.page !== page) {
-    desk.page = page;
+    switchPage(page);
     visiblePage = name;
-    desk.dialog = undefined;
-    desk.problem = '';
-    desk.statusMessage = '';
     document.title = say(pages[name].title);
     if (hasStaffAccess()) {
       page.enter?.();
@@ -364,7 +366,7 @@ const workspace = () => html`
         : desk.live?.mayBeStale()
           ? html`<p class="alert" role="status">
       ${say('hall-stale', { time: formatClock(new Date(desk.live.lostAt ?? 0)) })}</p>`
-          : hasFailedWith(desk.problem)
+          : hasFailedWith(feedback.problem)
             ? nothing
             : errorAlert()
     }
@@ -374,14 +376,14 @@ const workspace = () => html`
     ${entryTabs()}
     ${!desk.branch && pages[visiblePage].isOfLibrary ? welcome() : desk.page?.view()}
   </main>
-  <p class="said" role="status">${desk.dialog || desk.isDialogJustClosed ? '' : desk.statusMessage}</p>
+  <p class="said" role="status">${desk.dialog || desk.isDialogJustClosed ? '' : feedback.statusMessage}</p>
   ${
     desk.dialog
       ? html`
     <dialog aria-labelledby="dialog-title" @cancel=${(/** @type {Event} */ event) => {
       event.preventDefault();
       dismissDialog();
-    }}>${desk.dialog()}<p class="said" role="status">${desk.statusMessage}</p>${idleWarning()}</dialog>`
+    }}>${desk.dialog()}<p class="said" role="status">${feedback.statusMessage}</p>${idleWarning()}</dialog>`
       : idleWarning()
   }`;
 
@@ -389,7 +391,7 @@ async function start() {
   const refusalMessage = handleSignInRedirect();
   loadLibrary(show);
   const slowResponseTimer = setTimeout(() => {
-    desk.isSlow = true;
+    markSlow();
     show();
   }, slowResponseMillis);
   while (mayHaveSession()) {
@@ -404,14 +406,14 @@ async function start() {
         clearSession();
         break;
       }
-      desk.user = undefined; // user data is incomplete
+      forgetUser(); // user data is incomplete
       await new Promise((resolve) => setTimeout(resolve, slowResponseMillis));
     }
   }
   clearTimeout(slowResponseTimer);
-  desk.isKnown = true;
+  markKnown();
   await showRequestedPage();
-  desk.problem ||= refusalMessage;
+  feedback.showProblem(feedback.problem || refusalMessage);
   show();
 }
 

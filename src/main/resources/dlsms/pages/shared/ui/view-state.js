@@ -1,7 +1,7 @@
 /**
  * The four states of a view: loading, failed, empty and loaded. A view renders everything that depends on a response
- * inside `whenLoaded`, so that it shows nothing misleading before the response arrives. `staff/view-state.js` and
- * `student/reads.js` decide when a read starts.
+ * inside `whenLoaded`, so that it shows nothing misleading before the response arrives.
+ * `staff/common/view-state.js` and `student/state/reads.js` decide when a read starts.
  */
 
 import { Problem } from '../api/api.js';

@@ -7,9 +7,10 @@ import { ask } from '../../shared/api/api.js';
 import { formatDay, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { capacity, formatNumber, usageTextValues } from '../cluster/capacity.js';
-import { attempt, dismissDialog, desk, refreshInBackground, showDialog, show } from '../common/desk.js';
+import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
 import { submittedValues, form, saveTable, select } from '../common/components.js';
 import { progressBar, readTable, upload } from '../imports/upload.js';
+import * as feedback from '../common/feedback.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 
 /** @typedef {import('../common/desk.js').User} User */
@@ -148,7 +149,7 @@ function compareWithFile() {
   const send = async (/** @type {Record<string, string>} */ values) => {
     const body = { user_ids: [...selectedUsers].map((each) => each.id), days: Number(values.days) };
     await ask('/v1/users:end', { verb: 'POST', body });
-    desk.statusMessage = sayCount('ends.ending', selectedUsers.size);
+    feedback.confirm(sayCount('ends.ending', selectedUsers.size));
     dismissDialog();
     await refresh();
   };

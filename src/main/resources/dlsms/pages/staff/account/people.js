@@ -5,12 +5,13 @@ import { ask } from '../../shared/api/api.js';
 import { currentSuspensions } from '../../shared/domain/suspensions.js';
 import { say } from '../../shared/base/words.js';
 import { toImportRequest } from '../common/csv.js';
-import { dismissDialog, desk, loadOptional, may, show, showDialog } from '../common/desk.js';
+import { dismissDialog, loadOptional, may, show, showDialog } from '../common/desk.js';
 import { field, form, formValues } from '../common/components.js';
 import { codesView, hasCodes, showCodes } from '../common/codes.js';
 import { openPerson } from './person.js';
 import { allRoles, staffRoleName, roleFields } from './roles.js';
 import { importTable } from '../imports/tables.js';
+import * as feedback from '../common/feedback.js';
 import { loadPageData, withPageData, loading, updatePageData } from '../common/view-state.js';
 
 /** @typedef {import('../common/desk.js').User} User */
@@ -140,7 +141,7 @@ const table = (users, label) => html`
   </table></div>`;
 
 const results = () => html`
-  <div class="searching">${state.loadedSearch === state.search || desk.problem ? nothing : loading()}</div>
+  <div class="searching">${state.loadedSearch === state.search || feedback.problem ? nothing : loading()}</div>
   ${table(state.users, say('staff.people'))}
   ${
     state.nextPageToken
@@ -214,7 +215,7 @@ async function createAccount(values) {
   const dryRunReport = await ask('/v1/users:import', { verb: 'POST', body: { ...body, validate_only: true } });
   const report = dryRunReport.added ? await ask('/v1/users:import', { verb: 'POST', body }) : dryRunReport;
   if (!report.new_accounts?.length) {
-    desk.problem = report.problems?.[0]?.text ?? say('staff.is-there', { id: values.student_id });
+    feedback.showProblem(report.problems?.[0]?.text ?? say('staff.is-there', { id: values.student_id }));
   }
   return report.new_accounts?.[0];
 }

@@ -30,6 +30,7 @@ import {
   periodText,
   statusText,
 } from '../reservations/reservation.js';
+import * as feedback from '../common/feedback.js';
 import { loading, reloadPageData } from '../common/view-state.js';
 
 /** @typedef {import('../common/desk.js').User} User */
@@ -64,7 +65,7 @@ export function openPerson(user, matchDescription) {
     <h3>${say('staff.seats-of')}</h3>
     ${
       reservations === undefined
-        ? desk.problem
+        ? feedback.problem
           ? nothing
           : loading()
         : reservations.length
@@ -82,7 +83,7 @@ export function openPerson(user, matchDescription) {
           <button type="button" data-check-in aria-describedby="seat-${each.id} when-${each.id}"
             @click=${async () => {
               await checkIn(each);
-              if (!desk.problem) {
+              if (!feedback.problem) {
                 dismissDialog();
               }
             }}>
@@ -378,7 +379,7 @@ const downloadPersonalData = (user) =>
     const data = await fetchPersonalData(user.id ?? 0);
     savePersonalData(data);
     if (data.incomplete?.length) {
-      desk.problem = say('staff.data-incomplete');
+      feedback.showProblem(say('staff.data-incomplete'));
     }
   });
 

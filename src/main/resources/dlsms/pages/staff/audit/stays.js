@@ -15,9 +15,10 @@ import {
   isoTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { areaName, desk, refreshInBackground, showDialog, seatName, show } from '../common/desk.js';
+import { areaName, refreshInBackground, showDialog, seatName, show } from '../common/desk.js';
 import { personName } from './entry-texts.js';
 import { form, inputValue } from '../common/components.js';
+import * as feedback from '../common/feedback.js';
 
 /** @typedef {import('../common/desk.js').Schemas['SeatStay']} Stay */
 /** @typedef {{start_time: string, end_time: string}} Period */
@@ -95,7 +96,7 @@ export function openSeatHistory(seat) {
       loadedDay?.day === selection.day && selection.time
         ? staysAroundTime(seat, loadedDay, toInstant(selection.day, selection.time))
         : html`<p class="small">${
-            desk.problem
+            feedback.problem
               ? nothing
               : say(/^2\d{3}-/.test(selection.day) && selection.time ? 'sat.looking' : 'sat.choose')
           }</p>`

@@ -6,6 +6,7 @@ import { reactionMillis } from '../../shared/base/taps.js';
 import { actionWithEffect, affectedCount, effectsText, effectsView } from './change-preview.js';
 import { desk, loadOptional, show, showDialog } from './desk.js';
 import { form, formValues } from './components.js';
+import * as feedback from './feedback.js';
 
 /** @typedef {import('./change-preview.js').Preview} Preview */
 /** @typedef {import('./desk.js').Drawn} Drawn */
@@ -71,7 +72,7 @@ class ChangeDialog {
 
   effects() {
     if (this.failure) {
-      return desk.problem ? nothing : html`<p class="warning failure">${this.failure}</p>`;
+      return feedback.problem ? nothing : html`<p class="warning failure">${this.failure}</p>`;
     }
     return effectsText(this.preview) ? effectsView(this.preview) : nothing;
   }
@@ -137,7 +138,7 @@ class ChangeDialog {
     }
     await this.change.send(values, affectedCount(this.preview) > 0);
     if (!this.isOpen) {
-      desk.statusMessage ||= this.change.said ?? '';
+      feedback.confirmByDefault(this.change.said ?? '');
     }
   }
 }

@@ -8,6 +8,7 @@ import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { locale, say } from '../../shared/base/words.js';
 import { toCsv } from './csv.js';
 import { areaName, attempt, dismissDialog, desk, seatName, branchSeats } from './desk.js';
+import * as feedback from './feedback.js';
 import { toXlsx } from './xlsx.js';
 
 /** @typedef {import('./desk.js').Drawn} Drawn */
@@ -47,7 +48,8 @@ export const tabs = (label, links, currentAddress) => html`
     <a href=${address} aria-current=${address === currentAddress ? 'true' : nothing}>${say(title)}</a>`,
   )}</nav>`;
 
-export const errorAlert = () => (desk.problem ? html`<p class="alert" role="alert">${desk.problem}</p>` : nothing);
+export const errorAlert = () =>
+  feedback.problem ? html`<p class="alert" role="alert">${feedback.problem}</p>` : nothing;
 
 export const mailOffNotice = () => html`<p class="warning mail-off">${say('staff.mail-off')}</p>`;
 

@@ -9,6 +9,7 @@ import { textContext, isRoom, seatLabel } from '../../shared/domain/availability
 import { useZone, currentZone } from '../../shared/base/times.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
 import { closeDialog } from '../../shared/ui/dialog.js';
+import * as feedback from './feedback.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /** @typedef {Schemas['Seat']} Seat */
@@ -34,7 +35,7 @@ const confirmationMillis = 8_000;
 /** The delay before announcing a message after a dialog closes. Screen readers would miss an earlier announcement. */
 const announceDelayMillis = 150;
 
-export const desk = {
+const state = {
   isKnown: false,
   /** Whether the server is slow to respond. */
   isSlow: false,
@@ -52,9 +53,6 @@ export const desk = {
   /** The number of people on the waitlist. */
   waiting: 0,
   isBusy: false,
-  /** The error message and the confirmation message to show. */
-  problem: '',
-  statusMessage: '',
   /** Whether a dialog has just been closed. */
   isDialogJustClosed: false,
   /** @type {(() => Drawn) | undefined} */
@@ -62,6 +60,32 @@ export const desk = {
   /** @type {Page | undefined} */
   page: undefined,
 };
+
+/**
+ * A read-only view, so that only this module changes the state.
+ * @type {Readonly<typeof state>}
+ */
+export const desk = state;
+
+export function markKnown() {
+  state.isKnown = true;
+}
+
+export function markSlow() {
+  state.isSlow = true;
+}
+
+/** Leaves the current page, with its dialog and its messages. @param {Page} page */
+export function switchPage(page) {
+  state.page = page;
+  state.dialog = undefined;
+  feedback.clear();
+}
+
+/** @param {number} count */
+export function setWaitingCount(count) {
+  state.waiting = count;
+}
 
 let renderPage = () => {};
 
@@ -120,12 +144,12 @@ export async function refreshInBackground(work) {
   pendingReads.add(request);
   try {
     await request;
-    if (desk.problem === lastRefreshError) {
-      desk.problem = ''; // the server is responding again
+    if (feedback.problem === lastRefreshError) {
+      feedback.clearProblem(); // the server is responding again
     }
   } catch (error) {
     showRefusal(error);
-    lastRefreshError = desk.problem;
+    lastRefreshError = feedback.problem;
     if (error instanceof Problem && error.isOutage) {
       clearTimeout(retryTimer);
       retryTimer = setTimeout(() => page === desk.page && refreshInBackground(work), retryMillis);
@@ -172,7 +196,7 @@ export async function attempt(work, confirmation = '') {
   while (desk.isBusy) {
     await currentAction.done;
   }
-  desk.isBusy = true;
+  state.isBusy = true;
   let finish = () => {};
   currentAction = {
     done: new Promise((resolve) => {
@@ -180,25 +204,25 @@ export async function attempt(work, confirmation = '') {
     }),
     pressed: pressedButton,
   };
-  desk.problem = '';
-  if (desk.statusMessage) {
+  feedback.clearProblem();
+  if (feedback.statusMessage) {
     // Clear the previous action's confirmation, so that it isn't mistaken for the result of this action.
-    desk.statusMessage = '';
+    feedback.clearConfirmation();
     show();
   }
   const busyTimer = setTimeout(() => document.body.classList.add('slow'), busyDelayMillis);
   try {
     await work();
-    desk.statusMessage ||= confirmation;
+    feedback.confirmByDefault(confirmation);
   } catch (error) {
     showRefusal(error);
   } finally {
     clearTimeout(busyTimer);
     document.body.classList.remove('slow');
-    desk.isBusy = false;
+    state.isBusy = false;
     finish();
     show();
-    clearConfirmationLater(desk.statusMessage);
+    clearConfirmationLater(feedback.statusMessage);
   }
 }
 
@@ -209,8 +233,8 @@ export async function attempt(work, confirmation = '') {
 function clearConfirmationLater(confirmation) {
   if (confirmation) {
     setTimeout(() => {
-      if (desk.statusMessage === confirmation) {
-        desk.statusMessage = '';
+      if (feedback.statusMessage === confirmation) {
+        feedback.clearConfirmation();
         show();
       }
     }, confirmationMillis);
@@ -225,16 +249,15 @@ export function showRefusal(error) {
   if (error.isSignedOut) {
     clearSession();
   }
-  desk.problem = error.message;
+  feedback.showProblem(error.message);
 }
 
 // Dialogs ------------------------------------------------------------------------------------------------------------
 
 /** @param {() => Drawn} view is called on every render */
 export function showDialog(view) {
-  desk.problem = '';
-  desk.statusMessage = '';
-  desk.dialog = view;
+  feedback.clear();
+  state.dialog = view;
   show();
   // Focus the first field instead of the close button.
   const firstControl =
@@ -245,11 +268,11 @@ export function showDialog(view) {
 export function dismissDialog() {
   // Close the dialog before removing it, so that the browser restores the previous focus.
   closeDialog(document.querySelector('dialog'));
-  desk.dialog = undefined;
-  desk.problem = '';
-  desk.isDialogJustClosed = true;
+  state.dialog = undefined;
+  feedback.clearProblem();
+  state.isDialogJustClosed = true;
   setTimeout(() => {
-    desk.isDialogJustClosed = false;
+    state.isDialogJustClosed = false;
     show();
   }, announceDelayMillis);
   show();
@@ -288,7 +311,7 @@ export const worksEverywhere = () => may('full') || Boolean(desk.user?.staff_of_
 
 /** @param {User | undefined} user */
 export async function startSession(user) {
-  desk.user = user;
+  state.user = user;
   markSignedIn();
   rememberLanguage(user);
   if (isStaff()) {
@@ -296,29 +319,33 @@ export async function startSession(user) {
     const lastBranch = desk.branches.find((each) => each.id === localStorage.getItem(lastBranchKey));
     await selectBranch(lastBranch?.id ?? desk.branches[0]?.id ?? '');
   } else {
-    desk.page = undefined; // the page was opened before sign-in and has no data
+    state.page = undefined; // the page was opened before sign-in and has no data
   }
 }
 
+export function forgetUser() {
+  state.user = undefined;
+}
+
 export function clearSession() {
-  desk.user = undefined;
-  desk.dialog = undefined;
+  forgetUser();
+  state.dialog = undefined;
   markSignedOut();
   desk.live?.close();
-  desk.live = undefined;
+  state.live = undefined;
 }
 
 /** Loads the branches in which the user has rights, and the features that their seats can have. */
 export async function refreshBranches() {
   const [{ branches }] = await Promise.all([ask('/v1/branches'), loadOwnFeatures(ask)]);
   const ownBranches = worksEverywhere() ? undefined : desk.user?.staff_branches;
-  desk.branches = branches.filter(
+  state.branches = branches.filter(
     (/** @type {Schemas['Branch']} */ each) => !ownBranches || ownBranches.includes(each.id ?? ''),
   );
 }
 
 export async function refreshAreas() {
-  desk.areas = desk.branch ? (await ask(`${branchPath(desk.branch)}/areas`)).areas : [];
+  state.areas = desk.branch ? (await ask(`${branchPath(desk.branch)}/areas`)).areas : [];
 }
 
 /** @returns {Promise<Schemas['OpeningHours'][]>} */
@@ -331,18 +358,23 @@ export const fetchAllHours = async () => (await ask('/v1/openingHours')).opening
 export const zoneOf = (hours, branch = '') =>
   [branch, ''].map((id) => hours.find((each) => (each.branch ?? '') === id && !each.area)?.time_zone).find(Boolean);
 
+/** Notes whether the branch has a time zone. @param {Schemas['OpeningHours'][]} hours */
+export function noteZone(hours) {
+  state.lacksZone = !zoneOf(hours, desk.branch);
+}
+
 /** @param {string} branch the branch id, or empty if no branch exists yet */
 export async function selectBranch(branch) {
   desk.live?.close();
-  desk.live = undefined;
-  desk.branch = branch;
-  desk.waiting = 0;
-  desk.lacksZone = false;
+  state.live = undefined;
+  state.branch = branch;
+  state.waiting = 0;
+  state.lacksZone = false;
   if (branch) {
     localStorage.setItem(lastBranchKey, branch);
     try {
       useZone((await ask(`${branchPath(branch)}/openDays?day_count=1`)).time_zone);
-      desk.lacksZone = currentZone() === 'UTC' && may('manage') && !zoneOf(await fetchAllHours(), branch);
+      state.lacksZone = currentZone() === 'UTC' && may('manage') && !zoneOf(await fetchAllHours(), branch);
       await refreshAreas();
     } catch (error) {
       setTimeout(
@@ -351,7 +383,7 @@ export async function selectBranch(branch) {
       );
       throw error;
     }
-    desk.live = new LiveSeats(branch, () => {
+    state.live = new LiveSeats(branch, () => {
       desk.page?.seatsChanged?.();
       show();
     });

@@ -6,6 +6,7 @@
 import { nothing } from '../../lib/lit-html.js';
 import { whenLoaded, loading, Read } from '../../shared/ui/view-state.js';
 import { desk, loadOptional, refreshInBackground, showRefusal, show } from './desk.js';
+import * as feedback from './feedback.js';
 
 export { loading };
 
@@ -74,7 +75,7 @@ export function withPageData(view, emptyText = '') {
   if (read) {
     return whenLoaded(read, view, emptyText);
   }
-  return desk.problem ? nothing : loading(); // the branch is still being opened
+  return feedback.problem ? nothing : loading(); // the branch is still being opened
 }
 
 /**

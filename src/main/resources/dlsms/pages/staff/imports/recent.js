@@ -7,6 +7,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { sayCount, locale, say } from '../../shared/base/words.js';
 import { attempt, desk, show } from '../common/desk.js';
+import * as feedback from '../common/feedback.js';
 import { isRunning, awaitNextPoll, progressBar, fetchProgress } from './upload.js';
 
 /** @typedef {import('../common/desk.js').Schemas['NewAccount']} NewAccount */
@@ -92,7 +93,7 @@ export function recentImports(kind, showCodes) {
       if (accounts.length) {
         showCodes(accounts);
       } else {
-        desk.problem = say('staff.import-no-codes');
+        feedback.showProblem(say('staff.import-no-codes'));
       }
     });
   const result = (/** @type {Recent} */ each) => html`

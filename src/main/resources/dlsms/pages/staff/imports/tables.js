@@ -5,7 +5,7 @@ import { newIdempotencyKey } from '../../shared/api/api.js';
 import { saveFile } from '../../shared/base/save-file.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { actionWithEffect } from '../common/change-preview.js';
-import { attempt, dismissDialog, desk, showDialog, refreshBranches, show, worksEverywhere } from '../common/desk.js';
+import { attempt, dismissDialog, showDialog, refreshBranches, show, worksEverywhere } from '../common/desk.js';
 import { checkbox, form } from '../common/components.js';
 import { mappingChoices, mappingFields, noMapping } from './mapping.js';
 import {
@@ -19,6 +19,7 @@ import {
 } from './preview.js';
 import { mappingOfSkippedRows, recentImports, recordImportEnd, recordImportStart, importSummary } from './recent.js';
 import { progressBar, readTable, upload } from './upload.js';
+import * as feedback from '../common/feedback.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../common/time-zone.js';
 
 /** @typedef {import('../common/desk.js').Schemas['ImportReport']} ImportReport */
@@ -190,7 +191,7 @@ export function importTable(kind, onImported) {
                 saveSkipped(reportWithFile);
               }
               recordImportEnd(kind, importId, fullReport);
-              desk.statusMessage = importSummary(fullReport);
+              feedback.confirm(importSummary(fullReport));
               if (kind === 'seats') {
                 await setUpNewBranches(values.time_zone);
               } else {

@@ -13,6 +13,7 @@ import { dismissDialog, desk, show } from '../common/desk.js';
 import { daysAfter, extensionField, factList, numberField, post, termFields, termError } from './loan-parts.js';
 import { dateTimeField, parseDateTime, sourceFields, parseSource } from './number-source.js';
 import { field, submittedValues, select, formValues } from '../common/components.js';
+import * as feedback from '../common/feedback.js';
 import { withPageData } from '../common/view-state.js';
 
 /** @typedef {import('../common/desk.js').Schemas['AllocationTerms']} Terms */
@@ -75,7 +76,7 @@ export const announcementPage = {
 
 /** @param {Event} event */
 function onInput(event) {
-  desk.problem = ''; // the error would cover the fields being corrected
+  feedback.clearProblem(); // the error would cover the fields being corrected
   state.touched.add(/** @type {HTMLInputElement} */ (event.target).name);
   syncForm();
 }
@@ -184,8 +185,8 @@ function openSummary(event) {
   const values = submittedValues(event);
   const terms = termsOf(values);
   const groups = chosenGroups(terms);
-  desk.problem = termError(values) || (groups.length ? termsError(terms) : say('lending.place-missing'));
-  if (desk.problem) {
+  feedback.showProblem(termError(values) || (groups.length ? termsError(terms) : say('lending.place-missing')));
+  if (feedback.problem) {
     show();
   } else {
     showSummary(terms, groups);

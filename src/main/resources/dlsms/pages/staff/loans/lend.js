@@ -16,6 +16,7 @@ import {
   termError,
 } from './loan-parts.js';
 import { reasonField } from '../common/components.js';
+import * as feedback from '../common/feedback.js';
 import { choosePerson, chosenPerson, personPicker } from '../common/user-picker.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
@@ -37,7 +38,7 @@ export const lendFreePlace = () =>
     if (freePlaces.length) {
       openLendingForm(freePlaces);
     } else {
-      desk.problem = say('lending.none-free');
+      feedback.showProblem(say('lending.none-free'));
     }
   });
 
@@ -82,13 +83,13 @@ const loanRequest = (values) => ({
 
 /** @param {Record<string, string>} values @param {boolean} displaces */
 async function send(values, displaces) {
-  desk.problem = inputError(values);
-  if (!desk.problem) {
+  feedback.showProblem(inputError(values));
+  if (!feedback.problem) {
     const loan = await submitChange('/v1/loans', {
       ...loanRequest(values),
       reason: values.reason,
       cancel_reservations: displaces,
     });
-    desk.statusMessage = say('lending.said-lent', { name: loan.user_name, place: placeName(loan.place) });
+    feedback.confirm(say('lending.said-lent', { name: loan.user_name, place: placeName(loan.place) }));
   }
 }

@@ -29,6 +29,7 @@ import {
   enumLabel,
 } from './loan-parts.js';
 import { areaChoices, checkbox, form, select, inputValue } from '../common/components.js';
+import * as feedback from '../common/feedback.js';
 import { withPageData } from '../common/view-state.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
@@ -234,10 +235,12 @@ const openRemoveDialog = (places) =>
             }
           }
           afterChange();
-          desk.statusMessage = say(keptCount ? 'lending.said-some-removed' : 'lending.said-removed', {
-            count: places.length - keptCount,
-            kept: keptCount,
-          });
+          feedback.confirm(
+            say(keptCount ? 'lending.said-some-removed' : 'lending.said-removed', {
+              count: places.length - keptCount,
+              kept: keptCount,
+            }),
+          );
         },
       },
     ),
@@ -294,7 +297,7 @@ async function sendPlaces(values) {
     .filter((name) => name.startsWith('seat-'))
     .map((name) => Number(name.slice(5)));
   if (values.kind === 'SEAT' && !ids.length) {
-    desk.problem = say('lending.place-missing');
+    feedback.showProblem(say('lending.place-missing'));
     return;
   }
   const { added, skipped } = await submitChange(`${branchPath(desk.branch)}/loanPlaces`, {
@@ -303,5 +306,5 @@ async function sendPlaces(values) {
     labels: values.labels,
     seat_ids: ids,
   });
-  desk.statusMessage = say(skipped ? 'lending.said-some-added' : 'lending.said-added', { added, skipped });
+  feedback.confirm(say(skipped ? 'lending.said-some-added' : 'lending.said-added', { added, skipped }));
 }

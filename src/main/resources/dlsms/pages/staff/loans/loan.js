@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatDate, isoDate, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { attempt, desk, may, showDialog, show } from '../common/desk.js';
+import { attempt, may, showDialog, show } from '../common/desk.js';
 import {
   submitChange,
   daysAfter,
@@ -17,6 +17,7 @@ import {
   enumLabel,
 } from './loan-parts.js';
 import { checkbox, field, form } from '../common/components.js';
+import * as feedback from '../common/feedback.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Loan']} Loan */
 
@@ -158,9 +159,9 @@ function openHandOverDialog(loan) {
           const updatedLoan = await post(loan, 'handOver', { key: values.key, is_code: isCode });
           // An allocation may have given the borrower a better place since the list was loaded.
           if (updatedLoan.place.id === loan.place.id) {
-            desk.statusMessage = say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', textValues(loan));
+            feedback.confirm(say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', textValues(loan)));
           } else {
-            desk.problem = say('lending.has-moved', textValues(updatedLoan));
+            feedback.showProblem(say('lending.has-moved', textValues(updatedLoan)));
           }
         },
       },

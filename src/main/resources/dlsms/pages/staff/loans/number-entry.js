@@ -3,10 +3,11 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { attempt, desk } from '../common/desk.js';
+import { attempt } from '../common/desk.js';
 import { submitChange, formatDateTime } from './loan-parts.js';
 import { isOtherRound, sourceLink } from './number-source.js';
 import { submittedValues } from '../common/components.js';
+import * as feedback from '../common/feedback.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('../common/desk.js').Schemas['NumberEntries']['entries']} Entries */
@@ -70,7 +71,7 @@ function submitNumber(allocation, event) {
   const formElement = /** @type {HTMLFormElement} */ (event.target);
   return attempt(async () => {
     if (isOtherRound(decidingSource(allocation), number)) {
-      desk.problem = say('lending.other-round');
+      feedback.showProblem(say('lending.other-round'));
       return;
     }
     const { drawn: isDrawn } = await submitChange(`/v1/allocations/${allocation.id}:enterNumber`, {
@@ -78,6 +79,6 @@ function submitNumber(allocation, event) {
       substitute: allocation.substituted,
     });
     formElement.reset();
-    desk.statusMessage = say(isDrawn ? 'lending.said-drawn' : 'lending.said-entered');
+    feedback.confirm(say(isDrawn ? 'lending.said-drawn' : 'lending.said-entered'));
   });
 }

@@ -3,10 +3,11 @@
 import { html } from '../../lib/lit-html.js';
 import { saveFile } from '../../shared/base/save-file.js';
 import { locale, say } from '../../shared/base/words.js';
-import { attempt, branchName, desk } from '../common/desk.js';
+import { attempt, branchName } from '../common/desk.js';
 import { missingDataWarning, mainFigures, peakText, rankedAreas } from './report-answers.js';
 import { dayScale, reportSection, weekGrid } from './report-charts.js';
 import { dailyTotals, formatPercent, reportPeriod, shortDayName, occupancyOf, hourlyTotals } from './report-figures.js';
+import * as feedback from '../common/feedback.js';
 import { weekdayName } from '../common/weekdays.js';
 
 /** @typedef {import('./report-figures.js').Report} Report */
@@ -243,7 +244,7 @@ const save = (report, svg, format) =>
   attempt(async () => {
     const file = format === 'SVG' ? new Blob([svg], { type: 'image/svg+xml' }) : await toPng(svg).catch(() => null);
     if (!file) {
-      desk.problem = say('report.no-png');
+      feedback.showProblem(say('report.no-png'));
       return;
     }
     saveFile(`${report.branch} ${report.first_day} ${report.last_day}.${format.toLowerCase()}`, file);

@@ -28,6 +28,7 @@ import {
   inputValue,
 } from '../common/components.js';
 import { closeSeatButton } from '../seats/seat-forms.js';
+import * as feedback from '../common/feedback.js';
 import { choosePerson, chosenPerson, personPicker } from '../common/user-picker.js';
 
 /** @typedef {import('../common/desk.js').User} User */
@@ -191,7 +192,7 @@ function view() {
 async function send(values) {
   const user = chosenPerson();
   if (!user) {
-    desk.problem = say('staff.whom-missing');
+    feedback.showProblem(say('staff.whom-missing'));
     return;
   }
   const seat = Number(values.seat);
@@ -211,7 +212,7 @@ async function send(values) {
     };
     await ask('/v1/reservations:batchCreate', { verb: 'POST', body });
   }
-  desk.statusMessage = sayOfSeat('staff.said-booked', seat, { name: user.name ?? '', time: formatEnd(end()) });
+  feedback.confirm(sayOfSeat('staff.said-booked', seat, { name: user.name ?? '', time: formatEnd(end()) }));
   dismissDialog();
   desk.page?.seatsChanged?.();
 }

@@ -17,6 +17,7 @@ import {
 } from '../common/desk.js';
 import { openSeat } from './live-plan.js';
 import { findPeople, moreMatchesHint, inputValue } from '../common/components.js';
+import * as feedback from '../common/feedback.js';
 
 /** @typedef {import('../common/desk.js').User} User */
 /** @typedef {import('../common/desk.js').Seat} Seat */
@@ -115,7 +116,7 @@ const isNumber = (text) => /^[1-9]\d{0,8}$/.test(text);
 /** Returns a note to show with the search results. */
 function resultsNote() {
   const { text } = state;
-  if (text.length < 2 || desk.problem) {
+  if (text.length < 2 || feedback.problem) {
     return '';
   } else if (text !== state.searched) {
     return say('loading');
@@ -157,7 +158,7 @@ const openBestMatch = () =>
     } else if (bestMatch) {
       bestMatch.go();
     } else if (text && !results.length) {
-      desk.problem = say(may('manage') ? 'staff.nobody-found' : 'staff.nobody-found-desk', { text });
+      feedback.showProblem(say(may('manage') ? 'staff.nobody-found' : 'staff.nobody-found-desk', { text }));
     }
   });
 
@@ -188,7 +189,7 @@ function onKeyDown(event) {
 function onInput(event) {
   state.text = inputValue(event).trim();
   clearTimeout(state.next);
-  desk.problem = '';
+  feedback.clearProblem();
   state.at = -1;
   show();
   // Search in the background. If the search ran through `attempt`, pressing Enter before it finishes would be ignored

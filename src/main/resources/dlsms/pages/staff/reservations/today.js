@@ -27,6 +27,7 @@ import {
   seatNameOf,
   branchSeats,
   show,
+  setWaitingCount,
 } from '../common/desk.js';
 import { searchBox, searchAgain } from './find.js';
 import { setInStoredList, storedList } from '../common/stored-lists.js';
@@ -113,7 +114,7 @@ async function read() {
       current: currentReservations ?? reservations,
     });
     useOpenTimes(openTimes);
-    desk.waiting = waitingEntries.length;
+    setWaitingCount(waitingEntries.length);
   }
   state.tookMillis = performance.now() - startMillis;
 }

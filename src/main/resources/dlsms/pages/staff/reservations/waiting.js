@@ -16,6 +16,7 @@ import {
   branchPath,
   sayOfSeat,
   seatNameOf,
+  setWaitingCount,
 } from '../common/desk.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 
@@ -41,7 +42,7 @@ async function read() {
       loadAllPages(`${branchPath(desk.branch)}/waitlist?`, 'entries'),
       loadDraws(),
     ]);
-    desk.waiting = state.entries.filter(keepsPosition).length;
+    setWaitingCount(state.entries.filter(keepsPosition).length);
   }
 }
 

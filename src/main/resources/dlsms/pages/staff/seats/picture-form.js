@@ -16,6 +16,7 @@ import {
   show,
 } from '../common/desk.js';
 import { form, toBase64 } from '../common/components.js';
+import * as feedback from '../common/feedback.js';
 import {
   sizeLimits,
   dataUrl,
@@ -180,7 +181,7 @@ class PictureForm {
       if (this.file || changedDescriptions.length) {
         await this.send(this.file, Object.fromEntries(changedDescriptions));
         await refreshAreas();
-        desk.statusMessage = say('picture.saved');
+        feedback.confirm(say('picture.saved'));
       }
       dismissDialog();
     } catch (error) {

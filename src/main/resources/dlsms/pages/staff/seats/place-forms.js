@@ -5,6 +5,7 @@ import { ask } from '../../shared/api/api.js';
 import { comparisonKey, languages, say } from '../../shared/base/words.js';
 import { attempt, branchPath, desk, dismissDialog, refreshAreas, refreshBranches, showDialog } from '../common/desk.js';
 import { field, form } from '../common/components.js';
+import * as feedback from '../common/feedback.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../common/time-zone.js';
 import { createSeatsFromForm, defaultName, newSeatFields } from './seat-forms.js';
 
@@ -30,7 +31,7 @@ export const addBranch = () =>
             await refreshBranches();
             const names = desk.branches.flatMap((each) => [each.id, defaultName(each)]);
             if (names.some((name) => name && comparisonKey(name) === comparisonKey(values.branch))) {
-              desk.problem = say('staff.branch-exists');
+              feedback.showProblem(say('staff.branch-exists'));
               return;
             }
             await createSeatsFromForm({ branch: values.branch, area: values.area }, values);

@@ -31,6 +31,7 @@ import {
 import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
 import { field, form, reasonField } from '../common/components.js';
+import * as feedback from '../common/feedback.js';
 import { isClosed, isRoom, labelCharsMax } from '../../shared/domain/availability.js';
 
 /** @typedef {import('../common/desk.js').Seat} Seat */
@@ -118,7 +119,7 @@ export async function createSeatsFromForm(place, values) {
     ...featureChange(allFeatures().filter((each) => values[each])),
     ...(values.people ? { people: Number(values.people), group_room: true } : {}),
   }));
-  desk.statusMessage = sayCount(values.people ? 'staff.said-rooms-added' : 'staff.said-added', labels.length);
+  feedback.confirm(sayCount(values.people ? 'staff.said-rooms-added' : 'staff.said-added', labels.length));
 }
 
 /** @typedef {(area: string) => void} OnAdded is called with the id of the area that got new seats */
@@ -219,7 +220,7 @@ export function editSeats(seatList, onDone) {
         areaChange(values),
       );
       await updateSeats(seatList, body, values, displaces);
-      desk.statusMessage = say('staff.said-seats-changed');
+      feedback.confirm(say('staff.said-seats-changed'));
       await refreshAreas();
       onDone();
       dismissDialog();

@@ -5,6 +5,7 @@ import { fetchAllRules, ask } from '../../shared/api/api.js';
 import { dayMillis, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { desk, loadOptional, may, showDialog, branchPath, seatCountText, show } from '../common/desk.js';
+import * as feedback from '../common/feedback.js';
 import { setInStoredList, storedList } from '../common/stored-lists.js';
 import { checkbox, form, mailOffNotice } from '../common/components.js';
 import { loadPageData, withPageData, loading, withSeats } from '../common/view-state.js';
@@ -131,10 +132,10 @@ let lastConfirmation = '';
 
 /** Reloads the progress when a new confirmation appears, because the action may have completed a step. */
 export function refreshStepsAfterAction() {
-  if (desk.statusMessage && desk.statusMessage !== lastConfirmation) {
+  if (feedback.statusMessage && feedback.statusMessage !== lastConfirmation) {
     refreshSteps();
   }
-  lastConfirmation = desk.statusMessage;
+  lastConfirmation = feedback.statusMessage;
 }
 
 setInterval(() => !document.hidden && refreshSteps(), pollMillis);

@@ -16,13 +16,14 @@ import {
 } from '../../shared/base/times.js';
 import { locale, say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
-import { areaName, dismissDialog, desk, refreshInBackground, branchPath, show, zoneOf } from '../common/desk.js';
+import { areaName, dismissDialog, desk, refreshInBackground, branchPath, show, noteZone } from '../common/desk.js';
 import { importHolidays } from './holidays.js';
 import { areaChoices, field, select, inputValue } from '../common/components.js';
 import { addButton, spanFields } from './spans.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
 import { editWeek, proposedWeek } from './week.js';
+import * as feedback from '../common/feedback.js';
 import { weekdayName, weekdays } from '../common/weekdays.js';
 import { browserZone } from '../common/time-zone.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
@@ -65,7 +66,7 @@ async function read() {
   useZone(calendar.time_zone);
   state.days = calendar.days;
   state.all = hoursResponse.opening_hours;
-  desk.lacksZone = !zoneOf(state.all, desk.branch);
+  noteZone(state.all);
 }
 
 const refresh = () => refreshInBackground(read);
@@ -263,7 +264,7 @@ function editDay(each, isSpecial) {
     previewRequest: (values) => ({ path: '/v1/openingHours:previewSpecialDays', body: request(values) }),
     send: async (values, displaces) => {
       if (kind === 'open' && !spans.length) {
-        desk.problem = say('staff.no-times');
+        feedback.showProblem(say('staff.no-times'));
         return;
       }
       const body = { ...request(values), cancel_reservations: displaces };

@@ -9,6 +9,7 @@ import { refreshAttention } from '../common/attention.js';
 import { attempt, selectBranch, desk, refreshInBackground, branchPath, show } from '../common/desk.js';
 import { field, submittedValues, inputValue } from '../common/components.js';
 import { refreshSteps } from './first-steps.js';
+import * as feedback from '../common/feedback.js';
 import { ruleNames } from '../common/rule-catalogue.js';
 import { loadRules, saveChanges } from './rule-changes.js';
 import {
@@ -199,7 +200,7 @@ function save(event) {
 
 function discard() {
   draft.edits.clear();
-  desk.problem = '';
+  feedback.clearProblem();
   show();
   focusStatus();
 }
