@@ -1,8 +1,8 @@
 /** Shows an allocation's announced terms and its history. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { copyableText } from '../shared/ui/copy.js';
 import { locale } from '../shared/base/words.js';
+import { copyableText } from '../shared/ui/copy.js';
 import { decidingSource, isFrozenAfter } from './list.js';
 import { applicationDeadline, formatNumber, formatDateTime, loanPeriodText, sourceLink, drawText } from './words.js';
 

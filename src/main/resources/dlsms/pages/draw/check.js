@@ -1,8 +1,8 @@
 /** The page section in which visitors verify an allocation themselves. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { copyableText } from '../shared/ui/copy.js';
 import { saveFile } from '../shared/base/save-file.js';
+import { copyableText } from '../shared/ui/copy.js';
 import { canonicalNumber, decidingSource } from './list.js';
 import { verifyDraw } from './verify.js';
 import { formatNumber, sourceLink, drawText } from './words.js';

@@ -3,8 +3,8 @@
  * shows personal names.
  */
 
-import { ask, Problem } from '../shared/api/api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
+import { ask, Problem } from '../shared/api/api.js';
 import { nameAndLogo, languageButtons, legalLinks, loadLibrary } from '../shared/ui/library.js';
 import { announcementSection, historySection } from './announcement.js';
 import { DrawCheck } from './check.js';

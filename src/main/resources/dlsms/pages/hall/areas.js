@@ -1,11 +1,11 @@
 /** Shows a branch's areas as cards, with free-seat counts large enough to read from a distance. */
 
-import { allFeatures, featureText } from '../shared/api/features.js';
 import { html, nothing } from '../lib/lit-html.js';
-import { floorName } from '../shared/ui/library.js';
-import { loanPeriodAt } from '../shared/domain/availability.js';
+import { allFeatures, featureText } from '../shared/api/features.js';
 import { formatClock } from '../shared/base/times.js';
 import { sayCount, say } from '../shared/base/words.js';
+import { loanPeriodAt } from '../shared/domain/availability.js';
+import { floorName } from '../shared/ui/library.js';
 import { seatsTextContext, earliestFreeTime, freeSeatSummary } from './free.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Area']} Area */

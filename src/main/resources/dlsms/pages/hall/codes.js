@@ -1,11 +1,11 @@
 /** Prints a sheet with a QR code for each desk. Scanning a code opens that seat's page. */
 
-import { ask, Problem } from '../shared/api/api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { displayWidth } from '../shared/ui/seat-plan.js';
-import { textContext, isRoom, seatLabel } from '../shared/domain/availability.js';
+import { ask, Problem } from '../shared/api/api.js';
 import { say } from '../shared/base/words.js';
+import { textContext, isRoom, seatLabel } from '../shared/domain/availability.js';
 import { baseUrlField, printedBaseUrl, loopbackWarning } from '../shared/ui/printed-address.js';
+import { displayWidth } from '../shared/ui/seat-plan.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {{id: string, name: string}} Place */

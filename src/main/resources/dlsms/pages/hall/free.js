@@ -2,8 +2,8 @@
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 
-import { textContext, isClosed, isRoom } from '../shared/domain/availability.js';
 import { parseTime } from '../shared/base/times.js';
+import { textContext, isClosed, isRoom } from '../shared/domain/availability.js';
 
 /** A seat does not count as free if a reservation starts within this time. */
 const freeMillisMin = 15 * 60_000;

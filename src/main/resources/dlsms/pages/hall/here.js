@@ -3,11 +3,11 @@
  * devices often have a wrong clock.
  */
 
-import { ask, Problem } from '../shared/api/api.js';
-import '../shared/ui/prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
+import { ask, Problem } from '../shared/api/api.js';
 import { formatDay, libraryNow, parseTime } from '../shared/base/times.js';
 import { say } from '../shared/base/words.js';
+import '../shared/ui/prompts.js';
 import { reloadIfChanged } from './version.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ScreenCode']} ScreenCode */

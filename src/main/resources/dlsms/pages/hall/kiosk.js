@@ -3,13 +3,13 @@
  * in memory, and everything is cleared after 15 seconds without input.
  */
 
-import { ask, Problem } from '../shared/api/api.js';
-import '../shared/ui/prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { languageButtons } from '../shared/ui/library.js';
+import { ask, Problem } from '../shared/api/api.js';
 import { refusalText } from '../shared/api/refusals.js';
 import { signInMethods, universityLinks, watchActivity } from '../shared/api/session.js';
 import { language, say, switchLanguage } from '../shared/base/words.js';
+import { languageButtons } from '../shared/ui/library.js';
+import '../shared/ui/prompts.js';
 import { isServerReachable, reloadIfChanged } from './version.js';
 import { KioskVisit } from './visit.js';
 

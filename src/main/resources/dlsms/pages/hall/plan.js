@@ -1,10 +1,10 @@
 /** Renders an area's plan as a full-screen SVG. Free seats have a frame, and taken seats have a bar. */
 
 import { html, nothing, svg } from '../lib/lit-html.js';
+import { say } from '../shared/base/words.js';
+import { seatLabel } from '../shared/domain/availability.js';
 import { planBackground } from '../shared/ui/plan-picture.js';
 import { shortNames } from '../shared/ui/seat-plan.js';
-import { seatLabel } from '../shared/domain/availability.js';
-import { say } from '../shared/base/words.js';
 import { seatsTextContext, isFree, freeSeatSummary } from './free.js';
 import { seatPitch } from './layout.js';
 

@@ -1,11 +1,11 @@
 /** Shows free seats on a screen in the hall. Once set up, it runs unattended for weeks. */
 
-import { Problem } from '../shared/api/api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
+import { Problem } from '../shared/api/api.js';
 import { loadOwnFeatures } from '../shared/api/features.js';
-import { nameAndLogo, languageButtons, loadLibrary } from '../shared/ui/library.js';
 import { formatClock, isoDate, libraryNow, formatShortDay } from '../shared/base/times.js';
 import { say } from '../shared/base/words.js';
+import { nameAndLogo, languageButtons, loadLibrary } from '../shared/ui/library.js';
 import { hasAccount, isSetUp, askAsScreen, createAccount } from './account.js';
 import { areaCards } from './areas.js';
 import { OpeningHours } from './hours.js';

@@ -1,14 +1,14 @@
 /** Shows the actions available to the signed-in kiosk user. The user's name is never shown. */
 
-import { ask, Problem } from '../shared/api/api.js';
-import { digitsForm } from '../shared/ui/digits.js';
 import { html, nothing } from '../lib/lit-html.js';
+import { ask, Problem } from '../shared/api/api.js';
 import { refusalText } from '../shared/api/refusals.js';
-import { displayWidth } from '../shared/ui/seat-plan.js';
-import { textContext, isRoom, mergedPeriods, seatLabel } from '../shared/domain/availability.js';
-import { elapsedMillisMax, possibleEnds } from '../shared/domain/slots.js';
 import { formatClock, formatEnd, libraryNow, parseTime, useZone } from '../shared/base/times.js';
 import { byName, say } from '../shared/base/words.js';
+import { textContext, isRoom, mergedPeriods, seatLabel } from '../shared/domain/availability.js';
+import { elapsedMillisMax, possibleEnds } from '../shared/domain/slots.js';
+import { digitsForm } from '../shared/ui/digits.js';
+import { displayWidth } from '../shared/ui/seat-plan.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */

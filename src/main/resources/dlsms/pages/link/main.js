@@ -3,14 +3,14 @@
  * Opening the page changes nothing, because email scanners open every link.
  */
 
-import { ask, Problem } from '../shared/api/api.js';
-import '../shared/ui/prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { nameAndLogo, legalLinks, loadLibrary } from '../shared/ui/library.js';
+import { ask, Problem } from '../shared/api/api.js';
 import { refusalText } from '../shared/api/refusals.js';
-import { textContext, isTaken } from '../shared/domain/availability.js';
 import { formatEnd, parseTime, useZone, formatTimeOrDate } from '../shared/base/times.js';
 import { localName, say } from '../shared/base/words.js';
+import { textContext, isTaken } from '../shared/domain/availability.js';
+import { nameAndLogo, legalLinks, loadLibrary } from '../shared/ui/library.js';
+import '../shared/ui/prompts.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ActionLink']} ActionLink */
 

@@ -4,13 +4,13 @@
  * the nodes cache.
  */
 
-import { ask, Problem } from '../shared/api/api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { languageButtons, legalLinks, nameAndLogo, useLibrary } from '../shared/ui/library.js';
-import { roomLink } from '../shared/domain/room-link.js';
+import { ask, Problem } from '../shared/api/api.js';
 import { formatClock, formatShortDay, toInstant, useZone } from '../shared/base/times.js';
-import { loading } from '../shared/ui/view-state.js';
 import { byName, loadTexts, say, sayCount } from '../shared/base/words.js';
+import { roomLink } from '../shared/domain/room-link.js';
+import { languageButtons, legalLinks, nameAndLogo, useLibrary } from '../shared/ui/library.js';
+import { loading } from '../shared/ui/view-state.js';
 import { freeHoursOn } from './hours.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['BranchRoomTimes']} Branch */

@@ -2,17 +2,19 @@
 
 import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../shared/api/api.js';
-import '../shared/ui/prompts.js';
-import { loadLibrary } from '../shared/ui/library.js';
 import { handleSignInRedirect, signOutOfUniversity, mayHaveSession, watchActivity } from '../shared/api/session.js';
+import { formatClock } from '../shared/base/times.js';
+import { languages, language, say, switchLanguage } from '../shared/base/words.js';
+import { openDialog } from '../shared/ui/dialog.js';
+import { loadLibrary } from '../shared/ui/library.js';
+import '../shared/ui/prompts.js';
 import { idleWarning } from './account/idle-warning.js';
 import { openPerson } from './account/person.js';
 import { signInPage } from './account/sign-in.js';
-import { formatClock } from '../shared/base/times.js';
-import { languages, language, say, switchLanguage } from '../shared/base/words.js';
-import { refreshAttention } from './common/attention.js';
 import { capacityNotice, refreshCapacity } from './cluster/capacity.js';
 import { healthNotice, refreshHealth } from './cluster/health.js';
+import { refreshAttention } from './common/attention.js';
+import { errorAlert, tabs, inputValue } from './common/components.js';
 import {
   attempt,
   branchName,
@@ -31,15 +33,13 @@ import {
   markKnown,
   forgetUser,
 } from './common/desk.js';
-import { openDialog } from '../shared/ui/dialog.js';
-import { firstStepsPage, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
-import { errorAlert, tabs, inputValue } from './common/components.js';
-import { setPersonOpener } from './reservations/find.js';
-import { attentionCount } from './reservations/needs.js';
-import { todayPage } from './reservations/today.js';
 import * as feedback from './common/feedback.js';
 import { zoneNotice } from './common/time-zone.js';
 import { hasFailedWith } from './common/view-state.js';
+import { setPersonOpener } from './reservations/find.js';
+import { attentionCount } from './reservations/needs.js';
+import { todayPage } from './reservations/today.js';
+import { firstStepsPage, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
 
 watchActivity();
 setPersonOpener(openPerson);

@@ -3,12 +3,12 @@
  * time across a reload.
  */
 
+import { closeSheet } from './seats/dock.js';
 import * as place from './state/place.js';
 import { isPlanningAhead } from './state/requested-period.js';
 import * as route from './state/route.js';
 import * as selection from './state/selection.js';
 import * as session from './state/session.js';
-import { closeSheet } from './seats/dock.js';
 
 const timeKey = 'dlsms.chosen-time';
 

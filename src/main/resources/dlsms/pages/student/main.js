@@ -1,38 +1,38 @@
 /** Entry point of the student pages: finding a seat, reserving it, checking in and checking out. */
 
-import { Problem } from '../shared/api/api.js';
-import '../shared/ui/prompts.js';
 import { html, nothing, render } from '../lib/lit-html.js';
-import { loadLibrary } from '../shared/ui/library.js';
+import { Problem } from '../shared/api/api.js';
 import { handleSignInRedirect, watchActivity } from '../shared/api/session.js';
+import { sayCount, say } from '../shared/base/words.js';
+import { loadLibrary } from '../shared/ui/library.js';
+import '../shared/ui/prompts.js';
+import { leaveSheet, recordView, restoreTime } from './history.js';
 import { accountTab } from './account/me.js';
 import { signInPage } from './account/sign-in.js';
-import * as feedback from './state/feedback.js';
-import { loadFirstView, loadFirstViewWithRetries, refreshMine } from './state/load.js';
-import { leaveSheet, recordView, restoreTime } from './history.js';
-import * as mine from './state/mine.js';
-import { goToTab, openFromUrl } from './state/navigation.js';
-import { cachePages, showOfflineData } from './state/offline.js';
-import { loanAttentionCount } from './state/loan-data.js';
 import { loansPage } from './loans/loans.js';
 import { syncPushSubscription } from './messages/phone.js';
-import * as place from './state/place.js';
-import { show, setRenderer } from './state/render.js';
-import * as route from './state/route.js';
-import * as session from './state/session.js';
-import { newsCount } from './state/unread-notices.js';
 import { scannedSeatPage } from './presence/desk.js';
 import { digitsPage, arrivalPage } from './presence/here.js';
-import { isDigitsFormShown, scanNote, handleScanUrl } from './state/proof.js';
 import { scanTab } from './presence/scan.js';
-import { placeRefusal, refusalSlot } from './state/refusal.js';
 import { isCheckInDue } from './reservations/card.js';
 import { mySeatsTab } from './reservations/mine.js';
 import { undoBar } from './reservations/undo.js';
-import { isPlanningAhead } from './state/requested-period.js';
 import { closeSheet } from './seats/dock.js';
 import { seatsTab, updatePlan } from './seats/seats.js';
-import { sayCount, say } from '../shared/base/words.js';
+import * as feedback from './state/feedback.js';
+import { loadFirstView, loadFirstViewWithRetries, refreshMine } from './state/load.js';
+import { loanAttentionCount } from './state/loan-data.js';
+import * as mine from './state/mine.js';
+import { goToTab, openFromUrl } from './state/navigation.js';
+import { cachePages, showOfflineData } from './state/offline.js';
+import * as place from './state/place.js';
+import { isDigitsFormShown, scanNote, handleScanUrl } from './state/proof.js';
+import { placeRefusal, refusalSlot } from './state/refusal.js';
+import { show, setRenderer } from './state/render.js';
+import { isPlanningAhead } from './state/requested-period.js';
+import * as route from './state/route.js';
+import * as session from './state/session.js';
+import { newsCount } from './state/unread-notices.js';
 
 watchActivity();
 

@@ -1,10 +1,10 @@
 /** Sends API requests on behalf of the signed-in user. */
 
-import { refusalText } from './refusals.js';
 import { readStored } from '../base/storage.js';
 import { trackWrite } from '../base/taps.js';
 import { setClock } from '../base/times.js';
 import { localName } from '../base/words.js';
+import { refusalText } from './refusals.js';
 
 /** A request that was refused or got no response. The message can be shown to users. */
 export class Problem extends Error {

@@ -1,7 +1,7 @@
 /** The features that a seat can have: the built-in ones, and those that the library has defined. */
 
-import { Problem } from './api.js';
 import { byName, localName, say } from '../base/words.js';
+import { Problem } from './api.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['SeatFeature']} OwnFeature */
 

@@ -1,8 +1,8 @@
 /** Fetches the personal data that the library stores about a user, and saves it as a file. */
 
-import { ask } from './api.js';
 import { saveFile } from '../base/save-file.js';
 import { isoDate, parseTime } from '../base/times.js';
+import { ask } from './api.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['PersonalData']} PersonalData */
 

@@ -1,9 +1,9 @@
 /** Tracks this browser's sign-in state. The session itself is in a cookie that scripts can't read. */
 
-import { ask, Problem } from './api.js';
 import { html } from '../../lib/lit-html.js';
-import { refusalText } from './refusals.js';
 import { say } from '../base/words.js';
+import { ask, Problem } from './api.js';
+import { refusalText } from './refusals.js';
 
 const signedInKey = 'dlsms.signed-in';
 

@@ -1,10 +1,10 @@
 /** The dialogs that ask for a code from the authenticator app, set up that app, or ask for the password again. */
 
-import { ask, Problem } from '../api/api.js';
 import { html, nothing, render } from '../../lib/lit-html.js';
+import { ask, Problem } from '../api/api.js';
 import { isFromUniversity, signOutOfUniversity, markSignedOut, staysSignedIn } from '../api/session.js';
-import { closeDialog, openDialog } from './dialog.js';
 import { loadTexts, say } from '../base/words.js';
+import { closeDialog, openDialog } from './dialog.js';
 
 /** @typedef {NonNullable<Parameters<typeof ask>[1]>} Request */
 

@@ -1,7 +1,7 @@
 /** What the public pages have in common: the library's name and logo, its links and the choice of language. */
 
-import { ask } from '../api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../api/api.js';
 import { language, languages, say, switchLanguage } from '../base/words.js';
 
 /** @typedef {Partial<import('dlsms/api').components['schemas']['Library']>} Library */

@@ -1,7 +1,7 @@
 /** The forms for a forgotten password, which both sign-in pages use. */
 
-import { ask } from '../api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../api/api.js';
 import { newPasswordOptions, signInWith } from '../api/session.js';
 import { loadTexts, say } from '../base/words.js';
 

@@ -1,10 +1,10 @@
 /** Renders the seats of an area: at their positions if every seat has one, otherwise in rows. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
-import { planBackground, planExtent, rescaled } from './plan-picture.js';
-import { isRoom, seatLabel } from '../domain/availability.js';
 import { formatClock, formatLastDay, libraryNow, formatShortDay, currentZone } from '../base/times.js';
 import { say } from '../base/words.js';
+import { isRoom, seatLabel } from '../domain/availability.js';
+import { planBackground, planExtent, rescaled } from './plan-picture.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /**

@@ -1,9 +1,9 @@
 /** The dialog in which users read and accept the library's terms of use. */
 
-import { ask, Problem } from '../api/api.js';
 import { html, nothing, render } from '../../lib/lit-html.js';
-import { closeDialog, openDialog } from './dialog.js';
+import { ask, Problem } from '../api/api.js';
 import { loadTexts, localName } from '../base/words.js';
+import { closeDialog, openDialog } from './dialog.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['TermsOfUse']} Terms */
 

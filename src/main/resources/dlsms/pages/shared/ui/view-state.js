@@ -4,8 +4,8 @@
  * `staff/common/view-state.js` and `student/state/reads.js` decide when a read starts.
  */
 
-import { Problem } from '../api/api.js';
 import { html } from '../../lib/lit-html.js';
+import { Problem } from '../api/api.js';
 import { say } from '../base/words.js';
 
 /**

@@ -7,11 +7,11 @@ import { ask } from '../../shared/api/api.js';
 import { formatDay, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { capacity, formatNumber, usageTextValues } from '../cluster/capacity.js';
-import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
 import { submittedValues, form, saveTable, select } from '../common/components.js';
-import { progressBar, readTable, upload } from '../imports/upload.js';
+import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
+import { progressBar, readTable, upload } from '../imports/upload.js';
 
 /** @typedef {import('../common/desk.js').User} User */
 /** @typedef {import('../common/desk.js').Schemas['AccountEnds']} AccountEnds */

@@ -2,17 +2,17 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { currentSuspensions } from '../../shared/domain/suspensions.js';
 import { say } from '../../shared/base/words.js';
+import { currentSuspensions } from '../../shared/domain/suspensions.js';
+import { codesView, hasCodes, showCodes } from '../common/codes.js';
+import { field, form, formValues } from '../common/components.js';
 import { toImportRequest } from '../common/csv.js';
 import { dismissDialog, loadOptional, may, show, showDialog } from '../common/desk.js';
-import { field, form, formValues } from '../common/components.js';
-import { codesView, hasCodes, showCodes } from '../common/codes.js';
-import { openPerson } from './person.js';
-import { allRoles, staffRoleName, roleFields } from './roles.js';
-import { importTable } from '../imports/tables.js';
 import * as feedback from '../common/feedback.js';
 import { loadPageData, withPageData, loading, updatePageData } from '../common/view-state.js';
+import { importTable } from '../imports/tables.js';
+import { openPerson } from './person.js';
+import { allRoles, staffRoleName, roleFields } from './roles.js';
 
 /** @typedef {import('../common/desk.js').User} User */
 /** @typedef {import('../common/desk.js').Schemas['NewAccount']} NewAccount */

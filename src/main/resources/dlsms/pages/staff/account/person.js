@@ -1,12 +1,12 @@
 /** The dialog for one user: their reservations, their loans and the actions available to staff. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyableText } from '../../shared/ui/copy.js';
 import { ask } from '../../shared/api/api.js';
 import { fetchPersonalData, savePersonalData } from '../../shared/api/personal-file.js';
 import { formatDay, formatFullDate, libraryNow, parseTime } from '../../shared/base/times.js';
 import { sayCount, languageName, languages, say } from '../../shared/base/words.js';
-import { openBookingForm } from '../reservations/booking.js';
+import { copyableText } from '../../shared/ui/copy.js';
+import { checkbox, field, form, reasonField, select } from '../common/components.js';
 import {
   attempt,
   dismissDialog,
@@ -18,9 +18,10 @@ import {
   seatKind,
   seatNameOf,
 } from '../common/desk.js';
-import { checkbox, field, form, reasonField, select } from '../common/components.js';
-import { staffRoleName, mayChangeAccount, roleFields } from './roles.js';
+import * as feedback from '../common/feedback.js';
+import { loading, reloadPageData } from '../common/view-state.js';
 import { userLoanLists, loadUserLoans } from '../loans/person-loans.js';
+import { openBookingForm } from '../reservations/booking.js';
 import {
   checkIn,
   isFarAhead,
@@ -30,8 +31,7 @@ import {
   periodText,
   statusText,
 } from '../reservations/reservation.js';
-import * as feedback from '../common/feedback.js';
-import { loading, reloadPageData } from '../common/view-state.js';
+import { staffRoleName, mayChangeAccount, roleFields } from './roles.js';
 
 /** @typedef {import('../common/desk.js').User} User */
 /** @typedef {import('../common/desk.js').Reservation} Reservation */

@@ -2,8 +2,8 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
-import { desk, may, show } from '../common/desk.js';
 import { checkbox, select, inputValue } from '../common/components.js';
+import { desk, may, show } from '../common/desk.js';
 
 /** @typedef {import('../common/desk.js').User} User */
 

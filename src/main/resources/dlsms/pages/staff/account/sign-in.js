@@ -1,10 +1,7 @@
 /** The staff's sign-in page. On a new installation it also explains how to create the first account. */
 
-import { ask } from '../../shared/api/api.js';
-import { copyableText } from '../../shared/ui/copy.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { nameAndLogo, legalLinks } from '../../shared/ui/library.js';
-import { createPasswordReset } from '../../shared/ui/password-reset.js';
+import { ask } from '../../shared/api/api.js';
 import {
   accountLinkForm,
   needsAccountLink,
@@ -13,8 +10,11 @@ import {
   universityLinks,
 } from '../../shared/api/session.js';
 import { say } from '../../shared/base/words.js';
-import { attempt, show } from '../common/desk.js';
+import { copyableText } from '../../shared/ui/copy.js';
+import { nameAndLogo, legalLinks } from '../../shared/ui/library.js';
+import { createPasswordReset } from '../../shared/ui/password-reset.js';
 import { submittedValues, errorAlert } from '../common/components.js';
+import { attempt, show } from '../common/desk.js';
 
 /** @typedef {import('../../shared/api/session.js').SignInWays} SignInWays */
 /** @typedef {import('../../shared/ui/password-reset.js').Host['enter']} Enter */

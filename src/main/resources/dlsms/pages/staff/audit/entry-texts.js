@@ -10,8 +10,8 @@ import {
   parseTime,
   weekdayList,
 } from '../../shared/base/times.js';
-import { topics } from '../../shared/domain/message-topics.js';
 import { languageName, say } from '../../shared/base/words.js';
+import { topics } from '../../shared/domain/message-topics.js';
 import { seatName } from '../common/desk.js';
 import { catalogue, ruleLabel, ruleNames, valueText } from '../common/rule-catalogue.js';
 import { weekdayName, weekdays } from '../common/weekdays.js';

@@ -2,7 +2,6 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { labelCharsMax } from '../../shared/domain/availability.js';
 import {
   formatClock,
   isoDate,
@@ -14,11 +13,12 @@ import {
   isoTime,
 } from '../../shared/base/times.js';
 import { sayCount, toSearchText, say } from '../../shared/base/words.js';
-import { areaName, attempt, desk, may, branchPath, seatName, branchSeats } from '../common/desk.js';
-import { describeEntry } from './entry-texts.js';
+import { labelCharsMax } from '../../shared/domain/availability.js';
 import { field, submittedValues, findPeople, saveTable } from '../common/components.js';
-import { serverLogPage } from './server-log.js';
+import { areaName, attempt, desk, may, branchPath, seatName, branchSeats } from '../common/desk.js';
 import { isLoaded, loadPageData, withPageData } from '../common/view-state.js';
+import { describeEntry } from './entry-texts.js';
+import { serverLogPage } from './server-log.js';
 
 /** @typedef {import('../common/desk.js').Schemas['AuditEntry']} Entry */
 /** @typedef {import('./entry-texts.js').Told & {entry: Entry}} Line */

@@ -4,8 +4,8 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatClock, formatShortDay, parseTime } from '../../shared/base/times.js';
 import { toSearchText, say } from '../../shared/base/words.js';
-import { refreshInBackground, show } from '../common/desk.js';
 import { saveTable, inputValue } from '../common/components.js';
+import { refreshInBackground, show } from '../common/desk.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 
 const [smallPageSize, largePageSize] = [200, 1000];

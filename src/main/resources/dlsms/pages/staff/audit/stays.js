@@ -2,7 +2,6 @@
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { loanPeriodAt } from '../../shared/domain/availability.js';
 import {
   formatClock,
   isoDate,
@@ -15,10 +14,11 @@ import {
   isoTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { areaName, refreshInBackground, showDialog, seatName, show } from '../common/desk.js';
-import { personName } from './entry-texts.js';
+import { loanPeriodAt } from '../../shared/domain/availability.js';
 import { form, inputValue } from '../common/components.js';
+import { areaName, refreshInBackground, showDialog, seatName, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
+import { personName } from './entry-texts.js';
 
 /** @typedef {import('../common/desk.js').Schemas['SeatStay']} Stay */
 /** @typedef {{start_time: string, end_time: string}} Period */

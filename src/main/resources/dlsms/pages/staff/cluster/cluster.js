@@ -4,11 +4,11 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { idleMinutes } from '../../shared/api/session.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { attempt, desk, refreshInBackground } from '../common/desk.js';
-import { nameRetentionForm } from './keep-names.js';
 import { field, submittedValues } from '../common/components.js';
-import { diagnose, diagnosisView } from './doctor.js';
+import { attempt, desk, refreshInBackground } from '../common/desk.js';
 import { isLoaded, loadPageData, withPageData } from '../common/view-state.js';
+import { diagnose, diagnosisView } from './doctor.js';
+import { nameRetentionForm } from './keep-names.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
 

@@ -3,8 +3,8 @@
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { attempt, dismissDialog, showDialog } from '../common/desk.js';
 import { submittedValues, form } from '../common/components.js';
+import { attempt, dismissDialog, showDialog } from '../common/desk.js';
 
 const daysMax = 36_500;
 

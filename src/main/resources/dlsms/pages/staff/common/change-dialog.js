@@ -4,8 +4,8 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { reactionMillis } from '../../shared/base/taps.js';
 import { actionWithEffect, affectedCount, effectsText, effectsView } from './change-preview.js';
-import { desk, loadOptional, show, showDialog } from './desk.js';
 import { form, formValues } from './components.js';
+import { desk, loadOptional, show, showDialog } from './desk.js';
 import * as feedback from './feedback.js';
 
 /** @typedef {import('./change-preview.js').Preview} Preview */

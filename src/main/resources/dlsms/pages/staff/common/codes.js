@@ -1,11 +1,11 @@
 /** Shows the sign-in codes of new accounts, for printing as slips or saving as a spreadsheet. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { baseUrlField, printedBaseUrl, loopbackWarning } from '../../shared/ui/printed-address.js';
 import { signInMethods } from '../../shared/api/session.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { desk, show } from './desk.js';
+import { baseUrlField, printedBaseUrl, loopbackWarning } from '../../shared/ui/printed-address.js';
 import { saveTable, select, inputValue } from './components.js';
+import { desk, show } from './desk.js';
 
 /** @typedef {import('./desk.js').Schemas['NewAccount']} NewAccount */
 

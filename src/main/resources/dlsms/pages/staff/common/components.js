@@ -3,9 +3,9 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { saveFile } from '../../shared/base/save-file.js';
-import { isClosed, overlaps } from '../../shared/domain/availability.js';
 import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { locale, say } from '../../shared/base/words.js';
+import { isClosed, overlaps } from '../../shared/domain/availability.js';
 import { toCsv } from './csv.js';
 import { areaName, attempt, dismissDialog, desk, seatName, branchSeats } from './desk.js';
 import * as feedback from './feedback.js';

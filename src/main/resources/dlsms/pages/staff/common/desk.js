@@ -2,13 +2,13 @@
 
 import { ask, Problem } from '../../shared/api/api.js';
 import { loadOwnFeatures } from '../../shared/api/features.js';
-import { rememberLanguage } from '../../shared/ui/library.js';
 import { LiveSeats } from '../../shared/api/live.js';
 import { markSignedIn, markSignedOut } from '../../shared/api/session.js';
-import { textContext, isRoom, seatLabel } from '../../shared/domain/availability.js';
 import { useZone, currentZone } from '../../shared/base/times.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
+import { textContext, isRoom, seatLabel } from '../../shared/domain/availability.js';
 import { closeDialog } from '../../shared/ui/dialog.js';
+import { rememberLanguage } from '../../shared/ui/library.js';
 import * as feedback from './feedback.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */

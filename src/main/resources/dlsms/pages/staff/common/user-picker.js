@@ -3,10 +3,10 @@
  */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { whenLoaded, Read } from '../../shared/ui/view-state.js';
 import { say } from '../../shared/base/words.js';
-import { desk, loadOptional, may, showRefusal, show } from './desk.js';
+import { whenLoaded, Read } from '../../shared/ui/view-state.js';
 import { findPeople, moreMatchesHint, inputValue } from './components.js';
+import { desk, loadOptional, may, showRefusal, show } from './desk.js';
 
 /** @typedef {import('./desk.js').User} User */
 

@@ -4,8 +4,8 @@ import { html } from '../../lib/lit-html.js';
 import { Problem } from '../../shared/api/api.js';
 import { saveFile } from '../../shared/base/save-file.js';
 import { say } from '../../shared/base/words.js';
-import { dismissDialog, showDialog } from '../common/desk.js';
 import { field, form } from '../common/components.js';
+import { dismissDialog, showDialog } from '../common/desk.js';
 
 export const exportReservations = () =>
   showDialog(() =>

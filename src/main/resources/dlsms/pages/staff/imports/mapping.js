@@ -3,8 +3,8 @@
  * as statuses mean, and fixed values that apply to every row.
  */
 
-import { featureName, isOwnFeature } from '../../shared/api/features.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { featureName, isOwnFeature } from '../../shared/api/features.js';
 import { say } from '../../shared/base/words.js';
 import { inputValue } from '../common/components.js';
 import { weekdayName, weekdays } from '../common/weekdays.js';

@@ -5,8 +5,10 @@ import { newIdempotencyKey } from '../../shared/api/api.js';
 import { saveFile } from '../../shared/base/save-file.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { actionWithEffect } from '../common/change-preview.js';
-import { attempt, dismissDialog, showDialog, refreshBranches, show, worksEverywhere } from '../common/desk.js';
 import { checkbox, form } from '../common/components.js';
+import { attempt, dismissDialog, showDialog, refreshBranches, show, worksEverywhere } from '../common/desk.js';
+import * as feedback from '../common/feedback.js';
+import { proposedZone, setUpNewBranches, zoneField } from '../common/time-zone.js';
 import { mappingChoices, mappingFields, noMapping } from './mapping.js';
 import {
   changeList,
@@ -19,8 +21,6 @@ import {
 } from './preview.js';
 import { mappingOfSkippedRows, recentImports, recordImportEnd, recordImportStart, importSummary } from './recent.js';
 import { progressBar, readTable, upload } from './upload.js';
-import * as feedback from '../common/feedback.js';
-import { proposedZone, setUpNewBranches, zoneField } from '../common/time-zone.js';
 
 /** @typedef {import('../common/desk.js').Schemas['ImportReport']} ImportReport */
 /** @typedef {'users' | 'seats' | 'openingHours' | 'bookingRules' | 'loans' | 'reservations'} Kind */

@@ -4,8 +4,8 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, newIdempotencyKey, Problem } from '../../shared/api/api.js';
 import { trackWrite } from '../../shared/base/taps.js';
 import { locale, say } from '../../shared/base/words.js';
-import { desk, show } from '../common/desk.js';
 import { toBase64 } from '../common/components.js';
+import { desk, show } from '../common/desk.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Import']} Progress */
 

@@ -1,12 +1,14 @@
 /** Shows one allocation: its stage, its applicants after the draw, and the changes that staff can still make. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyableText } from '../../shared/ui/copy.js';
 import { ask } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
+import { copyableText } from '../../shared/ui/copy.js';
+import { form, select } from '../common/components.js';
+import { areaName, selectBranch, desk, loadOptional, showDialog } from '../common/desk.js';
+import { withPageData } from '../common/view-state.js';
 import { termFacts } from './allocations.js';
 import { acceptAction, applicationState, removeAction } from './application.js';
-import { areaName, selectBranch, desk, loadOptional, showDialog } from '../common/desk.js';
 import { actionButton } from './loan.js';
 import {
   submitChange,
@@ -24,8 +26,6 @@ import {
   enumLabel,
 } from './loan-parts.js';
 import { publicNumberForm } from './number-entry.js';
-import { form, select } from '../common/components.js';
-import { withPageData } from '../common/view-state.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('./application.js').Application} Application */

@@ -4,9 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { desk } from '../common/desk.js';
+import { withPageData } from '../common/view-state.js';
 import { formatLoanDeadline, table, formatTerm, enumLabel } from './loan-parts.js';
 import { sourceFact } from './number-source.js';
-import { withPageData } from '../common/view-state.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Allocation']} Allocation */
 

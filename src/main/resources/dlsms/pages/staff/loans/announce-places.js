@@ -3,10 +3,10 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
+import { checkbox } from '../common/components.js';
 import { loadAllPages, desk, branchPath, show } from '../common/desk.js';
 import { fetchPlaces } from './lend.js';
 import { groupPlaces } from './loan-parts.js';
-import { checkbox } from '../common/components.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('./loan-parts.js').Place} Place */

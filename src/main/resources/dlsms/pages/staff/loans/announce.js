@@ -6,15 +6,15 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { signInMethods } from '../../shared/api/session.js';
 import { isoDate, dayMillis, libraryNow, toInstant, parseTime, currentZone } from '../../shared/base/times.js';
 import { comparisonKey, say } from '../../shared/base/words.js';
-import { termFacts } from './allocations.js';
-import { chosenGroups, resetPlaces, loadPlaces, placePicker } from './announce-places.js';
 import { showChangeDialog } from '../common/change-dialog.js';
-import { dismissDialog, desk, show } from '../common/desk.js';
-import { daysAfter, extensionField, factList, numberField, post, termFields, termError } from './loan-parts.js';
-import { dateTimeField, parseDateTime, sourceFields, parseSource } from './number-source.js';
 import { field, submittedValues, select, formValues } from '../common/components.js';
+import { dismissDialog, desk, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { withPageData } from '../common/view-state.js';
+import { termFacts } from './allocations.js';
+import { chosenGroups, resetPlaces, loadPlaces, placePicker } from './announce-places.js';
+import { daysAfter, extensionField, factList, numberField, post, termFields, termError } from './loan-parts.js';
+import { dateTimeField, parseDateTime, sourceFields, parseSource } from './number-source.js';
 
 /** @typedef {import('../common/desk.js').Schemas['AllocationTerms']} Terms */
 /** @typedef {import('./loan-parts.js').Group} Group */

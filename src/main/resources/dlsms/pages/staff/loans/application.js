@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
+import { form } from '../common/components.js';
 import { showDialog } from '../common/desk.js';
 import {
   submitChange,
@@ -12,7 +13,6 @@ import {
   publicReasonField,
   enumLabel,
 } from './loan-parts.js';
-import { form } from '../common/components.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Application']} Application */
 /** @typedef {import('./loan.js').Action} Action */

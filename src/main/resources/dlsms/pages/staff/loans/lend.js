@@ -5,7 +5,10 @@ import { ask } from '../../shared/api/api.js';
 import { isoDate, libraryNow } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
+import { reasonField } from '../common/components.js';
 import { attempt, desk, branchPath } from '../common/desk.js';
+import * as feedback from '../common/feedback.js';
+import { choosePerson, chosenPerson, personPicker } from '../common/user-picker.js';
 import {
   submitChange,
   extensionField,
@@ -15,9 +18,6 @@ import {
   termFields,
   termError,
 } from './loan-parts.js';
-import { reasonField } from '../common/components.js';
-import * as feedback from '../common/feedback.js';
-import { choosePerson, chosenPerson, personPicker } from '../common/user-picker.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
 

@@ -2,14 +2,14 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
+import { tabs } from '../common/components.js';
+import { dismissDialog, desk, may } from '../common/desk.js';
+import { loadPageData } from '../common/view-state.js';
 import { allocationPage } from './allocation.js';
 import { allocationsPage } from './allocations.js';
 import { announcementPage } from './announce.js';
-import { dismissDialog, desk, may } from '../common/desk.js';
 import { loanPlacesPage } from './loan-places.js';
 import { loansPage } from './loans.js';
-import { tabs } from '../common/components.js';
-import { loadPageData } from '../common/view-state.js';
 
 /** @typedef {import('./part.js').Part} Part */
 

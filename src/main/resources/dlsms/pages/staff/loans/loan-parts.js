@@ -5,8 +5,8 @@ import { ask } from '../../shared/api/api.js';
 import { formatDate, formatClock, isoDate, dayMillis, shownDeadline, parseTime } from '../../shared/base/times.js';
 import { byName, say } from '../../shared/base/words.js';
 import { refreshAttention } from '../common/attention.js';
-import { areaName, dismissDialog, desk, show } from '../common/desk.js';
 import { field, inputValue } from '../common/components.js';
+import { areaName, dismissDialog, desk, show } from '../common/desk.js';
 import { reloadPageData, updatePageData } from '../common/view-state.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */

@@ -3,6 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { sayCount, toSearchText, say } from '../../shared/base/words.js';
+import { areaChoices, checkbox, form, select, inputValue } from '../common/components.js';
 import {
   loadAllPages,
   areaName,
@@ -14,6 +15,8 @@ import {
   branchSeats,
   show,
 } from '../common/desk.js';
+import * as feedback from '../common/feedback.js';
+import { withPageData } from '../common/view-state.js';
 import { fetchPlaces, openLendingForm, placeState } from './lend.js';
 import { allocationLink, openLoan } from './loan.js';
 import {
@@ -28,9 +31,6 @@ import {
   formatTerm,
   enumLabel,
 } from './loan-parts.js';
-import { areaChoices, checkbox, form, select, inputValue } from '../common/components.js';
-import * as feedback from '../common/feedback.js';
-import { withPageData } from '../common/view-state.js';
 
 /** @typedef {import('./loan-parts.js').Place} Place */
 /** @typedef {import('./loan-parts.js').Group} Group */

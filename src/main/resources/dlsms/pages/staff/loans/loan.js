@@ -3,7 +3,9 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatDate, isoDate, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { checkbox, field, form } from '../common/components.js';
 import { attempt, may, showDialog, show } from '../common/desk.js';
+import * as feedback from '../common/feedback.js';
 import {
   submitChange,
   daysAfter,
@@ -16,8 +18,6 @@ import {
   formatTerm,
   enumLabel,
 } from './loan-parts.js';
-import { checkbox, field, form } from '../common/components.js';
-import * as feedback from '../common/feedback.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Loan']} Loan */
 

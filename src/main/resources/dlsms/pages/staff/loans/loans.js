@@ -2,12 +2,12 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
+import { saveTable } from '../common/components.js';
 import { loadAllPages, areaName, attempt, desk, may, branchPath } from '../common/desk.js';
+import { withPageData } from '../common/view-state.js';
 import { lendFreePlace } from './lend.js';
 import { actionButton, keyState, loanState, nextAction, openLoan } from './loan.js';
 import { filterButtons, holderName, PagedList, placeName, table, formatTerm, enumLabel } from './loan-parts.js';
-import { saveTable } from '../common/components.js';
-import { withPageData } from '../common/view-state.js';
 
 /** @typedef {import('./loan.js').Loan} Loan */
 

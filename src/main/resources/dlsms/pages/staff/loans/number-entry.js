@@ -3,11 +3,11 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { submittedValues } from '../common/components.js';
 import { attempt } from '../common/desk.js';
+import * as feedback from '../common/feedback.js';
 import { submitChange, formatDateTime } from './loan-parts.js';
 import { isOtherRound, sourceLink } from './number-source.js';
-import { submittedValues } from '../common/components.js';
-import * as feedback from '../common/feedback.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Allocation']} Allocation */
 /** @typedef {import('../common/desk.js').Schemas['NumberEntries']['entries']} Entries */

@@ -3,8 +3,8 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { isoDate, toInstant, isoTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { formatDateTime, numberField } from './loan-parts.js';
 import { field, select } from '../common/components.js';
+import { formatDateTime, numberField } from './loan-parts.js';
 
 /** @typedef {import('../common/desk.js').Schemas['NumberSource']} Source */
 

@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
-import { hasChannel, topics } from '../../shared/domain/message-topics.js';
 import { say } from '../../shared/base/words.js';
-import { attempt, show } from '../common/desk.js';
+import { hasChannel, topics } from '../../shared/domain/message-topics.js';
 import { checkbox, field, mailOffNotice } from '../common/components.js';
+import { attempt, show } from '../common/desk.js';
 import { mergeDraft } from '../common/draft.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 

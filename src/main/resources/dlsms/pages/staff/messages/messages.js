@@ -1,12 +1,12 @@
 /** Shows the queue of unsent messages, and the webhooks that notify the university's systems. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyableText } from '../../shared/ui/copy.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { formatClock, toInstant, formatShortDay, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
+import { copyableText } from '../../shared/ui/copy.js';
 import { checkbox, field, form, mailOffNotice } from '../common/components.js';
+import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */

@@ -2,14 +2,14 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { copyableText } from '../../shared/ui/copy.js';
-import { isRoom } from '../../shared/domain/availability.js';
 import { formatLastDay, parseTime } from '../../shared/base/times.js';
 import { language, say } from '../../shared/base/words.js';
-import { areaName, attempt, desk, may, refreshBranches, showDialog, branchPath, show } from '../common/desk.js';
+import { isRoom } from '../../shared/domain/availability.js';
+import { copyableText } from '../../shared/ui/copy.js';
 import { areaChoices, checkbox, field, form, seatChoices, select, inputValue } from '../common/components.js';
-import { dayAndTime } from '../reservations/reservation.js';
+import { areaName, attempt, desk, may, refreshBranches, showDialog, branchPath, show } from '../common/desk.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
+import { dayAndTime } from '../reservations/reservation.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
 

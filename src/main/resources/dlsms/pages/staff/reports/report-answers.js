@@ -4,6 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, formatDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { areaName } from '../common/desk.js';
+import { weekdayName } from '../common/weekdays.js';
 import { bar, barTable, dayChart, heatMap, reportSection } from './report-charts.js';
 import {
   dayName,
@@ -21,7 +22,6 @@ import {
   wasOpen,
   hourlyTotals,
 } from './report-figures.js';
-import { weekdayName } from '../common/weekdays.js';
 
 /** @typedef {import('./report-figures.js').Report} Report */
 /** @typedef {import('./report-figures.js').Minutes & {name: string, seats: number}} Place */

@@ -2,8 +2,8 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { areaName, show } from '../common/desk.js';
 import { select, inputValue } from '../common/components.js';
+import { areaName, show } from '../common/desk.js';
 import { rankedAreas } from './report-answers.js';
 import { bar, barTable, reportSection } from './report-charts.js';
 import {

@@ -2,6 +2,7 @@
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
+import { weekdayName } from '../common/weekdays.js';
 import {
   dayName,
   formatHour,
@@ -11,7 +12,6 @@ import {
   occupancyOf,
   wasOpen,
 } from './report-figures.js';
-import { weekdayName } from '../common/weekdays.js';
 
 /** @typedef {import('../common/desk.js').Drawn} Drawn */
 /** @typedef {ReturnType<typeof import('./report-figures.js').dailyTotals>} Days */

@@ -4,11 +4,11 @@ import { html } from '../../lib/lit-html.js';
 import { saveFile } from '../../shared/base/save-file.js';
 import { locale, say } from '../../shared/base/words.js';
 import { attempt, branchName } from '../common/desk.js';
+import * as feedback from '../common/feedback.js';
+import { weekdayName } from '../common/weekdays.js';
 import { missingDataWarning, mainFigures, peakText, rankedAreas } from './report-answers.js';
 import { dayScale, reportSection, weekGrid } from './report-charts.js';
 import { dailyTotals, formatPercent, reportPeriod, shortDayName, occupancyOf, hourlyTotals } from './report-figures.js';
-import * as feedback from '../common/feedback.js';
-import { weekdayName } from '../common/weekdays.js';
 
 /** @typedef {import('./report-figures.js').Report} Report */
 /** @typedef {import('../../shared/ui/library.js').Library} Library */

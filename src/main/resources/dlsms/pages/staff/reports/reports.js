@@ -4,8 +4,11 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatTimesOfDay, isoDate, libraryNow } from '../../shared/base/times.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
-import { areaName, desk, refreshInBackground, branchPath, show } from '../common/desk.js';
 import { tabs, inputValue } from '../common/components.js';
+import { areaName, desk, refreshInBackground, branchPath, show } from '../common/desk.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
+import { weekdayName } from '../common/weekdays.js';
+import { proofMethods } from '../reservations/reservation.js';
 import { occupancySection, noShowsSection, peakTimesSection, areasSection } from './report-answers.js';
 import { whatIfSection, resetWhatIf } from './report-changes.js';
 import { bar, heatMap } from './report-charts.js';
@@ -23,9 +26,6 @@ import {
 import { loansSection } from './report-loans.js';
 import { pictureSection } from './report-picture.js';
 import { boardSection } from './report-year.js';
-import { proofMethods } from '../reservations/reservation.js';
-import { weekdayName } from '../common/weekdays.js';
-import { loadPageData, withPageData } from '../common/view-state.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
 /** @typedef {import('./report-figures.js').Report} Report */

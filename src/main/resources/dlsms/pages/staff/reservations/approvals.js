@@ -3,8 +3,8 @@
 import { html } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
 import { currentAttention } from '../common/attention.js';
-import { areaName, dismissDialog, showDialog, sayOfSeat } from '../common/desk.js';
 import { field, form } from '../common/components.js';
+import { areaName, dismissDialog, showDialog, sayOfSeat } from '../common/desk.js';
 import {
   dayAndDeadline,
   decideApproval,

@@ -2,20 +2,9 @@
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { isReported, isRoom } from '../../shared/domain/availability.js';
 import { isoDate, endAfter, formatEnd, libraryNow, toInstant, parseTime, isoTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import {
-  areaName,
-  dismissDialog,
-  desk,
-  showDialog,
-  sayOfSeat,
-  seatKind,
-  seatName,
-  branchSeats,
-  show,
-} from '../common/desk.js';
+import { isReported, isRoom } from '../../shared/domain/availability.js';
 import {
   checkbox,
   field,
@@ -27,9 +16,20 @@ import {
   unknownPeriodWarning,
   inputValue,
 } from '../common/components.js';
-import { closeSeatButton } from '../seats/seat-forms.js';
+import {
+  areaName,
+  dismissDialog,
+  desk,
+  showDialog,
+  sayOfSeat,
+  seatKind,
+  seatName,
+  branchSeats,
+  show,
+} from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { choosePerson, chosenPerson, personPicker } from '../common/user-picker.js';
+import { closeSeatButton } from '../seats/seat-forms.js';
 
 /** @typedef {import('../common/desk.js').User} User */
 /** @typedef {import('../common/desk.js').Seat} Seat */

@@ -1,7 +1,6 @@
 /** Shows a day as a grid of seats and hours. Reservations can be moved with the mouse or the arrow keys. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { isClosed, overlaps } from '../../shared/domain/availability.js';
 import {
   formatClock,
   isoDate,
@@ -12,9 +11,10 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { openBookingForm } from './booking.js';
+import { isClosed, overlaps } from '../../shared/domain/availability.js';
 import { areaName, desk, sayOfSeat, seatCountText, seatName, branchSeats, show } from '../common/desk.js';
 import { setInStoredList, storedList } from '../common/stored-lists.js';
+import { openBookingForm } from './booking.js';
 import { openPeriodsOn } from './open-times.js';
 import { openReservation, userName } from './reservation.js';
 

@@ -1,9 +1,10 @@
 /** The search box for a card, name, ID or seat. It also works with scanners, which type a number and press Enter. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
 import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { sayCount, toSearchText, say } from '../../shared/base/words.js';
+import { findPeople, moreMatchesHint, inputValue } from '../common/components.js';
 import {
   areaName,
   attempt,
@@ -15,9 +16,8 @@ import {
   branchSeats,
   show,
 } from '../common/desk.js';
-import { openSeat } from './live-plan.js';
-import { findPeople, moreMatchesHint, inputValue } from '../common/components.js';
 import * as feedback from '../common/feedback.js';
+import { openSeat } from './live-plan.js';
 
 /** @typedef {import('../common/desk.js').User} User */
 /** @typedef {import('../common/desk.js').Seat} Seat */

@@ -1,14 +1,14 @@
 /** Shows who is at an area's seats right now. Clicking a seat opens its reservation, or the form for a new one. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { coverSmallSeats, onCoverPressed, positionSeats, planView, seatStateText } from '../../shared/ui/seat-plan.js';
-import { isClosed, isReported, isRoom, availability, loanPeriodAt } from '../../shared/domain/availability.js';
 import { formatClock, shownDeadline, libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { openBookingForm } from './booking.js';
-import { areaName, desk, sayOfSeat, branchSeats, show } from '../common/desk.js';
-import { openPeriodsOn } from './open-times.js';
+import { isClosed, isReported, isRoom, availability, loanPeriodAt } from '../../shared/domain/availability.js';
+import { coverSmallSeats, onCoverPressed, positionSeats, planView, seatStateText } from '../../shared/ui/seat-plan.js';
 import { inputValue } from '../common/components.js';
+import { areaName, desk, sayOfSeat, branchSeats, show } from '../common/desk.js';
+import { openBookingForm } from './booking.js';
+import { openPeriodsOn } from './open-times.js';
 import { isActive, openReservation, userName } from './reservation.js';
 
 /** @typedef {import('../common/desk.js').Reservation} Reservation */

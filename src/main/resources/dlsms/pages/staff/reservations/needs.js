@@ -2,16 +2,16 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { isReported } from '../../shared/domain/availability.js';
 import { formatClock, libraryNow, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { isReported } from '../../shared/domain/availability.js';
 import { currentAttention, loanAttention, overdueMax } from '../common/attention.js';
-import { approvalItems } from './approvals.js';
 import { showChangeDialog } from '../common/change-dialog.js';
-import { areaName, attempt, desk, dismissDialog, loadOptional, sayOfSeat, seatNameOf } from '../common/desk.js';
-import { dayAndTime, openReservation } from './reservation.js';
 import { reasonField } from '../common/components.js';
+import { areaName, attempt, desk, dismissDialog, loadOptional, sayOfSeat, seatNameOf } from '../common/desk.js';
 import { withSeats } from '../common/view-state.js';
+import { approvalItems } from './approvals.js';
+import { dayAndTime, openReservation } from './reservation.js';
 
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
 /** @typedef {import('../common/desk.js').Seat} Seat */

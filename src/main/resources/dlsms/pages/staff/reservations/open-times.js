@@ -2,9 +2,9 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { mergedPeriods } from '../../shared/domain/availability.js';
 import { formatDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { mergedPeriods } from '../../shared/domain/availability.js';
 import { areaName, desk, branchPath } from '../common/desk.js';
 import { dayAndTime } from './reservation.js';
 

@@ -15,7 +15,6 @@ import {
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { refreshAttention } from '../common/attention.js';
-import { areaName, attempt, dismissDialog, desk, showDialog, sayOfSeat, seatKind } from '../common/desk.js';
 import {
   field,
   form,
@@ -25,6 +24,7 @@ import {
   select,
   unknownPeriodWarning,
 } from '../common/components.js';
+import { areaName, attempt, dismissDialog, desk, showDialog, sayOfSeat, seatKind } from '../common/desk.js';
 import { closeSeatButton } from '../seats/seat-forms.js';
 import { initiatorFields, reasonForCut, typedReason } from './initiator.js';
 

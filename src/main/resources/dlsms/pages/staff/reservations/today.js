@@ -4,7 +4,6 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { keepsPosition, offeredSeatId, loanPeriodAt } from '../../shared/domain/availability.js';
 import {
   formatClock,
   isoDate,
@@ -15,9 +14,8 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { keepsPosition, offeredSeatId, loanPeriodAt } from '../../shared/domain/availability.js';
 import { currentAttention, loadAttention, loadLoanAttention } from '../common/attention.js';
-import { openBookingForm } from './booking.js';
-import { dayGrid, autoScrollToNow, resetAutoScroll } from './day.js';
 import {
   loadAllPages,
   desk,
@@ -29,13 +27,15 @@ import {
   show,
   setWaitingCount,
 } from '../common/desk.js';
-import { searchBox, searchAgain } from './find.js';
 import { setInStoredList, storedList } from '../common/stored-lists.js';
+import { loadPageData, withPageData, loading, withSeats } from '../common/view-state.js';
+import { openBookingForm } from './booking.js';
+import { dayGrid, autoScrollToNow, resetAutoScroll } from './day.js';
+import { searchBox, searchAgain } from './find.js';
 import { areaPicker, fitPlan, livePlan, usableSeatCount } from './live-plan.js';
 import { attentionCard } from './needs.js';
 import { closedNotice, invalidateOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
 import { checkIn, openReservation } from './reservation.js';
-import { loadPageData, withPageData, loading, withSeats } from '../common/view-state.js';
 
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
 /** @typedef {import('../common/desk.js').Schemas} Schemas */

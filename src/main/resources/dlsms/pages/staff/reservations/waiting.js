@@ -2,11 +2,9 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { hasOffer, keepsPosition, offeredSeatId } from '../../shared/domain/availability.js';
 import { formatClock, shownDeadline, formatEnd, formatShortDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { openBookingForm } from './booking.js';
-import { dailyDrawsSection, loadDraws } from './daily-draws.js';
+import { hasOffer, keepsPosition, offeredSeatId } from '../../shared/domain/availability.js';
 import {
   loadAllPages,
   areaName,
@@ -19,6 +17,8 @@ import {
   setWaitingCount,
 } from '../common/desk.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
+import { openBookingForm } from './booking.js';
+import { dailyDrawsSection, loadDraws } from './daily-draws.js';
 
 const reloadDelayMillis = 500;
 

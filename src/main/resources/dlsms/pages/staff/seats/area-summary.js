@@ -1,11 +1,11 @@
 /** Describes an area in the list of areas: a thumbnail of its plan, its seats' features, and what needs attention. */
 
-import { allFeatures, featureText, isOwnFeature } from '../../shared/api/features.js';
 import { html, nothing, svg } from '../../lib/lit-html.js';
+import { allFeatures, featureText, isOwnFeature } from '../../shared/api/features.js';
+import { say, sayCount } from '../../shared/base/words.js';
+import { isClosed } from '../../shared/domain/availability.js';
 import { planBackground, planExtent, rescaled } from '../../shared/ui/plan-picture.js';
 import { cellMax, seatPosition, shapesOf, typicalDistance } from '../../shared/ui/seat-plan.js';
-import { isClosed } from '../../shared/domain/availability.js';
-import { say, sayCount } from '../../shared/base/words.js';
 import { seatNamesText } from './seat-forms.js';
 
 /** @typedef {import('../common/desk.js').Seat} Seat */

@@ -1,11 +1,11 @@
 /** The dialogs that list, add, rename and remove the library's own seat features. */
 
+import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { featureName, loadOwnFeatures, ownFeatures, ownPrefix } from '../../shared/api/features.js';
-import { html, nothing } from '../../lib/lit-html.js';
 import { languages, say } from '../../shared/base/words.js';
-import { attempt, showDialog } from '../common/desk.js';
 import { field, form } from '../common/components.js';
+import { attempt, showDialog } from '../common/desk.js';
 import { localNames } from './place-forms.js';
 
 /** @typedef {import('../../shared/api/features.js').OwnFeature} OwnFeature */

@@ -2,8 +2,9 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
-import { pictureUrl } from '../../shared/ui/plan-picture.js';
 import { languages, say } from '../../shared/base/words.js';
+import { pictureUrl } from '../../shared/ui/plan-picture.js';
+import { form, toBase64 } from '../common/components.js';
 import {
   areaName,
   dismissDialog,
@@ -15,7 +16,6 @@ import {
   seatName,
   show,
 } from '../common/desk.js';
-import { form, toBase64 } from '../common/components.js';
 import * as feedback from '../common/feedback.js';
 import {
   sizeLimits,

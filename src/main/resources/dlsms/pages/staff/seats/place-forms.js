@@ -3,8 +3,8 @@
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { comparisonKey, languages, say } from '../../shared/base/words.js';
-import { attempt, branchPath, desk, dismissDialog, refreshAreas, refreshBranches, showDialog } from '../common/desk.js';
 import { field, form } from '../common/components.js';
+import { attempt, branchPath, desk, dismissDialog, refreshAreas, refreshBranches, showDialog } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../common/time-zone.js';
 import { createSeatsFromForm, defaultName, newSeatFields } from './seat-forms.js';

@@ -1,10 +1,10 @@
 /** Draws the plan that is being edited. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
+import { say } from '../../shared/base/words.js';
+import { seatLabel, textContext } from '../../shared/domain/availability.js';
 import { apiPlanSize, planBackground } from '../../shared/ui/plan-picture.js';
 import { shortNames } from '../../shared/ui/seat-plan.js';
-import { seatLabel, textContext } from '../../shared/domain/availability.js';
-import { say } from '../../shared/base/words.js';
 import { show } from '../common/desk.js';
 import { isDragging, onKeyDown, onPointerDown } from './plan-moves.js';
 

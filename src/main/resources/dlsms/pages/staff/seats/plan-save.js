@@ -1,8 +1,8 @@
 /** Saves an edited plan. */
 
 import { ask, Problem } from '../../shared/api/api.js';
-import { apiPlanSize, planExtent, rescaled } from '../../shared/ui/plan-picture.js';
 import { say } from '../../shared/base/words.js';
+import { apiPlanSize, planExtent, rescaled } from '../../shared/ui/plan-picture.js';
 import { branchPath } from '../common/desk.js';
 import { createSeats } from './new-seats.js';
 import { featureChange, updateSeat } from './seat-forms.js';

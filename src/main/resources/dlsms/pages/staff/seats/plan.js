@@ -1,9 +1,10 @@
 /** The plan editor, in which staff position an area's seats and draw rooms and tables around them. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { cellMin, cellOnPictureMax } from '../../shared/ui/seat-plan.js';
-import { labelCharsMax } from '../../shared/domain/availability.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { labelCharsMax } from '../../shared/domain/availability.js';
+import { cellMin, cellOnPictureMax } from '../../shared/ui/seat-plan.js';
+import { field, form, inputValue } from '../common/components.js';
 import {
   areaName,
   attempt,
@@ -15,7 +16,6 @@ import {
   seatName,
   show,
 } from '../common/desk.js';
-import { field, form, inputValue } from '../common/components.js';
 import { PlanDraft } from './draft.js';
 import { editAreaPicture } from './picture-form.js';
 import { Placement } from './placement.js';

@@ -13,7 +13,9 @@ import {
   isoTime,
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { isClosed, isRoom, labelCharsMax } from '../../shared/domain/availability.js';
 import { showChangeDialog } from '../common/change-dialog.js';
+import { field, form, reasonField } from '../common/components.js';
 import {
   areaName,
   attempt,
@@ -28,11 +30,9 @@ import {
   branchSeats,
   show,
 } from '../common/desk.js';
+import * as feedback from '../common/feedback.js';
 import { labelAfter } from './labels.js';
 import { createSeats } from './new-seats.js';
-import { field, form, reasonField } from '../common/components.js';
-import * as feedback from '../common/feedback.js';
-import { isClosed, isRoom, labelCharsMax } from '../../shared/domain/availability.js';
 
 /** @typedef {import('../common/desk.js').Seat} Seat */
 /** @typedef {import('../common/desk.js').Schemas['SeatClosing']} Closure */

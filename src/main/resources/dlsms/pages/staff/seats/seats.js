@@ -1,23 +1,12 @@
 /** Shows the seats by area, and lets staff select seats to edit, close or retire. The plan editor is in plan.js. */
 
-import { featureText } from '../../shared/api/features.js';
-import { floorName } from '../../shared/ui/library.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isClosed, isRoom, loanPeriodAt } from '../../shared/domain/availability.js';
+import { featureText } from '../../shared/api/features.js';
 import { formatFullDate, formatLastDay, libraryNow, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { areaSummary, areaThumbnail, featureIcons } from './area-summary.js';
-import {
-  addArea,
-  addRooms,
-  addSeats,
-  canReopen,
-  closeSeats,
-  editSeats,
-  seatNamesText,
-  reopenSeats,
-  retireSeats,
-} from './seat-forms.js';
+import { isClosed, isRoom, loanPeriodAt } from '../../shared/domain/availability.js';
+import { floorName } from '../../shared/ui/library.js';
+import { openSeatHistory } from '../audit/stays.js';
 import {
   areaName,
   desk,
@@ -29,14 +18,25 @@ import {
   show,
   worksEverywhere,
 } from '../common/desk.js';
+import { withSeats } from '../common/view-state.js';
+import { importTable } from '../imports/tables.js';
+import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
+import { areaSummary, areaThumbnail, featureIcons } from './area-summary.js';
 import { openOwnFeatures } from './own-features.js';
 import { editRoomPhoto } from './picture-form.js';
 import { addBranch, editArea, editBranch } from './place-forms.js';
 import { openPlan, planEditor } from './plan.js';
-import { openSeatHistory } from '../audit/stays.js';
-import { importTable } from '../imports/tables.js';
-import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
-import { withSeats } from '../common/view-state.js';
+import {
+  addArea,
+  addRooms,
+  addSeats,
+  canReopen,
+  closeSeats,
+  editSeats,
+  seatNamesText,
+  reopenSeats,
+  retireSeats,
+} from './seat-forms.js';
 
 /** @typedef {import('../common/desk.js').Seat} Seat */
 

@@ -4,10 +4,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { fetchAllRules, ask } from '../../shared/api/api.js';
 import { dayMillis, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { checkbox, form, mailOffNotice } from '../common/components.js';
 import { desk, loadOptional, may, showDialog, branchPath, seatCountText, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { setInStoredList, storedList } from '../common/stored-lists.js';
-import { checkbox, form, mailOffNotice } from '../common/components.js';
 import { loadPageData, withPageData, loading, withSeats } from '../common/view-state.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */

@@ -5,8 +5,8 @@ import { ask } from '../../shared/api/api.js';
 import { toInstant, formatShortDay } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
-import { attempt, dismissDialog, show } from '../common/desk.js';
 import { toBase64 } from '../common/components.js';
+import { attempt, dismissDialog, show } from '../common/desk.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Holiday']} Holiday */
 

@@ -16,17 +16,17 @@ import {
 } from '../../shared/base/times.js';
 import { locale, say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
-import { areaName, dismissDialog, desk, refreshInBackground, branchPath, show, noteZone } from '../common/desk.js';
-import { importHolidays } from './holidays.js';
 import { areaChoices, field, select, inputValue } from '../common/components.js';
-import { addButton, spanFields } from './spans.js';
-import { importTable } from '../imports/tables.js';
-import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
-import { editWeek, proposedWeek } from './week.js';
+import { areaName, dismissDialog, desk, refreshInBackground, branchPath, show, noteZone } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
-import { weekdayName, weekdays } from '../common/weekdays.js';
 import { browserZone } from '../common/time-zone.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
+import { weekdayName, weekdays } from '../common/weekdays.js';
+import { importTable } from '../imports/tables.js';
+import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
+import { importHolidays } from './holidays.js';
+import { addButton, spanFields } from './spans.js';
+import { editWeek, proposedWeek } from './week.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
 

@@ -2,12 +2,12 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
-import { nameAndLogo, legalLinks, useLibrary } from '../../shared/ui/library.js';
 import { languages, say } from '../../shared/base/words.js';
-import { attempt, show } from '../common/desk.js';
+import { nameAndLogo, legalLinks, useLibrary } from '../../shared/ui/library.js';
 import { field, toBase64, select, inputValue } from '../common/components.js';
-import { loadPageData, withPageData } from '../common/view-state.js';
+import { attempt, show } from '../common/desk.js';
 import { mergeDraft } from '../common/draft.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
 
 /** The maximum logo size. In Base64, a file of this size just fits the API's limit. */
 const logoBytesMax = 74_900;

@@ -3,8 +3,8 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { isoDate, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { show } from '../common/desk.js';
 import { inputValue } from '../common/components.js';
+import { show } from '../common/desk.js';
 import { catalogue, findRules, ruleLabel, ruleNames, topics, topicTitle } from '../common/rule-catalogue.js';
 import { draft, editRule, editsOf, isLimitedToDays, selectedLayers, layersOn, definingLayer } from './rule-draft.js';
 import { focusRule, ruleRow } from './rule-row.js';

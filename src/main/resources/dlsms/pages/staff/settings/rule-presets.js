@@ -3,8 +3,8 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { say, texts } from '../../shared/base/words.js';
-import { attempt, dismissDialog, desk, showDialog } from '../common/desk.js';
 import { areaChoices, field, form, select } from '../common/components.js';
+import { attempt, dismissDialog, desk, showDialog } from '../common/desk.js';
 import { ruleLabel, ruleNames, valueText } from '../common/rule-catalogue.js';
 import { checkDays, validationProblem } from './rule-changes.js';
 import { draft, editRule, scopeName, scopeOf } from './rule-draft.js';

@@ -2,9 +2,9 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { Problem } from '../../shared/api/api.js';
-import { ruleLists } from '../../shared/domain/rule-texts.js';
 import { formatDate, isoDate, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { ruleLists } from '../../shared/domain/rule-texts.js';
 import { show } from '../common/desk.js';
 import { catalogue, ruleLabel, ruleNames, valueError } from '../common/rule-catalogue.js';
 import { runTrial } from './rule-changes.js';

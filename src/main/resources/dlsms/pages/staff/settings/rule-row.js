@@ -3,8 +3,8 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { isoDate, formatFullDate, libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { show } from '../common/desk.js';
 import { inputValue } from '../common/components.js';
+import { show } from '../common/desk.js';
 import {
   bestUnit,
   catalogue,

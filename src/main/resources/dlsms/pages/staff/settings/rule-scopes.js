@@ -3,8 +3,8 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatWeekday, weekdays } from '../../shared/base/times.js';
 import { byName, say } from '../../shared/base/words.js';
-import { branchName, dismissDialog, desk, showDialog, worksEverywhere } from '../common/desk.js';
 import { areaChoices, checkbox, field, form, select } from '../common/components.js';
+import { branchName, dismissDialog, desk, showDialog, worksEverywhere } from '../common/desk.js';
 import { checkDays } from './rule-changes.js';
 import { changedFields, draft, isSameScope, scopeKey, knownScopes, scopeName } from './rule-draft.js';
 

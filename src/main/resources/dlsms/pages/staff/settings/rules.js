@@ -2,15 +2,16 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { firstDateOn } from '../../shared/domain/slots.js';
 import { isoDate, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { firstDateOn } from '../../shared/domain/slots.js';
 import { refreshAttention } from '../common/attention.js';
-import { attempt, selectBranch, desk, refreshInBackground, branchPath, show } from '../common/desk.js';
 import { field, submittedValues, inputValue } from '../common/components.js';
-import { refreshSteps } from './first-steps.js';
+import { attempt, selectBranch, desk, refreshInBackground, branchPath, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { ruleNames } from '../common/rule-catalogue.js';
+import { isLoaded, loadPageData, withPageData } from '../common/view-state.js';
+import { refreshSteps } from './first-steps.js';
 import { loadRules, saveChanges } from './rule-changes.js';
 import {
   changedFields,
@@ -27,7 +28,6 @@ import { clearFilter, ruleList, ruleSearch } from './rule-list.js';
 import { choosePreset } from './rule-presets.js';
 import { trialView, scheduleTrial, studentPreview } from './rule-preview.js';
 import { scopeChips } from './rule-scopes.js';
-import { isLoaded, loadPageData, withPageData } from '../common/view-state.js';
 
 /** @typedef {import('./rule-draft.js').Scope} Scope */
 

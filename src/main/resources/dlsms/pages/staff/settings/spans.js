@@ -2,8 +2,8 @@
 
 import { html } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
-import { show } from '../common/desk.js';
 import { inputValue } from '../common/components.js';
+import { show } from '../common/desk.js';
 
 /** @typedef {{opens: string, closes: string}} Span */
 

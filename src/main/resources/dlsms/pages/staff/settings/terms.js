@@ -3,10 +3,10 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { languageName, languages, say } from '../../shared/base/words.js';
-import { attempt, dismissDialog, showDialog, show } from '../common/desk.js';
 import { field, form, inputValue } from '../common/components.js';
-import { loadPageData, withPageData } from '../common/view-state.js';
+import { attempt, dismissDialog, showDialog, show } from '../common/desk.js';
 import { mergeDraft } from '../common/draft.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
 
 const textCharactersMax = 20_000;
 

@@ -4,8 +4,8 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { saveFile } from '../../shared/base/save-file.js';
 import { sayCount, language, toSearchText, say } from '../../shared/base/words.js';
-import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
 import { field, form, toBase64, inputValue } from '../common/components.js';
+import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 
 /** @typedef {Required<import('../common/desk.js').Schemas['TextForm']>} Form */

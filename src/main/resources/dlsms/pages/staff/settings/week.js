@@ -5,11 +5,11 @@ import { ask } from '../../shared/api/api.js';
 import { currentZone } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
-import { dismissDialog, show } from '../common/desk.js';
 import { reasonField } from '../common/components.js';
-import { addButton, toSpan, spanFields } from './spans.js';
-import { weekdayName, weekdays } from '../common/weekdays.js';
+import { dismissDialog, show } from '../common/desk.js';
 import { zoneField } from '../common/time-zone.js';
+import { weekdayName, weekdays } from '../common/weekdays.js';
+import { addButton, toSpan, spanFields } from './spans.js';
 
 /** @typedef {import('../common/desk.js').Schemas['OpeningHours']} OpeningHours */
 /** @typedef {import('./spans.js').Span} Span */

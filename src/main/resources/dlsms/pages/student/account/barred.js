@@ -1,8 +1,8 @@
 /** Explains why the user can't reserve, from what the server says about their account and their group. */
 
-import { currentSuspensions } from '../../shared/domain/suspensions.js';
 import { formatClock, formatDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { currentSuspensions } from '../../shared/domain/suspensions.js';
 import * as place from '../state/place.js';
 import * as session from '../state/session.js';
 

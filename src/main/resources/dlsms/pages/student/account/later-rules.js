@@ -1,15 +1,15 @@
 /** Shows the booking rules of the coming week, and of periods that have not begun yet, such as exam weeks. */
 
-import { fetchAllRules, ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { fetchAllRules, ask } from '../../shared/api/api.js';
 import { isoDate, libraryNow, weekdayList, weekdayOf } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { ruleLists } from '../../shared/domain/rule-texts.js';
+import { daysAfter, firstDateOn } from '../../shared/domain/slots.js';
 import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
-import { daysAfter, firstDateOn } from '../../shared/domain/slots.js';
 import { rulesOn } from '../state/requested-period.js';
 import * as session from '../state/session.js';
-import { ruleLists } from '../../shared/domain/rule-texts.js';
 
 /** @typedef {import('../../shared/domain/booking-rules.js').BookingRules} BookingRules */
 

@@ -1,10 +1,7 @@
 /** The user's account page: personal data, rules, language, password and calendar. */
 
-import { ask, Problem } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyableText } from '../../shared/ui/copy.js';
-import { addSecondFactor } from '../../shared/ui/credentials.js';
-import { nameAndLogo, legalLinks, loadLibrary } from '../../shared/ui/library.js';
+import { ask, Problem } from '../../shared/api/api.js';
 import {
   isFromUniversity,
   signOutOfUniversity,
@@ -12,14 +9,18 @@ import {
   signInMethods,
   staysSignedIn,
 } from '../../shared/api/session.js';
-import { whenLoaded } from '../../shared/ui/view-state.js';
 import { sayCount, language, languages, say, switchLanguage } from '../../shared/base/words.js';
+import { copyableText } from '../../shared/ui/copy.js';
+import { addSecondFactor } from '../../shared/ui/credentials.js';
+import { nameAndLogo, legalLinks, loadLibrary } from '../../shared/ui/library.js';
+import { whenLoaded } from '../../shared/ui/view-state.js';
+import { attempt } from '../actions/attempt.js';
 import { messageSettings, settingsRead, setEmailLanguage } from '../messages/messages.js';
+import { turnOffPush, pushSettingsCard } from '../messages/phone.js';
+import { myDataView } from '../privacy/my-data.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { areaOf } from '../state/names.js';
-import { turnOffPush, pushSettingsCard } from '../messages/phone.js';
-import { myDataView } from '../privacy/my-data.js';
 import * as place from '../state/place.js';
 import { createReader, loadingStatus } from '../state/reads.js';
 import { show } from '../state/render.js';
@@ -29,7 +30,6 @@ import { clearSession } from '../state/sign-in-and-out.js';
 import { suspensionTexts } from './barred.js';
 import { currentRulesView, laterRulesView, laterRulesRead } from './later-rules.js';
 import { termsCard, termsRead } from './terms-card.js';
-import { attempt } from '../actions/attempt.js';
 
 const signOut = () =>
   attempt(async () => {

@@ -1,9 +1,6 @@
 /** The sign-in page. Users sign in with a password or a library-issued code, or register. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { nameAndLogo, languageButtons, legalLinks } from '../../shared/ui/library.js';
-import { createPasswordReset } from '../../shared/ui/password-reset.js';
-import { linkedRoom } from '../../shared/domain/room-link.js';
 import {
   saveReturnFragment,
   accountLinkForm,
@@ -15,13 +12,16 @@ import {
   universityLinks,
 } from '../../shared/api/session.js';
 import { say } from '../../shared/base/words.js';
+import { linkedRoom } from '../../shared/domain/room-link.js';
+import { nameAndLogo, languageButtons, legalLinks } from '../../shared/ui/library.js';
+import { createPasswordReset } from '../../shared/ui/password-reset.js';
+import { attempt } from '../actions/attempt.js';
 import * as feedback from '../state/feedback.js';
 import { loadFirstViewWithRetries } from '../state/load.js';
 import { clearOfflineData } from '../state/offline.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
 import { freeByArea, totalFreeText, welcomeTitle } from './welcome.js';
-import { attempt } from '../actions/attempt.js';
 
 /** @typedef {'password' | 'code' | 'new'} Way */
 

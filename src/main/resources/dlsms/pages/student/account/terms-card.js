@@ -1,7 +1,7 @@
 /** Shows the current terms of use on the account page, so that users can read them again. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
 import { termsText, termsTitle } from '../../shared/ui/terms.js';
 import { createReader } from '../state/reads.js';
 import * as route from '../state/route.js';

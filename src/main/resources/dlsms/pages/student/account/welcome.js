@@ -1,7 +1,7 @@
 /** The information shown before sign-in: the free seats, and the desk whose code was scanned. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';

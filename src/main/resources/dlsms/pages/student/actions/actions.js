@@ -13,6 +13,7 @@ import {
 import { say } from '../../shared/base/words.js';
 import { isPending, isTaken } from '../../shared/domain/availability.js';
 import { areaQuotas } from '../../shared/domain/rule-texts.js';
+import { extensionMinutesFor } from '../../shared/domain/slots.js';
 import * as feedback from '../state/feedback.js';
 import { rememberSeat } from '../state/last-seat.js';
 import { addOwnRecords, refreshAfterAction, rulesAt, showSeatOnPlan } from '../state/load.js';
@@ -21,11 +22,10 @@ import { seatName, seatTextValues, groupTextValues, areaName } from '../state/na
 import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
 import { withProof } from '../state/proof.js';
-import { attempt } from './attempt.js';
-import { alternativeOfferHandler } from './other-time.js';
-import { extensionMinutesFor } from '../../shared/domain/slots.js';
 import { notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
+import { attempt } from './attempt.js';
+import { alternativeOfferHandler } from './other-time.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../state/types.js').Reservation} Reservation */

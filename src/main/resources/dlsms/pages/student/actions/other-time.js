@@ -2,11 +2,11 @@
 
 import { ask, Problem } from '../../shared/api/api.js';
 import { refusalText } from '../../shared/api/refusals.js';
-import { overlaps, isTaken } from '../../shared/domain/availability.js';
 import { dayMillis, parseTime } from '../../shared/base/times.js';
+import { overlaps, isTaken } from '../../shared/domain/availability.js';
+import { elapsedMillisMax } from '../../shared/domain/slots.js';
 import * as feedback from '../state/feedback.js';
 import { currentSelection } from '../state/refusal.js';
-import { elapsedMillisMax } from '../../shared/domain/slots.js';
 import { show } from '../state/render.js';
 import { endChoices, laterStartAction, rulesForStart } from '../state/requested-period.js';
 import * as route from '../state/route.js';

@@ -1,12 +1,10 @@
 /** An allocation's card: its terms, the user's ticket status and the available actions. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { copyableText } from '../../shared/ui/copy.js';
 import { libraryNow } from '../../shared/base/times.js';
 import { locale } from '../../shared/base/words.js';
-import { confirmingButton, submitChange } from './loan-actions.js';
+import { copyableText } from '../../shared/ui/copy.js';
 import { isForMyGroup } from '../state/loan-hints.js';
-import { choosePreferences } from './loan-wishes.js';
 import {
   formatAmount,
   formatTerm,
@@ -16,6 +14,8 @@ import {
   loanText,
 } from '../state/loan-words.js';
 import { locationText } from '../state/names.js';
+import { confirmingButton, submitChange } from './loan-actions.js';
+import { choosePreferences } from './loan-wishes.js';
 
 /** @typedef {import('../state/loan-data.js').Allocation} Allocation */
 /** @typedef {import('../state/loan-data.js').Application} Application */

@@ -1,13 +1,13 @@
 /** Sends the user's actions on the loans page, and asks for confirmation before irreversible actions. */
 
-import { ask } from '../../shared/api/api.js';
 import { html } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
+import { attempt } from '../actions/attempt.js';
 import * as feedback from '../state/feedback.js';
 import { refreshLoans } from '../state/loan-data.js';
 import { loanText } from '../state/loan-words.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
-import { attempt } from '../actions/attempt.js';
 
 /**
  * Renders the page and focuses the first element found, trying the selectors in order.

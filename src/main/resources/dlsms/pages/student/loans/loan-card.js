@@ -2,11 +2,11 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatDate, libraryNow, parseTime, currentZone } from '../../shared/base/times.js';
-import { canMoveUp, keepButton } from './allocation-card.js';
-import { confirmingButton, submitChange } from './loan-actions.js';
 import { hasKey } from '../state/loan-hints.js';
 import { formatTerm, formatDateTime, placeName, loanText } from '../state/loan-words.js';
 import { locationText } from '../state/names.js';
+import { canMoveUp, keepButton } from './allocation-card.js';
+import { confirmingButton, submitChange } from './loan-actions.js';
 
 /** @typedef {import('../state/loan-data.js').Loan} Loan */
 

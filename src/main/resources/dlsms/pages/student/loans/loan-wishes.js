@@ -3,16 +3,16 @@
  * preference list never shifts the place buttons under the user's finger.
  */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
 import { byName, toSearchText } from '../../shared/base/words.js';
-import { submitChange, showAndFocus, showTop } from './loan-actions.js';
+import { attempt } from '../actions/attempt.js';
 import * as feedback from '../state/feedback.js';
 import { placeName, loanText } from '../state/loan-words.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
 import * as session from '../state/session.js';
-import { attempt } from '../actions/attempt.js';
+import { submitChange, showAndFocus, showTop } from './loan-actions.js';
 
 /** @typedef {import('../state/loan-data.js').Allocation} Allocation */
 /** @typedef {import('../state/loan-data.js').Place} Place */

@@ -1,17 +1,17 @@
 /** The loans page: the user's offers and loans, and the allocations in which places are drawn. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { failureView, whenLoaded } from '../../shared/ui/view-state.js';
 import { say } from '../../shared/base/words.js';
-import { allocationCard, drawUrl } from './allocation-card.js';
+import { failureView, whenLoaded } from '../../shared/ui/view-state.js';
 import { offlineNotice } from '../reservations/card.js';
-import { confirmationText } from './loan-actions.js';
-import { loanCard, pastLoan } from './loan-card.js';
 import { loansRead } from '../state/loan-data.js';
 import { hasKey } from '../state/loan-hints.js';
-import { preferencesPage } from './loan-wishes.js';
 import { formatTerm, loanText } from '../state/loan-words.js';
 import * as mine from '../state/mine.js';
+import { allocationCard, drawUrl } from './allocation-card.js';
+import { confirmationText } from './loan-actions.js';
+import { loanCard, pastLoan } from './loan-card.js';
+import { preferencesPage } from './loan-wishes.js';
 
 /** @typedef {import('../state/loan-data.js').Allocation} Allocation */
 

@@ -1,14 +1,14 @@
 /** The user's message settings: the email address and the subscribed topics. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { hasChannel, topics } from '../../shared/domain/message-topics.js';
+import { ask } from '../../shared/api/api.js';
 import { language, say } from '../../shared/base/words.js';
+import { hasChannel, topics } from '../../shared/domain/message-topics.js';
+import { attempt } from '../actions/attempt.js';
 import { createReader } from '../state/reads.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
 import * as session from '../state/session.js';
-import { attempt } from '../actions/attempt.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['MessageSettings']} MessageSettings */
 /** @typedef {import('dlsms/api').components['schemas']['MessageChoice']} MessageChoice */

@@ -1,15 +1,15 @@
 /** Manages push notifications in this browser. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
-import { syncMessageLanguage, topicSwitches } from './messages.js';
+import { attempt } from '../actions/attempt.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { startWorker } from '../state/offline.js';
 import { show } from '../state/render.js';
 import * as session from '../state/session.js';
-import { attempt } from '../actions/attempt.js';
+import { syncMessageLanguage, topicSwitches } from './messages.js';
 
 /** Storage key for the user who enabled push notifications here. The next user to sign in must not receive them. */
 const subscriberKey = 'dlsms.notified';

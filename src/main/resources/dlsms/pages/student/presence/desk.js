@@ -1,20 +1,22 @@
 /** The page that opens when a user scans a desk's QR code. It shows the actions available at that seat. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { displayWidth, seatStateText } from '../../shared/ui/seat-plan.js';
-import { isReported, isRoom, seatLabel, overlaps, availability, isTaken } from '../../shared/domain/availability.js';
+import { ask } from '../../shared/api/api.js';
 import { formatEnd, libraryNow } from '../../shared/base/times.js';
-import { whenLoaded } from '../../shared/ui/view-state.js';
 import { say } from '../../shared/base/words.js';
-import { reserve, sitDown } from '../actions/actions.js';
+import { isReported, isRoom, seatLabel, overlaps, availability, isTaken } from '../../shared/domain/availability.js';
+import { isWalkInOnly } from '../../shared/domain/slots.js';
+import { displayWidth, seatStateText } from '../../shared/ui/seat-plan.js';
+import { whenLoaded } from '../../shared/ui/view-state.js';
 import { reasonCannotReserve } from '../account/barred.js';
+import { reserve, sitDown } from '../actions/actions.js';
 import { offlineNotice, reservationCard, disabledOfflineNote, refusalMessage } from '../reservations/card.js';
 import { invitationList } from '../reservations/invitations.js';
 import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
 import { nearestTo } from '../seats/choice.js';
+import { reportNote, waitlistButton } from '../seats/sheet.js';
+import { durationChips } from '../seats/when.js';
 import { rulesAt, watchBranch } from '../state/load.js';
-import { reportButton } from './empty.js';
 import * as mine from '../state/mine.js';
 import { seatTextValues, rememberSeatName, areaName, locationText } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
@@ -22,13 +24,11 @@ import * as place from '../state/place.js';
 import { validScanProof } from '../state/proof.js';
 import { createReader } from '../state/reads.js';
 import { refusalSlot } from '../state/refusal.js';
-import { reportNote, waitlistButton } from '../seats/sheet.js';
-import { isWalkInOnly } from '../../shared/domain/slots.js';
-import { durationChips } from '../seats/when.js';
 import { canReserve, endForSeat, latestPossibleEnd, requestedPeriod } from '../state/requested-period.js';
 import * as route from '../state/route.js';
 import * as selection from '../state/selection.js';
 import * as session from '../state/session.js';
+import { reportButton } from './empty.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */

@@ -1,10 +1,10 @@
 /** Lets a user report that a taken seat is empty. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
 import { formatClock, parseTime } from '../../shared/base/times.js';
-import { whenLoaded } from '../../shared/ui/view-state.js';
 import { say } from '../../shared/base/words.js';
+import { whenLoaded } from '../../shared/ui/view-state.js';
 import { actWithProof } from '../actions/actions.js';
 import { refusalMessage } from '../reservations/card.js';
 import { seatTextValues } from '../state/names.js';

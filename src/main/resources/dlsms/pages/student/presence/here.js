@@ -1,9 +1,10 @@
 /** The pages for checking in by scanning or typing the code on a check-in screen. */
 
-import { ask, Problem } from '../../shared/api/api.js';
-import { digitsForm } from '../../shared/ui/digits.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask, Problem } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
+import { digitsForm } from '../../shared/ui/digits.js';
+import { attempt } from '../actions/attempt.js';
 import { reservationCards } from '../reservations/card.js';
 import { invitationList } from '../reservations/invitations.js';
 import * as feedback from '../state/feedback.js';
@@ -15,7 +16,6 @@ import { endArrival, exchangeCode, proof } from '../state/proof.js';
 import { show } from '../state/render.js';
 import * as selection from '../state/selection.js';
 import * as session from '../state/session.js';
-import { attempt } from '../actions/attempt.js';
 
 /** @typedef {import('../state/proof.js').Scan} Scan */
 

@@ -2,17 +2,17 @@
  * Scans the QR code of a desk or screen with the camera, if the browser supports it. Users can also type a seat's name.
  */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { labelCharsMax, seatLabel } from '../../shared/domain/availability.js';
+import { ask } from '../../shared/api/api.js';
 import { comparisonKey, toSearchText, say } from '../../shared/base/words.js';
+import { labelCharsMax, seatLabel } from '../../shared/domain/availability.js';
+import { attempt } from '../actions/attempt.js';
 import * as feedback from '../state/feedback.js';
 import { openFromUrl } from '../state/navigation.js';
 import * as place from '../state/place.js';
 import { handleScanUrl } from '../state/proof.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
-import { attempt } from '../actions/attempt.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {{detect: (image: HTMLVideoElement) => Promise<{rawValue: string}[]>}} Detector */

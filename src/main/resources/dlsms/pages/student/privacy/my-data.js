@@ -1,11 +1,11 @@
 /** Shows users the data that the library stores about them. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { noticeText } from '../../shared/domain/notice-texts.js';
 import { fetchPersonalData, savePersonalData } from '../../shared/api/personal-file.js';
 import { formatClock, formatEnd, formatMinutes, parseTime, currentZone, weekdayList } from '../../shared/base/times.js';
-import { whenLoaded } from '../../shared/ui/view-state.js';
 import { languageName, loadTexts, locale, say } from '../../shared/base/words.js';
+import { noticeText } from '../../shared/domain/notice-texts.js';
+import { whenLoaded } from '../../shared/ui/view-state.js';
 import { seatTextValues, rememberSeatName } from '../state/names.js';
 import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';

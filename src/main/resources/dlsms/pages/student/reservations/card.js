@@ -1,8 +1,7 @@
 /** A reservation's card. The most likely action and check-out are always visible; the others are under "Options". */
 
-import { ask, Problem } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isReported, overlaps, isPending } from '../../shared/domain/availability.js';
+import { ask, Problem } from '../../shared/api/api.js';
 import {
   formatClock,
   daysUntil,
@@ -17,6 +16,8 @@ import {
   formatTimeOrDate,
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { isReported, overlaps, isPending } from '../../shared/domain/availability.js';
+import { extensionMinutesFor } from '../../shared/domain/slots.js';
 import { changePresence, changeEnd, cancelOrCheckOut, reportProblem } from '../actions/actions.js';
 import { rulesAt, showSeatOnPlan } from '../state/load.js';
 import * as mine from '../state/mine.js';
@@ -29,7 +30,6 @@ import * as route from '../state/route.js';
 import * as selection from '../state/selection.js';
 import { partySection, pendingText } from './party.js';
 import { entryRow, inSheetIfOpen, toggleCard } from './rows.js';
-import { extensionMinutesFor } from '../../shared/domain/slots.js';
 
 /** @typedef {import('../state/types.js').Reservation} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['SeatAction']} SeatAction */

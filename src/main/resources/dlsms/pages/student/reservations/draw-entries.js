@@ -1,7 +1,7 @@
 /** Cards for the user's entries in the daily draw. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
 import { formatDeadline, libraryNow, formatPeriod, parseTime, formatWeekday } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { act } from '../actions/actions.js';

@@ -1,17 +1,17 @@
 /** The cards for the user's invitations to group rooms. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
 import { formatDeadline, libraryNow, formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { isPending } from '../../shared/domain/availability.js';
 import { act, changePresence } from '../actions/actions.js';
 import { loadAreaNames } from '../state/load.js';
 import * as mine from '../state/mine.js';
 import { locationText } from '../state/names.js';
-import { isUnanswered } from '../state/unread-notices.js';
 import { refusalSlot } from '../state/refusal.js';
+import { isUnanswered } from '../state/unread-notices.js';
 import { laterDates } from './card.js';
-import { isPending } from '../../shared/domain/availability.js';
 
 /** @typedef {import('../state/types.js').Reservation} Reservation */
 

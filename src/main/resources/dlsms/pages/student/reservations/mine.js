@@ -1,24 +1,24 @@
 /** The page with the user's current, future and past reservations, and their notices. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { hasOffer } from '../../shared/domain/availability.js';
-import { noticeText } from '../../shared/domain/notice-texts.js';
+import { ask } from '../../shared/api/api.js';
 import { formatClock, formatDatedPeriod, formatShortDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { offlineNotice, reservationCard, cardsAndRows } from './card.js';
+import { hasOffer } from '../../shared/domain/availability.js';
+import { noticeText } from '../../shared/domain/notice-texts.js';
 import { idsOfClosureNotices } from '../state/closures.js';
-import { awaitResults, drawEntryRows } from './draw-entries.js';
 import { loadAreaNames, noticesMax } from '../state/load.js';
-import { invitationList } from './invitations.js';
 import { loanRows, loansRead } from '../state/loan-data.js';
 import * as mine from '../state/mine.js';
 import { seatTextValues, rememberSeatName, locationText, seatAndArea } from '../state/names.js';
 import { goToTab, linkedStayId } from '../state/navigation.js';
+import { createReader, loadingStatus } from '../state/reads.js';
 import * as route from '../state/route.js';
 import * as session from '../state/session.js';
 import { markRead, currentNotices, lastReadTime, noticesUnreadSince } from '../state/unread-notices.js';
-import { createReader, loadingStatus } from '../state/reads.js';
+import { offlineNotice, reservationCard, cardsAndRows } from './card.js';
+import { awaitResults, drawEntryRows } from './draw-entries.js';
+import { invitationList } from './invitations.js';
 import { rowList } from './rows.js';
 import { freeSeatCard, waitlistCards, waitlistRow } from './waits.js';
 

@@ -2,17 +2,17 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { refusalText } from '../../shared/api/refusals.js';
-import { isRoom, overlaps, availability } from '../../shared/domain/availability.js';
 import { formatEnd, libraryNow, formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { isRoom, overlaps, availability } from '../../shared/domain/availability.js';
 import { moveTo } from '../actions/actions.js';
 import * as mine from '../state/mine.js';
 import { seatTextValues } from '../state/names.js';
-import { isCheckInDue } from './card.js';
-import { approvalWarning, peopleMin } from './party.js';
 import { endChoices, notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
 import * as session from '../state/session.js';
+import { isCheckInDue } from './card.js';
+import { approvalWarning, peopleMin } from './party.js';
 
 /** @typedef {import('../state/types.js').Reservation} Reservation */
 /** @typedef {import('../state/types.js').Seat} Seat */

@@ -1,10 +1,10 @@
 /** Group room guests: the form in which the host adds them, and their replies on the host's card. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isRoom } from '../../shared/domain/availability.js';
+import { ask } from '../../shared/api/api.js';
 import { formatDeadline } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { isRoom } from '../../shared/domain/availability.js';
 import { act } from '../actions/actions.js';
 import { rulesAt } from '../state/load.js';
 import * as mine from '../state/mine.js';

@@ -1,9 +1,9 @@
 /** The undo bar for the last action. It stays until the next action, because users need time to notice a mistake. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { overlaps } from '../../shared/domain/availability.js';
 import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { overlaps } from '../../shared/domain/availability.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import * as place from '../state/place.js';

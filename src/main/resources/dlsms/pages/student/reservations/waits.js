@@ -1,7 +1,6 @@
 /** Cards for the user's waitlist entries. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { alreadyFreeSeat, nextClosing, offeredSeatId } from '../../shared/domain/availability.js';
 import {
   formatDeadline,
   formatEnd,
@@ -11,18 +10,19 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { alreadyFreeSeat, nextClosing, offeredSeatId } from '../../shared/domain/availability.js';
 import { reserve, leaveWaitlist } from '../actions/actions.js';
-import { disabledOfflineNote } from './card.js';
-import { rulesAt, showSeatOnPlan } from '../state/load.js';
 import { enablePushButton } from '../messages/phone.js';
+import { rulesAt, showSeatOnPlan } from '../state/load.js';
 import * as mine from '../state/mine.js';
 import { seatTextValues, locationText } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
 import { refusalSlot } from '../state/refusal.js';
+import { notBeforeNow, requestedPeriod } from '../state/requested-period.js';
+import { disabledOfflineNote } from './card.js';
 import { asksForPeople, peopleForm } from './party.js';
 import { entryRow } from './rows.js';
-import { notBeforeNow, requestedPeriod } from '../state/requested-period.js';
 
 /** @typedef {import('../state/types.js').WaitlistEntry} WaitlistEntry */
 

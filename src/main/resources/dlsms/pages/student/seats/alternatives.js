@@ -1,21 +1,21 @@
 /** Suggests alternative seats and times when the selected seat is not available. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { textContext, isReported, isRoom, availability } from '../../shared/domain/availability.js';
 import { formatClock, formatEnd } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { textContext, isReported, isRoom, availability } from '../../shared/domain/availability.js';
+import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { reserve, joinWaitlist } from '../actions/actions.js';
-import { nearestTo, adjacencyTest } from './choice.js';
+import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
+import { asksForPeople } from '../reservations/party.js';
 import { watchArea } from '../state/load.js';
 import * as mine from '../state/mine.js';
 import { seatTextValues, areaName } from '../state/names.js';
-import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
-import { asksForPeople } from '../reservations/party.js';
-import { isWalkInOnly } from '../../shared/domain/slots.js';
 import * as place from '../state/place.js';
 import { show } from '../state/render.js';
 import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
+import { nearestTo, adjacencyTest } from './choice.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */

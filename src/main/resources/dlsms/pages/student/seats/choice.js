@@ -1,8 +1,8 @@
 /** Selects the seats that the page suggests, and stores the user's favourites on this device. */
 
+import { isRoom } from '../../shared/domain/availability.js';
 import { planExtent, rescaled } from '../../shared/ui/plan-picture.js';
 import { seatPosition } from '../../shared/ui/seat-plan.js';
-import { isRoom } from '../../shared/domain/availability.js';
 import { lastSeat } from '../state/last-seat.js';
 import { areaOf } from '../state/names.js';
 import * as place from '../state/place.js';

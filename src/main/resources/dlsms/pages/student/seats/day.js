@@ -1,7 +1,6 @@
 /** Renders a day as a timeline with a seat's taken times. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
-import { nextClosing, takenPeriods } from '../../shared/domain/availability.js';
 import {
   formatClock,
   isoDate,
@@ -12,6 +11,7 @@ import {
   isoTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { nextClosing, takenPeriods } from '../../shared/domain/availability.js';
 import * as mine from '../state/mine.js';
 import * as place from '../state/place.js';
 

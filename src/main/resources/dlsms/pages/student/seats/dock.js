@@ -1,23 +1,23 @@
 /** The bar below the plan. It holds only the user's next action, and grows into a sheet for a seat or the time. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { hasPressingOffer, overlaps } from '../../shared/domain/availability.js';
 import { formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { hasPressingOffer, overlaps } from '../../shared/domain/availability.js';
+import { reservationCard, isCheckInDue } from '../reservations/card.js';
 import { entryCardFor } from '../reservations/draw-entries.js';
+import { waitlistCards } from '../reservations/waits.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { seatTextValues } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
 import { refusalSlot } from '../state/refusal.js';
-import { reservationCard, isCheckInDue } from '../reservations/card.js';
-import { requestedSeatCount } from './series-controls.js';
-import { waitlistCards } from '../reservations/waits.js';
-import { timeSheet } from './when.js';
 import { show } from '../state/render.js';
 import { isPlanningAhead, openingDay, drawEntryOn } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
+import { requestedSeatCount } from './series-controls.js';
+import { timeSheet } from './when.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */

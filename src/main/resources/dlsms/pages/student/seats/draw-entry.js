@@ -1,26 +1,26 @@
 /** The page for entering the daily draw. It replaces the plan until the day's seats have been drawn. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
 import { formatClock, isoDate, formatDay, shownDeadline, libraryNow, parseTime } from '../../shared/base/times.js';
-import { whenLoaded } from '../../shared/ui/view-state.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { daysAfter } from '../../shared/domain/slots.js';
+import { whenLoaded } from '../../shared/ui/view-state.js';
+import { exclusionReason } from '../account/barred.js';
 import { act } from '../actions/actions.js';
+import { entryCardFor } from '../reservations/draw-entries.js';
+import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
 import * as mine from '../state/mine.js';
 import { branchPath } from '../state/overview.js';
 import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
-import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
-import { daysAfter } from '../../shared/domain/slots.js';
+import { refusalSlot } from '../state/refusal.js';
 import { show } from '../state/render.js';
 import { rulesAtRequestedStart, openingDay, drawEntryOn } from '../state/requested-period.js';
-import { exclusionReason } from '../account/barred.js';
-import { refusalSlot } from '../state/refusal.js';
 import * as route from '../state/route.js';
 import * as selection from '../state/selection.js';
 import * as session from '../state/session.js';
 import { timePicker } from './dock.js';
-import { entryCardFor } from '../reservations/draw-entries.js';
 import { editPreference, preferenceList, seatsMatching, suggestedPreferences } from './draw-preferences.js';
 
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */

@@ -1,15 +1,15 @@
 /** The editable list of seat preferences for the daily draw. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { isRoom } from '../../shared/domain/availability.js';
+import { featureName } from '../../shared/api/features.js';
 import { say } from '../../shared/base/words.js';
+import { isRoom } from '../../shared/domain/availability.js';
 import { lastSeat } from '../state/last-seat.js';
 import { seatTextValues, areaName, locationText } from '../state/names.js';
 import * as place from '../state/place.js';
 import { show } from '../state/render.js';
 import * as selection from '../state/selection.js';
 import { isFavourite } from './choice.js';
-import { featureName } from '../../shared/api/features.js';
 import { areasWithSeats, featuresIn } from './header.js';
 import { seatTitle } from './rooms.js';
 import { selectValue } from './select-value.js';

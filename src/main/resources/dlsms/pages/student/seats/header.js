@@ -1,15 +1,15 @@
 /** The header in which users choose the branch, area, time and seat features. */
 
-import { allFeatures, featureName } from '../../shared/api/features.js';
 import { html } from '../../lib/lit-html.js';
-import { isRoom } from '../../shared/domain/availability.js';
+import { allFeatures, featureName } from '../../shared/api/features.js';
 import { formatEnd, formatTimeOrDate } from '../../shared/base/times.js';
 import { byName, say } from '../../shared/base/words.js';
+import { isRoom } from '../../shared/domain/availability.js';
 import { watchBranch, watchArea } from '../state/load.js';
-import { favourites } from './choice.js';
 import * as place from '../state/place.js';
 import { show } from '../state/render.js';
 import * as selection from '../state/selection.js';
+import { favourites } from './choice.js';
 import { areaDescription } from './pictures.js';
 import { sizeFilter } from './rooms.js';
 import { selectValue } from './select-value.js';

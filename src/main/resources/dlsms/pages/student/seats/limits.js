@@ -1,14 +1,14 @@
 /** Asks the server whether the user has used up a limit, so that the page can say so before they try to reserve. */
 
-import { ask } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
 import { formatClock, formatEnd, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { refusalMessage } from '../reservations/card.js';
+import { asksForPeople } from '../reservations/party.js';
 import * as mine from '../state/mine.js';
 import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
-import { refusalMessage } from '../reservations/card.js';
-import { asksForPeople } from '../reservations/party.js';
 import { show } from '../state/render.js';
 import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';

@@ -1,17 +1,17 @@
 /** Shows an area's seats as a list, as a text alternative to the plan. Each group room has a timeline. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { seatStateText } from '../../shared/ui/seat-plan.js';
-import { isRoom, seatLabel } from '../../shared/domain/availability.js';
-import { byName, sayCount, say } from '../../shared/base/words.js';
 import { featureName } from '../../shared/api/features.js';
+import { byName, sayCount, say } from '../../shared/base/words.js';
+import { isRoom, seatLabel } from '../../shared/domain/availability.js';
+import { seatStateText } from '../../shared/ui/seat-plan.js';
 import { seatTextValues } from '../state/names.js';
-import { dayAxis, dayBar } from './day.js';
-import { openSheet } from './sheet.js';
 import { show } from '../state/render.js';
 import { canReserve, endForSeat, rulesAtRequestedStart } from '../state/requested-period.js';
+import { dayAxis, dayBar } from './day.js';
 import { pictureDescription, roomPhoto } from './pictures.js';
 import { featuresOf } from './rooms.js';
+import { openSheet } from './sheet.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */

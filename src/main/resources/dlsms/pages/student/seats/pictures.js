@@ -1,10 +1,10 @@
 /** The photos and descriptions of rooms, and the description of an area. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { localName, say } from '../../shared/base/words.js';
+import { seatLabel } from '../../shared/domain/availability.js';
 import { pictureUrl } from '../../shared/ui/plan-picture.js';
 import { displayWidth } from '../../shared/ui/seat-plan.js';
-import { seatLabel } from '../../shared/domain/availability.js';
-import { localName, say } from '../../shared/base/words.js';
 import { areaOf } from '../state/names.js';
 import { show } from '../state/render.js';
 

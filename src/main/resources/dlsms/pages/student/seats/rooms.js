@@ -1,9 +1,9 @@
 /** Group room titles and the room size filter. */
 
-import { allFeatures } from '../../shared/api/features.js';
 import { html, nothing } from '../../lib/lit-html.js';
-import { isRoom, seatLabel } from '../../shared/domain/availability.js';
+import { allFeatures } from '../../shared/api/features.js';
 import { say } from '../../shared/base/words.js';
+import { isRoom, seatLabel } from '../../shared/domain/availability.js';
 import { watchArea } from '../state/load.js';
 import * as place from '../state/place.js';
 import { show } from '../state/render.js';

@@ -1,7 +1,8 @@
 /** The seat page, which opens first. It shows an area's seats as a plan or a list, and suggests the best match. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { positionSeats, planView } from '../../shared/ui/seat-plan.js';
+import { formatClock, formatDay } from '../../shared/base/times.js';
+import { sayCount, say } from '../../shared/base/words.js';
 import {
   hasPressingOffer,
   isReported,
@@ -11,30 +12,17 @@ import {
   overlaps,
   availability,
 } from '../../shared/domain/availability.js';
-import { formatClock, formatDay } from '../../shared/base/times.js';
-import { loading } from '../../shared/ui/view-state.js';
-import { sayCount, say } from '../../shared/base/words.js';
-import { reasonCannotReserve } from '../account/barred.js';
 import { areaQuotas } from '../../shared/domain/rule-texts.js';
-import { drawPage, isDrawClosed } from './draw-entry.js';
-import { awaitResults } from '../reservations/draw-entries.js';
+import { isWalkInOnly } from '../../shared/domain/slots.js';
+import { positionSeats, planView } from '../../shared/ui/seat-plan.js';
+import { loading } from '../../shared/ui/view-state.js';
+import { reasonCannotReserve } from '../account/barred.js';
 import { offlineNotice } from '../reservations/card.js';
-import { withLaterFreeTime } from './busy-seats.js';
-import { bestSeat, favourites, nearestTo, adjacentFreeSeats } from './choice.js';
-import { dock } from './dock.js';
-import { seatsHeader } from './header.js';
-import { seatList } from './list.js';
-import { PanZoom } from './moves.js';
+import { awaitResults } from '../reservations/draw-entries.js';
+import { asksForPeople } from '../reservations/party.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { areaOf } from '../state/names.js';
-import { requestedRoomSize } from './rooms.js';
-import { reachedLimit } from './limits.js';
-import { asksForPeople } from '../reservations/party.js';
-import { requestedSeatCount, requestedWeeks } from './series-controls.js';
-import { anySeatSheet, barredSheet, seatSheet, walkInOnlySheet, offlineSheet } from './sheet.js';
-import { isWalkInOnly } from '../../shared/domain/slots.js';
-import { noFreeSeatView, noAdjacentSeatsView } from './alternatives.js';
 import * as place from '../state/place.js';
 import { show } from '../state/render.js';
 import {
@@ -47,6 +35,18 @@ import {
 } from '../state/requested-period.js';
 import * as route from '../state/route.js';
 import * as selection from '../state/selection.js';
+import { noFreeSeatView, noAdjacentSeatsView } from './alternatives.js';
+import { withLaterFreeTime } from './busy-seats.js';
+import { bestSeat, favourites, nearestTo, adjacentFreeSeats } from './choice.js';
+import { dock } from './dock.js';
+import { drawPage, isDrawClosed } from './draw-entry.js';
+import { seatsHeader } from './header.js';
+import { reachedLimit } from './limits.js';
+import { seatList } from './list.js';
+import { PanZoom } from './moves.js';
+import { requestedRoomSize } from './rooms.js';
+import { requestedSeatCount, requestedWeeks } from './series-controls.js';
+import { anySeatSheet, barredSheet, seatSheet, walkInOnlySheet, offlineSheet } from './sheet.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */

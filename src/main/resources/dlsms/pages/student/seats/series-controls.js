@@ -1,9 +1,9 @@
 /** The controls for making several reservations at once: adjacent seats, and repetition every week or two. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { isRoom } from '../../shared/domain/availability.js';
 import { dayMillis, isoDate, endAfter, libraryNow, toInstant, isoTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { isRoom } from '../../shared/domain/availability.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 import { show } from '../state/render.js';
 import { requestedDayDrawTime, rulesAtRequestedStart } from '../state/requested-period.js';

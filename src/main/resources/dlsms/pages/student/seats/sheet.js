@@ -1,8 +1,7 @@
 /** The detail sheet for the selected seat, with the button that reserves it. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { seatStateText } from '../../shared/ui/seat-plan.js';
-import { isReported, isRoom, seatLabel, overlaps } from '../../shared/domain/availability.js';
+import { featureName } from '../../shared/api/features.js';
 import {
   formatClock,
   shownDeadline,
@@ -12,25 +11,26 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { isReported, isRoom, seatLabel, overlaps } from '../../shared/domain/availability.js';
+import { isWalkInOnly } from '../../shared/domain/slots.js';
+import { seatStateText } from '../../shared/ui/seat-plan.js';
 import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../actions/actions.js';
-import { isFavourite, anySeatPreferences, toggleFavourite } from './choice.js';
-import { featureName } from '../../shared/api/features.js';
-import { toggleTimePicker } from './header.js';
+import { hasSpace, moveOffer, resolveOverlap, tooSmallNote } from '../reservations/own-seat.js';
+import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from '../reservations/party.js';
+import { waitlistCards } from '../reservations/waits.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { seatTextValues } from '../state/names.js';
-import { dayAxis, dayBar } from './day.js';
-import { hasSpace, moveOffer, resolveOverlap, tooSmallNote } from '../reservations/own-seat.js';
-import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from '../reservations/party.js';
-import { roomDetails } from './pictures.js';
-import { featuresOf, seatTitle } from './rooms.js';
-import { repetitionText, weeklyReservations, requestedWeeks } from './series-controls.js';
-import { isWalkInOnly } from '../../shared/domain/slots.js';
-import { waitlistCards } from '../reservations/waits.js';
-import { nearestSeatSuggestion } from './alternatives.js';
 import { show } from '../state/render.js';
 import { canReserve, endForSeat, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
+import { nearestSeatSuggestion } from './alternatives.js';
+import { isFavourite, anySeatPreferences, toggleFavourite } from './choice.js';
+import { dayAxis, dayBar } from './day.js';
+import { toggleTimePicker } from './header.js';
+import { roomDetails } from './pictures.js';
+import { featuresOf, seatTitle } from './rooms.js';
+import { repetitionText, weeklyReservations, requestedWeeks } from './series-controls.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */

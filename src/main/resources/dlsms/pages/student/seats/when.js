@@ -3,8 +3,6 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, isoTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { selectValue } from './select-value.js';
-import { weeksPicker } from './series-controls.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 import { show } from '../state/render.js';
 import {
@@ -18,6 +16,8 @@ import {
   setStart,
 } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
+import { selectValue } from './select-value.js';
+import { weeksPicker } from './series-controls.js';
 
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 /** @typedef {Map<string, Date[]>} Days the allowed start times by date */

@@ -4,14 +4,14 @@
  */
 
 import { ask } from '../../shared/api/api.js';
-import { overlaps } from '../../shared/domain/availability.js';
 import { isoDate, parseTime } from '../../shared/base/times.js';
+import { overlaps } from '../../shared/domain/availability.js';
+import { daysAfter } from '../../shared/domain/slots.js';
 import * as mine from './mine.js';
 import { branchPath } from './overview.js';
 import * as place from './place.js';
 import { createReader } from './reads.js';
 import * as route from './route.js';
-import { daysAfter } from '../../shared/domain/slots.js';
 
 /** @typedef {import('./types.js').Notice} Notice */
 

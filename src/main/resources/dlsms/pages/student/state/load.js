@@ -2,11 +2,10 @@
 
 import { ask, Problem } from '../../shared/api/api.js';
 import { useOwnFeatures } from '../../shared/api/features.js';
-import { useLibraryExceptLogo } from '../../shared/ui/library.js';
 import { LiveSeats } from '../../shared/api/live.js';
-import { noticeText } from '../../shared/domain/notice-texts.js';
-import { linkedRoom } from '../../shared/domain/room-link.js';
 import { mayHaveSession } from '../../shared/api/session.js';
+import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
 import {
   availability,
   hasOffer,
@@ -15,8 +14,11 @@ import {
   offersFingerprint,
   isStillWaiting,
 } from '../../shared/domain/availability.js';
-import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../../shared/base/times.js';
-import { say } from '../../shared/base/words.js';
+import { noticeText } from '../../shared/domain/notice-texts.js';
+import { linkedRoom } from '../../shared/domain/room-link.js';
+import { daysAfter, slotAt } from '../../shared/domain/slots.js';
+import { daysAheadMax } from '../../shared/domain/starts.js';
+import { useLibraryExceptLogo } from '../../shared/ui/library.js';
 import * as feedback from './feedback.js';
 import * as mine from './mine.js';
 import {
@@ -28,17 +30,15 @@ import {
   knowsSeatName,
 } from './names.js';
 import { saveForOffline } from './offline.js';
+import { askOverview, fetchOpenDays, branchPath } from './overview.js';
 import * as place from './place.js';
 import { show } from './render.js';
+import { adjustStart, endForSeat, notBeforeNow, requestedPeriod, rulesForStart } from './requested-period.js';
 import * as route from './route.js';
 import * as selection from './selection.js';
 import * as session from './session.js';
 import { startSession } from './sign-in-and-out.js';
 import { currentNotices } from './unread-notices.js';
-import { askOverview, fetchOpenDays, branchPath } from './overview.js';
-import { daysAfter, slotAt } from '../../shared/domain/slots.js';
-import { daysAheadMax } from '../../shared/domain/starts.js';
-import { adjustStart, endForSeat, notBeforeNow, requestedPeriod, rulesForStart } from './requested-period.js';
 
 /** @typedef {import('./types.js').Reservation} Reservation */
 /** @typedef {import('./types.js').WaitlistEntry} WaitlistEntry */

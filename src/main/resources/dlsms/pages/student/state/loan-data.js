@@ -2,10 +2,10 @@
 
 import { ask } from '../../shared/api/api.js';
 import * as feedback from './feedback.js';
-import * as mine from './mine.js';
-import { createReader } from './reads.js';
 import { attentionCount, hintRows } from './loan-hints.js';
 import { loadLoanTexts } from './loan-words.js';
+import * as mine from './mine.js';
+import { createReader } from './reads.js';
 import * as route from './route.js';
 import * as session from './session.js';
 

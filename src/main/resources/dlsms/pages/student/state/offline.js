@@ -1,7 +1,7 @@
 /** Saves the pages and the user's reservations for offline use. */
 
-import { textsAddress } from '../../shared/base/language.js';
 import { staysSignedIn } from '../../shared/api/session.js';
+import { textsAddress } from '../../shared/base/language.js';
 import * as mine from './mine.js';
 import { seatName, rememberSeatName, areasByBranch, rememberSeatNames, rememberAreas } from './names.js';
 import * as place from './place.js';

@@ -1,7 +1,7 @@
 /** Proves that the user is in the library, with a ticket from scanning a screen or with the screen's digits. */
 
-import { ask, Problem } from '../../shared/api/api.js';
 import { html, nothing } from '../../lib/lit-html.js';
+import { ask, Problem } from '../../shared/api/api.js';
 import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { show } from './render.js';

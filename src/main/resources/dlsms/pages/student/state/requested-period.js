@@ -1,6 +1,5 @@
 /** Computes the user's requested period and the available durations. */
 
-import { nextClosing } from '../../shared/domain/availability.js';
 import {
   formatClock,
   isoDate,
@@ -12,10 +11,7 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import * as mine from './mine.js';
-import * as place from './place.js';
-import { show } from './render.js';
-import * as selection from './selection.js';
+import { nextClosing } from '../../shared/domain/availability.js';
 import {
   clockShiftMillis,
   daysAfter,
@@ -24,6 +20,10 @@ import {
   possibleEnds,
 } from '../../shared/domain/slots.js';
 import { daysAheadMax, timesOfDay, startsByDate, pickerStep } from '../../shared/domain/starts.js';
+import * as mine from './mine.js';
+import * as place from './place.js';
+import { show } from './render.js';
+import * as selection from './selection.js';
 
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 /** @typedef {import('../../shared/domain/availability.js').Standing} Standing */

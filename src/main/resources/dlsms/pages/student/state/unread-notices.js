@@ -1,7 +1,7 @@
 /** Determines which notices still apply, and which of those are unread. */
 
-import { hasOffer, offeredSeatId, overlaps } from '../../shared/domain/availability.js';
 import { isoDate, dayMillis, libraryNow, parseTime } from '../../shared/base/times.js';
+import { hasOffer, offeredSeatId, overlaps } from '../../shared/domain/availability.js';
 import { knownLoans } from './loan-data.js';
 import * as mine from './mine.js';
 import * as session from './session.js';
