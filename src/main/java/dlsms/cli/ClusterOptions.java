@@ -89,7 +89,7 @@ final class ClusterOptions {
     }
 
     private ClientSettings settings(Duration timeout) {
-        Main.disableDnsCache();
+        DnsCache.disable();
         return ClientSettings.of(addresses())
                 .withToken(this::token)
                 .withTimeout(timeout)

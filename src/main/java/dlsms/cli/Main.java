@@ -3,9 +3,7 @@ package dlsms.cli;
 import dlsms.server.LogLines;
 import dlsms.server.NodeProcess;
 import dlsms.server.Release;
-import java.security.Security;
 import java.util.Arrays;
-import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -25,14 +23,10 @@ public final class Main {
     static final String NAME = "dlsms";
     static final String VERSION = "DL-SMS 1.2.0";
 
-    /** The security properties that set how many seconds the JVM caches DNS results. */
-    static final List<String> DNS_CACHE_PROPERTIES =
-            List.of("networkaddress.cache.ttl", "networkaddress.cache.negative.ttl");
-
     public static void main(String[] arguments) {
         LogLines.install();
         if (arguments.length > 0 && arguments[0].equals(NodeCommand.NAME)) {
-            disableDnsCache();
+            DnsCache.disable();
             NodeProcess.installHandlers();
             NodeProcess.exit(runNode(Arrays.copyOfRange(arguments, 1, arguments.length)));
         }
@@ -50,22 +44,6 @@ public final class Main {
                 ? Stream.concat(Stream.of(arguments).skip(1), Stream.of("--help"))
                         .toArray(String[]::new)
                 : arguments;
-    }
-
-    /**
-     * Disables the JVM's DNS cache, because a restarted server or container may have a new address. By default the JVM
-     * caches a result for 30 seconds and a failure for 10, whereas the system's resolver knows the real TTL. Call this
-     * before the first lookup.
-     *
-     * <p>This method does nothing if the start scripts have already set {@link #DNS_CACHE_PROPERTIES}. The scripts do
-     * so to save time: setting these properties at run time makes the JVM scan the whole class path.
-     */
-    static void disableDnsCache() {
-        for (String property : DNS_CACHE_PROPERTIES) {
-            if (!"0".equals(Security.getProperty(property))) {
-                Security.setProperty(property, "0");
-            }
-        }
     }
 
     /** Starts a node without building the other commands. Skips picocli entirely if the options are simple. */

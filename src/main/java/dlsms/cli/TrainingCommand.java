@@ -73,7 +73,7 @@ final class TrainingCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Main.disableDnsCache();
+        DnsCache.disable();
         NodeProcess.installHandlers();
         CompletableFuture.delayedExecutor(RUN_MINUTES_MAX, TimeUnit.MINUTES).execute(TrainingCommand::haltOnTimeout);
         Main.nodeCommandLine()

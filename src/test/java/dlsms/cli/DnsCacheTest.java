@@ -29,14 +29,14 @@ class DnsCacheTest {
         }
     }
 
-    /** If the file lacked a property, Main would set it, which makes the JVM search all libraries at each start. */
+    /** If the file lacked a property, setting it would make the JVM search all libraries at each start. */
     @Test
-    void securityFileDisablesTheSameDnsCachesAsMain() throws IOException {
+    void securityFileDisablesTheSameDnsCachesAsTheProgram() throws IOException {
         var told = new Properties();
         try (var file = Files.newBufferedReader(Path.of("compose/image/names.security"))) {
             told.load(file);
         }
-        assertThat(told.stringPropertyNames()).containsExactlyInAnyOrderElementsOf(Main.DNS_CACHE_PROPERTIES);
+        assertThat(told.stringPropertyNames()).containsExactlyInAnyOrderElementsOf(DnsCache.PROPERTIES);
         assertThat(told.values()).containsOnly("0");
     }
 
@@ -47,7 +47,7 @@ class DnsCacheTest {
 
         public static void main(String[] arguments) throws IOException {
             System.setProperty("jdk.net.hosts.file", arguments[0]);
-            Main.disableDnsCache();
+            DnsCache.disable();
             Path hosts = Path.of(arguments[0]);
             for (String line : new String[] {"127.0.0.9 other", "127.0.0.7 n7", "127.0.0.8 n7"}) {
                 Files.writeString(hosts, line + System.lineSeparator());
