@@ -12,46 +12,66 @@ import java.util.stream.Stream;
  * library-wide.
  */
 public enum LibraryDetail implements NamedField {
-    COLOUR(7, LibraryDetail::hasContrastOnWhite, "a colour such as #1d4f91, with a contrast of 3 to white or more"),
+    COLOUR(
+            Visibility.PUBLIC,
+            7,
+            LibraryDetail::hasContrastOnWhite,
+            "a colour such as #1d4f91, with a contrast of 3 to white or more"),
     LOGO(
+            Visibility.PUBLIC,
             100_000,
             LibraryDetail.PICTURE_PATTERN,
             "a PNG, JPEG, WebP or SVG picture, such as data:image/png;base64,iVBORw0K..."),
-    IMPRINT_URL(500, LibraryDetail.LINK_PATTERN, LibraryDetail.LINK_EXAMPLE),
-    PRIVACY_URL(500, LibraryDetail.LINK_PATTERN, LibraryDetail.LINK_EXAMPLE),
-    ACCESSIBILITY_URL(500, LibraryDetail.LINK_PATTERN, LibraryDetail.LINK_EXAMPLE),
+    IMPRINT_URL(Visibility.PUBLIC, 500, LibraryDetail.LINK_PATTERN, LibraryDetail.LINK_EXAMPLE),
+    PRIVACY_URL(Visibility.PUBLIC, 500, LibraryDetail.LINK_PATTERN, LibraryDetail.LINK_EXAMPLE),
+    ACCESSIBILITY_URL(Visibility.PUBLIC, 500, LibraryDetail.LINK_PATTERN, LibraryDetail.LINK_EXAMPLE),
     /**
      * The number of months after which unused accounts expire. Together with {@link #USE_NOTED_SINCE}, it stores an
      * {@code UnusedAccountExpiry}. Both values are set by a separate command and are not among the public details.
      */
-    UNUSED_MONTHS(3, "[0-9]+", "a number of months"),
-    USE_NOTED_SINCE(19, "[0-9]+", "microseconds since 1970"),
+    UNUSED_MONTHS(Visibility.INTERNAL, 3, "[0-9]+", "a number of months"),
+    USE_NOTED_SINCE(Visibility.INTERNAL, 19, "[0-9]+", "microseconds since 1970"),
     /**
      * The version of the terms of use. Together with {@link #TERMS_TEXT} and {@link #TERMS_URL}, it stores the
      * {@link TermsOfUse}. These values are set by a separate command.
      */
-    TERMS_VERSION(9, "[0-9]+", "a number"),
-    TERMS_TEXT(20_000, "[\\n\\t[^\\p{Cc}\\p{Cs}]]*+", "plain text without control characters"),
-    TERMS_URL(500, LibraryDetail.LINK_PATTERN, "an address such as https://library.example.org/terms"),
+    TERMS_VERSION(Visibility.INTERNAL, 9, "[0-9]+", "a number"),
+    TERMS_TEXT(Visibility.INTERNAL, 20_000, "[\\n\\t[^\\p{Cc}\\p{Cs}]]*+", "plain text without control characters"),
+    TERMS_URL(
+            Visibility.INTERNAL,
+            500,
+            LibraryDetail.LINK_PATTERN,
+            "an address such as https://library.example.org/terms"),
     /**
      * A marker that makes the audit log include the library-wide details; set from level 4 on. Older records lack the
      * marker, so the text of their audit rows stays unchanged and still passes the integrity check.
      */
-    AUDITED(1, "1", "1"),
+    AUDITED(Visibility.INTERNAL, 1, "1", "1"),
     /** The language to use if a user's own language is unknown or unavailable. Needs level 4. */
-    DEFAULT_LANGUAGE(35, "[A-Za-z0-9-]+", "a language tag, such as de"),
+    DEFAULT_LANGUAGE(Visibility.PUBLIC, 35, "[A-Za-z0-9-]+", "a language tag, such as de"),
     /** The translations of {@link #TERMS_TEXT}, in the storage format of {@link TermsOfUse}. Needs level 4. */
-    TERMS_TRANSLATIONS(100_000, "(?s).*", "text"),
+    TERMS_TRANSLATIONS(Visibility.INTERNAL, 100_000, "(?s).*", "text"),
     /** Set on a branch that shows the free times of its rooms without sign-in. Needs level 5. */
-    PUBLIC_ROOM_TIMES(1, "1", "1"),
+    PUBLIC_ROOM_TIMES(Visibility.INTERNAL, 1, "1", "1"),
     /**
      * The default channels of messages. Together with {@link #EARLY_REMINDER_HOURS}, it stores the {@link
      * MessageDefaults}. Both need level 5.
      */
-    MESSAGE_CHANNELS(200, MessagePreferences.PATTERN, "choices such as 'reminders:mail+phone reservations:mail'"),
-    EARLY_REMINDER_HOURS(3, "[0-9]+", "a number of hours"),
+    MESSAGE_CHANNELS(
+            Visibility.INTERNAL,
+            200,
+            MessagePreferences.PATTERN,
+            "choices such as 'reminders:mail+phone reservations:mail'"),
+    EARLY_REMINDER_HOURS(Visibility.INTERNAL, 3, "[0-9]+", "a number of hours"),
     /** The library's own seat features, in the storage format of {@link OwnFeatures}. Needs level 5. */
-    SEAT_FEATURES(300_000, "(?s).*", "text");
+    SEAT_FEATURES(Visibility.INTERNAL, 300_000, "(?s).*", "text");
+
+    private enum Visibility {
+        /** A field of the API's {@code Library}, which anybody may read, and of {@code UpdateLibraryRequest}. */
+        PUBLIC,
+        /** Not a field of those messages. The feature that stores the value decides who may read and change it. */
+        INTERNAL
+    }
 
     /**
      * Matches an image data URL. The alternatives after the comma are the base64-encoded PNG, JPEG and WebP signatures.
@@ -65,15 +85,17 @@ public enum LibraryDetail implements NamedField {
     /** The minimum contrast ratio for graphics in WCAG 2.2 (1.4.11). */
     private static final double CONTRAST_MIN = 3;
 
+    private final Visibility visibility;
     private final int charactersMax;
     private final Predicate<String> validator;
     private final String expectedFormat;
 
-    LibraryDetail(int charactersMax, String pattern, String expectedFormat) {
-        this(charactersMax, Pattern.compile(pattern).asMatchPredicate(), expectedFormat);
+    LibraryDetail(Visibility visibility, int charactersMax, String pattern, String expectedFormat) {
+        this(visibility, charactersMax, Pattern.compile(pattern).asMatchPredicate(), expectedFormat);
     }
 
-    LibraryDetail(int charactersMax, Predicate<String> validator, String expectedFormat) {
+    LibraryDetail(Visibility visibility, int charactersMax, Predicate<String> validator, String expectedFormat) {
+        this.visibility = visibility;
         this.charactersMax = charactersMax;
         this.validator = validator;
         this.expectedFormat = expectedFormat;
@@ -82,11 +104,7 @@ public enum LibraryDetail implements NamedField {
     /** Returns the publicly visible details. */
     public static LibraryDetail[] publicValues() {
         return Stream.of(values())
-                .filter(each -> each != UNUSED_MONTHS && each != USE_NOTED_SINCE && each != AUDITED)
-                .filter(each -> each != PUBLIC_ROOM_TIMES && each != SEAT_FEATURES)
-                .filter(each ->
-                        each != TERMS_VERSION && each != TERMS_TEXT && each != TERMS_URL && each != TERMS_TRANSLATIONS)
-                .filter(each -> each != MESSAGE_CHANNELS && each != EARLY_REMINDER_HOURS)
+                .filter(each -> each.visibility == Visibility.PUBLIC)
                 .toArray(LibraryDetail[]::new);
     }
 
