@@ -65,12 +65,12 @@ public final class ErasureRules {
                 .map(entry -> LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, entry))
                 .toList();
         List<LibraryEvent> events = new ArrayList<>(removals);
-        removals.forEach(removal -> events.addAll(OfferRules.offerAtOnce(context, removal, partial)));
+        removals.forEach(removal -> events.addAll(OfferRules.offerAtOnceBelowLevelFive(context, removal, partial)));
         for (Reservation reservation : openReservations) {
             Cause cause = reservation.status() == Reservation.Status.CHECKED_IN ? Cause.ENDED : Cause.CANCELLED;
             Reservation ended = Stays.vacate(context, reservation).withoutRoomAnswer();
-            events.addAll(
-                    OfferRules.withOffers(context, LibraryEvent.Changed.updated(cause, reservation, ended), partial));
+            events.addAll(OfferRules.withOffersBelowLevelFive(
+                    context, LibraryEvent.Changed.updated(cause, reservation, ended), partial));
         }
         return events;
     }

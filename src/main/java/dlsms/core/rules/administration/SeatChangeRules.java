@@ -112,7 +112,7 @@ public final class SeatChangeRules {
             events.addAll(notifyLoanHolders(context, each.before(), each.after()));
             events.addAll(notifyOfLostAccessibility(context, each.after(), events));
             events.addAll(OfferWithdrawals.withdrawOffers(context, each.after()));
-            events.addAll(OfferRules.offerAtOnce(context, changed, new PartialDecision()));
+            events.addAll(OfferRules.offerAtOnceBelowLevelFive(context, changed, new PartialDecision()));
         }
         return new Decision(new Outcome.Changed(seats.getFirst().after()), List.copyOf(events));
     }

@@ -98,7 +98,7 @@ public final class AttendanceRules {
         var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_END, status -> status != Status.CHECKED_IN);
         return reservationRules.checkAndChange(context, command.reservation(), statusCheck, found -> {
             Reservation endedReservation = Stays.markRelinquished(context, found, found.endedAt(context.now()));
-            return ReservationRules.withOfferOfFreedTime(
+            return ReservationRules.decisionWithOffersBelowLevelFive(
                     context,
                     new Outcome.Changed(endedReservation),
                     LibraryEvent.Changed.updated(Cause.ENDED, found, endedReservation));

@@ -73,7 +73,7 @@ public final class DueDeadlines {
         if (NoShowRules.countsAsNoShow(context, current, cause)) {
             NoShowRules.recordNoShow(context, current, partial).ifPresent(events::add);
         }
-        events.addAll(OfferRules.offerAtOnce(context, endEvent, partial));
+        events.addAll(OfferRules.offerAtOnceBelowLevelFive(context, endEvent, partial));
         return new UpToDateReservation(ended, events);
     }
 

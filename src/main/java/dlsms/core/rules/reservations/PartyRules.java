@@ -193,6 +193,7 @@ public final class PartyRules {
         }
         Reservation cancelled = room.with(Reservation.Status.CANCELLED);
         var refused = LibraryEvent.Changed.updated(Cause.APPROVAL_REFUSED, room, cancelled);
-        return new Decision(new Outcome.Changed(cancelled), OfferRules.withOffers(context, refused, partial));
+        return new Decision(
+                new Outcome.Changed(cancelled), OfferRules.withOffersBelowLevelFive(context, refused, partial));
     }
 }

@@ -105,7 +105,7 @@ public final class ReservationChangeRules {
         if (tooShort.isPresent()) {
             return Decision.of(tooShort.get());
         }
-        return ReservationRules.withOfferOfFreedTime(
+        return ReservationRules.decisionWithOffersBelowLevelFive(
                 context,
                 new Outcome.Changed(shortenedReservation),
                 LibraryEvent.Changed.updated(Cause.SHORTENED, reservation, shortenedReservation));
@@ -217,7 +217,7 @@ public final class ReservationChangeRules {
         List<LibraryEvent> events = new ArrayList<>();
         events.add(vacated);
         events.addAll(ReservationRules.creationEvents(context, Cause.MOVED, List.of(target), partial));
-        events.addAll(OfferRules.offerAtOnce(context, vacated, partial));
+        events.addAll(OfferRules.offerAtOnceBelowLevelFive(context, vacated, partial));
         return new Decision(new Outcome.Changed(target), List.copyOf(events));
     }
 

@@ -256,7 +256,7 @@ public final class ReservationRules {
                     ? found.endedAt(context.now())
                     : found.with(Status.CANCELLED);
             Reservation cancelled = Stays.markRelinquished(context, found, ended);
-            Decision decision = withOfferOfFreedTime(
+            Decision decision = decisionWithOffersBelowLevelFive(
                     context,
                     new Outcome.Cancelled(cancelled),
                     LibraryEvent.Changed.updated(Cause.CANCELLED, found, cancelled));
@@ -266,9 +266,9 @@ public final class ReservationRules {
         });
     }
 
-    /** Returns a decision that also offers the time that its event frees to the waitlist. */
-    static Decision withOfferOfFreedTime(RuleContext context, Outcome outcome, LibraryEvent.Changed event) {
-        return new Decision(outcome, OfferRules.withOffers(context, event, new PartialDecision()));
+    /** Returns the decision for an event. Below level 5, it also offers the freed time to the waitlist. */
+    static Decision decisionWithOffersBelowLevelFive(RuleContext context, Outcome outcome, LibraryEvent.Changed event) {
+        return new Decision(outcome, OfferRules.withOffersBelowLevelFive(context, event, new PartialDecision()));
     }
 
     /** The reservation statuses in which a change is forbidden, and the refusal to return in that case. */

@@ -46,9 +46,10 @@ record FreedTime(Source source, Seat seat, Slot slot, Slot searchedSlot, Optiona
     /** When freed time is offered to the entries without a period. */
     enum Timing {
         /**
-         * While the command is decided, by its call of {@link OfferRules#offerAtOnce}. Levels 0 to 4 depend on
-         * this order of events. Nobody makes that call for what a closure or a loan displaces or withdraws, for a seat
-         * that an import or a loan reopens, for a withdrawn import, or for an entry whose own period is over.
+         * While the command is decided, by its call of {@link OfferRules#offerAtOnceBelowLevelFive}. Levels 0 to 4
+         * depend on this order of events. Nobody makes that call for what a closure or a loan displaces or withdraws,
+         * for a seat that an import or a loan reopens, for a withdrawn import, or for an entry whose own period is
+         * over.
          */
         AT_ONCE,
         /** Among the follow-ups of the event, by {@link OfferRules#offerAfterwards}. Only at level 4. */

@@ -46,17 +46,18 @@ public final class OfferRules {
 
     private OfferRules() {}
 
-    /** Returns the event, followed by the offers that {@link #offerAtOnce} makes for it. */
-    public static List<LibraryEvent> withOffers(
+    /** Returns the event, followed by the offers that {@link #offerAtOnceBelowLevelFive} makes for it. */
+    public static List<LibraryEvent> withOffersBelowLevelFive(
             RuleContext context, LibraryEvent.Changed event, PartialDecision partial) {
-        return Stream.concat(Stream.of(event), offerAtOnce(context, event, partial).stream())
+        return Stream.concat(Stream.of(event), offerAtOnceBelowLevelFive(context, event, partial).stream())
                 .toList();
     }
 
     /**
      * Offers the time that an event of the current decision frees, except what the decision's new reservations take.
+     * From level 5 on it returns nothing, because {@link GapOffers} offers that time after the decision.
      */
-    public static List<LibraryEvent> offerAtOnce(
+    public static List<LibraryEvent> offerAtOnceBelowLevelFive(
             RuleContext context, LibraryEvent.Changed event, PartialDecision partial) {
         if (context.has(Behaviour.ALL_FREED_TIME_OFFERED) || context.state().waitlistSize() == 0) {
             return List.of();
@@ -138,7 +139,8 @@ public final class OfferRules {
     /** Ends an offer, and passes it to the next waiting user if the seat is still free. */
     public static List<LibraryEvent> expireOffer(RuleContext context, WaitlistEntry notified, PartialDecision partial) {
         WaitlistEntry after = withoutOffer(context, notified, Excuses.ofExpiredOffer(context, notified));
-        return withOffers(context, LibraryEvent.Changed.updated(Cause.OFFER_OVER, notified, after), partial);
+        return withOffersBelowLevelFive(
+                context, LibraryEvent.Changed.updated(Cause.OFFER_OVER, notified, after), partial);
     }
 
     /**
@@ -174,7 +176,7 @@ public final class OfferRules {
                         .anyMatch(each ->
                                 each.user().equals(entry.user()) && each.slot().overlaps(offered))) {
                     var accepted = LibraryEvent.Changed.updated(Cause.OFFER_TAKEN, entry, entry.with(Optional.empty()));
-                    events.addAll(withOffers(context, accepted, partial));
+                    events.addAll(withOffersBelowLevelFive(context, accepted, partial));
                 }
             }
         });

@@ -113,9 +113,9 @@ public final class WaitlistReview {
 
     private void review(WaitlistEntry entry) {
         if (newReservations.stream().anyMatch(reservation -> fulfils(reservation, entry))) {
-            applyAndPassOnOffer(LibraryEvent.Changed.removed(Cause.WAIT_FULFILLED, entry));
+            applyWithOffersBelowLevelFive(LibraryEvent.Changed.removed(Cause.WAIT_FULFILLED, entry));
         } else if (entry.offer().filter(offer -> isUnusable(entry, offer)).isPresent()) {
-            applyAndPassOnOffer(LibraryEvent.Changed.updated(
+            applyWithOffersBelowLevelFive(LibraryEvent.Changed.updated(
                     Cause.OFFER_WITHDRAWN,
                     entry,
                     OfferRules.withoutOffer(context, entry, Excuses.ofWithdrawnOffer(context))));
@@ -176,9 +176,10 @@ public final class WaitlistReview {
                 || entry.requestedPeriod().isPresent() && !SpanOffers.isEligible(context, seat, entry);
     }
 
-    private void applyAndPassOnOffer(LibraryEvent.Changed event) {
+    private void applyWithOffersBelowLevelFive(LibraryEvent.Changed event) {
         apply(event);
-        OfferRules.offerAtOnce(context, event, new PartialDecision()).forEach(this::apply);
+        OfferRules.offerAtOnceBelowLevelFive(context, event, new PartialDecision())
+                .forEach(this::apply);
     }
 
     private void apply(LibraryEvent event) {

@@ -203,9 +203,9 @@ public final class WaitlistRules {
         return new Decision(new Outcome.WaitlistLeft(entry.get()), removeEntry(context, entry.get()));
     }
 
-    /** Removes the waitlist entry, and passes its offer, if any, to the next waiting user. */
+    /** Removes the waitlist entry. Below level 5, also passes its offer, if any, to the next waiting user. */
     private static List<LibraryEvent> removeEntry(RuleContext context, WaitlistEntry entry) {
-        return OfferRules.withOffers(
+        return OfferRules.withOffersBelowLevelFive(
                 context, LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, entry), new PartialDecision());
     }
 
