@@ -100,23 +100,17 @@ public final class DateTimeCells {
     }
 
     /**
-     * Creates the reader for a table's date columns. The order of day and month is the one that these columns show, or
-     * else the one that the file's other columns show.
+     * Creates the reader for the cells of a table's date columns. The order of day and month is the one that these
+     * cells show, or else {@code fileOrder}, which the file's other columns show.
      */
-    public static DateTimeCells of(SheetFile.Table table, Column... columns) {
-        List<Column> present = Stream.of(columns)
-                .filter(column -> table.columns().contains(column.name()))
-                .toList();
-        List<String> dates = table.lines().stream()
-                .limit(present.isEmpty() ? 0 : Long.MAX_VALUE)
-                .flatMap(line -> present.stream().map(line::cell))
-                .map(cell -> CLOCK_TIME.matcher(cell).replaceAll(" "))
+    public static DateTimeCells of(Stream<String> cells, DateCells.Order fileOrder) {
+        List<String> dates = cells.map(cell -> CLOCK_TIME.matcher(cell).replaceAll(" "))
                 .distinct()
                 .limit(DISTINCT_DATES_MAX)
                 .toList();
         DateCells.Order order = DateCells.inferOrder(dates);
         return dates.stream().allMatch(date -> DateCells.inferOrder(List.of(date)) == DateCells.Order.UNKNOWN)
-                ? new DateTimeCells(table.dateOrder(), false)
+                ? new DateTimeCells(fileOrder, false)
                 : new DateTimeCells(order, order != DateCells.Order.UNKNOWN);
     }
 

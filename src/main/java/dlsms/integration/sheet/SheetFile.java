@@ -84,6 +84,17 @@ public sealed interface SheetFile {
                     .toList();
         }
 
+        /** Creates the parser for these date columns. Columns that the table lacks are ignored. */
+        public DateTimeCells dateParser(Column... dateColumns) {
+            List<Column> present = Stream.of(dateColumns)
+                    .filter(column -> columns.contains(column.name()))
+                    .toList();
+            Stream<String> cells = lines.stream()
+                    .limit(present.isEmpty() ? 0 : Long.MAX_VALUE)
+                    .flatMap(line -> present.stream().map(line::cell));
+            return DateTimeCells.of(cells, dateOrder);
+        }
+
         /** Returns the table with a remark added to the description of its format. */
         public Table withRemark(String remark) {
             return new Table(format + ", " + remark, columns, titles, product, lines, shiftedRows, titleRow, dateOrder);

@@ -92,7 +92,7 @@ final class HoursTable {
         this.groups = new PlaceRowGroups(job);
         this.table = table;
         this.cells = cells;
-        this.dateParser = DateTimeCells.of(table, DATE, DAY, WEEKDAY, LAST_DAY)
+        this.dateParser = table.dateParser(DATE, DAY, WEEKDAY, LAST_DAY)
                 .withOrderMatching(parser -> table.lines().stream().allMatch(line -> fitsWeekday(line, parser)));
     }
 

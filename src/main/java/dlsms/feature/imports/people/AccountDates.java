@@ -26,7 +26,7 @@ record AccountDates(LocalDate today, DateTimeCells dateParser) {
         if (Stream.of(VALID_UNTIL, BLOCKED_UNTIL).map(Column::name).noneMatch(file.columns()::contains)) {
             return Optional.empty();
         }
-        return Optional.of(new AccountDates(today, DateTimeCells.of(file, VALID_UNTIL, BLOCKED_UNTIL)));
+        return Optional.of(new AccountDates(today, file.dateParser(VALID_UNTIL, BLOCKED_UNTIL)));
     }
 
     /**

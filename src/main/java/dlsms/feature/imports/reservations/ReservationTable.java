@@ -93,7 +93,7 @@ final class ReservationTable {
                 .limit(SAMPLED_ROWS_MAX)
                 .filter(line -> DateTimeCells.lacksYear(line.cell(START)))
                 .toList();
-        return DateTimeCells.of(table, DATE, START, END, CREATED, CHECKED_IN, CHECKED_OUT)
+        return table.dateParser(DATE, START, END, CREATED, CHECKED_IN, CHECKED_OUT)
                 .withOrderMatching(parser -> linesWithoutYear.stream()
                         .allMatch(line -> parser.parseWithoutYear(line.cell(START), line.cell(CREATED))
                                 .isPresent()));

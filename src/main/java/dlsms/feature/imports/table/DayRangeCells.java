@@ -45,7 +45,7 @@ public final class DayRangeCells {
     private final CellReader cells;
 
     public DayRangeCells(SheetFile.Table table, CellReader cells) {
-        this.dateParser = DateTimeCells.of(table, FIRST_DAY, LAST_DAY);
+        this.dateParser = table.dateParser(FIRST_DAY, LAST_DAY);
         this.cells = cells;
     }
 

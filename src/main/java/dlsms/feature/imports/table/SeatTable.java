@@ -186,7 +186,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
 
     @Override
     public SeatTable forFile(SheetFile.Table file, LocalDate today) {
-        return new SeatTable(ownColumns, DateTimeCells.of(file, CLOSED_FROM, CLOSED_UNTIL));
+        return new SeatTable(ownColumns, file.dateParser(CLOSED_FROM, CLOSED_UNTIL));
     }
 
     @Override
