@@ -1,6 +1,6 @@
 package dlsms.server;
 
-import dlsms.engine.node.HeapUsage.Threshold;
+import dlsms.engine.port.HeapUsage.Threshold;
 import dlsms.server.exit.ExitCode;
 import dlsms.threads.Threads;
 import java.io.FileDescriptor;

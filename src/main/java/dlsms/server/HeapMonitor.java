@@ -1,7 +1,7 @@
 package dlsms.server;
 
-import dlsms.engine.node.HeapUsage;
-import dlsms.engine.node.HeapUsage.Threshold;
+import dlsms.engine.port.HeapUsage;
+import dlsms.engine.port.HeapUsage.Threshold;
 import dlsms.service.HeapGuard;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;

@@ -1,7 +1,7 @@
 package dlsms.server;
 
-import dlsms.engine.node.Deadline;
 import dlsms.engine.node.Node;
+import dlsms.engine.port.Deadline;
 import dlsms.engine.raft.Member;
 import dlsms.engine.raft.MemberChange;
 import dlsms.engine.raft.Membership;

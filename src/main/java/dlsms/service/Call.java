@@ -2,8 +2,8 @@ package dlsms.service;
 
 import dlsms.core.model.Actor;
 import dlsms.core.model.User;
-import dlsms.engine.node.Clock;
-import dlsms.engine.node.Deadline;
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Deadline;
 import dlsms.net.gate.CallerAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

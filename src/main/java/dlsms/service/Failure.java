@@ -1,7 +1,7 @@
 package dlsms.service;
 
 import dlsms.core.model.Outcome;
-import dlsms.engine.node.HeapUsage;
+import dlsms.engine.port.HeapUsage;
 import dlsms.integration.auth.AccountProblem;
 import dlsms.net.gate.Limit;
 import java.util.OptionalLong;

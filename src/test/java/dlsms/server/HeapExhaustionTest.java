@@ -2,7 +2,7 @@ package dlsms.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.engine.node.HeapUsage.Threshold;
+import dlsms.engine.port.HeapUsage.Threshold;
 import dlsms.process.Tool;
 import dlsms.server.exit.ExitCode;
 import dlsms.tier.Tier;

@@ -2,7 +2,7 @@ package dlsms.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.engine.node.HeapUsage;
+import dlsms.engine.port.HeapUsage;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dlsms.service;
 
 import dlsms.core.statemachine.OutageDetector;
-import dlsms.engine.node.Clock;
+import dlsms.engine.port.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

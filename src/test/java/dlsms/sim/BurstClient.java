@@ -6,8 +6,8 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
-import dlsms.engine.node.AppliedProposal;
-import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.NodeId;
 
 /** A simulated client that sends a burst of requests to one node and never retries. */

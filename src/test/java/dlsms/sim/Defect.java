@@ -1,7 +1,7 @@
 package dlsms.sim;
 
-import dlsms.engine.node.ProposalOutcome;
 import dlsms.engine.node.ReadLevel;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.Envelope;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.NodeId;

@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import java.util.random.RandomGenerator;
 
 /** The injected write failures and hangs of one node's disk. */

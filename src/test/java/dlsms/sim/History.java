@@ -20,7 +20,7 @@ import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.statemachine.CommandAnswer;
 import dlsms.core.statemachine.LibraryMachine;
-import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.port.AppliedProposal;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.NodeId;
 import java.time.Duration;

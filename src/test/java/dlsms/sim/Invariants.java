@@ -1,7 +1,7 @@
 package dlsms.sim;
 
 import dlsms.core.statemachine.LibraryMachine;
-import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.port.AppliedProposal;
 import dlsms.engine.raft.Envelope;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogEntry;

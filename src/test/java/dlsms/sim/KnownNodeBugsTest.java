@@ -3,7 +3,7 @@ package dlsms.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Outcome;
-import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.port.AppliedProposal;
 import dlsms.engine.raft.HardState;
 import dlsms.sim.SimulatedNetwork.Link;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dlsms.sim;
 
-import dlsms.engine.node.AppliedProposal;
-import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.Member;
 import dlsms.engine.raft.MemberChange;
 import dlsms.engine.raft.Membership;

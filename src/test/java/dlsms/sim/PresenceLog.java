@@ -9,7 +9,7 @@ import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.statemachine.CommandAnswer;
-import dlsms.engine.node.Answer;
+import dlsms.engine.port.Answer;
 import dlsms.engine.raft.LogEntry;
 import java.util.List;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-import dlsms.engine.node.Clock;
+import dlsms.engine.port.Clock;
 
 /**
  * The clocks of one node. The monotonic clock follows simulated time at its own rate. The wall clock is correct unless

@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-import dlsms.engine.node.Disk;
+import dlsms.engine.port.Disk;
 import dlsms.engine.raft.SnapshotMeta;
 
 /** The simulated {@link Disk}. Its operations take time, may fail and may crash the node. */

@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-import dlsms.engine.node.LogStore;
+import dlsms.engine.port.LogStore;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogEntry;

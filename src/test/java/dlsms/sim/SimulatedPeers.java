@@ -1,8 +1,8 @@
 package dlsms.sim;
 
-import dlsms.engine.node.Deadline;
-import dlsms.engine.node.Peers;
-import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.Peers;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.Envelope;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.NodeId;

@@ -1,9 +1,9 @@
 package dlsms.sim;
 
 import dlsms.core.statemachine.LibraryMachine;
-import dlsms.engine.node.AppliedProposal;
-import dlsms.engine.node.DiskException;
-import dlsms.engine.node.StateMachine;
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.DiskException;
+import dlsms.engine.port.StateMachine;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.NodeId;
 import java.util.List;

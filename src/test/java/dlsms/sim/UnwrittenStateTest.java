@@ -11,7 +11,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.LibraryMachine;
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.Membership;

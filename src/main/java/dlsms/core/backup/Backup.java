@@ -4,7 +4,7 @@ import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksSnapshots;
 import dlsms.core.storage.SnapshotChunk;
 import dlsms.engine.hash.Sha256;
-import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.port.SnapshotReader;
 import dlsms.engine.raft.SnapshotMeta;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;

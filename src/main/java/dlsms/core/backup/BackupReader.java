@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.storage.SnapshotChunk;
 import dlsms.engine.hash.Sha256;
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;

@@ -15,7 +15,7 @@ import dlsms.core.storage.RocksBatch;
 import dlsms.core.storage.RocksFolder;
 import dlsms.core.storage.SnapshotChunk;
 import dlsms.core.storage.StateChange;
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogPosition;
 import dlsms.wire.command.AppliedRecord;

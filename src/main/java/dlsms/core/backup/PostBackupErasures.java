@@ -10,7 +10,7 @@ import dlsms.core.storage.FolderLock;
 import dlsms.core.storage.LiveFolder;
 import dlsms.core.storage.RocksFolder;
 import dlsms.core.storage.StoppedNodeSummary;
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
-import dlsms.engine.node.NodeTooOldException;
+import dlsms.engine.port.NodeTooOldException;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.Membership;
 import dlsms.wire.command.Command;

@@ -15,7 +15,7 @@ import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
-import dlsms.engine.node.NodeTooOldException;
+import dlsms.engine.port.NodeTooOldException;
 import dlsms.wire.command.Command;
 import dlsms.wire.command.Command.BodyCase;
 import java.util.EnumMap;

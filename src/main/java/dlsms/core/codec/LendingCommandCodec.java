@@ -7,7 +7,7 @@ import dlsms.core.model.command.LendingCommand;
 import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
-import dlsms.engine.node.NodeTooOldException;
+import dlsms.engine.port.NodeTooOldException;
 import dlsms.wire.command.Lending;
 import java.time.LocalDate;
 import java.util.Optional;

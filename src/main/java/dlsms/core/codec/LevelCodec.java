@@ -1,7 +1,7 @@
 package dlsms.core.codec;
 
 import dlsms.core.model.value.Level;
-import dlsms.engine.node.NodeTooOldException;
+import dlsms.engine.port.NodeTooOldException;
 
 /** Converts the cluster's level from its number on disk and on the wire. Thread-safe. */
 public final class LevelCodec {

@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.OutcomeCodec;
 import dlsms.core.model.Outcome;
-import dlsms.engine.node.Answer;
+import dlsms.engine.port.Answer;
 import dlsms.engine.raft.LogPosition;
 
 /**

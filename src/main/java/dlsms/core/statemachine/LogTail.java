@@ -2,7 +2,7 @@ package dlsms.core.statemachine;
 
 import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.Request;
-import dlsms.engine.node.LogStore;
+import dlsms.engine.port.LogStore;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogReadRequest;
 import java.time.Instant;

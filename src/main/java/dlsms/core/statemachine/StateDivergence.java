@@ -1,6 +1,6 @@
 package dlsms.core.statemachine;
 
-import dlsms.engine.node.StateReport;
+import dlsms.engine.port.StateReport;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dlsms.core.storage;
 
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dlsms.core.storage;
 
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitResult;

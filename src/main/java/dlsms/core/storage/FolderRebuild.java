@@ -1,6 +1,6 @@
 package dlsms.core.storage;
 
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import java.nio.file.Path;
 import java.util.List;
 

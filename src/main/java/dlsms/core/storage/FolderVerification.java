@@ -1,8 +1,8 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.engine.node.DiskException;
-import dlsms.engine.node.NodeTooOldException;
+import dlsms.engine.port.DiskException;
+import dlsms.engine.port.NodeTooOldException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

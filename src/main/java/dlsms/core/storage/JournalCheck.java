@@ -1,7 +1,7 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,8 +1,8 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.engine.node.Disk;
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.Disk;
+import dlsms.engine.port.DiskException;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.SnapshotMeta;
 import dlsms.wire.command.ClusterRecord;

@@ -1,7 +1,7 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.port.SnapshotReader;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.Membership;

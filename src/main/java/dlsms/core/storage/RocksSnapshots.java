@@ -1,8 +1,8 @@
 package dlsms.core.storage;
 
-import dlsms.engine.node.SnapshotReader;
-import dlsms.engine.node.SnapshotStaging;
-import dlsms.engine.node.Snapshots;
+import dlsms.engine.port.SnapshotReader;
+import dlsms.engine.port.SnapshotStaging;
+import dlsms.engine.port.Snapshots;
 
 /** Snapshots of the state, based on RocksDB's own snapshots: creating one writes nothing. Thread-safe. */
 public final class RocksSnapshots implements Snapshots {

@@ -1,8 +1,8 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.engine.node.DiskException;
-import dlsms.engine.node.SnapshotStaging;
+import dlsms.engine.port.DiskException;
+import dlsms.engine.port.SnapshotStaging;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.SnapshotMeta;
 import java.nio.file.Files;

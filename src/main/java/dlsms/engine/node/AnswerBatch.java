@@ -1,5 +1,6 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.IoThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

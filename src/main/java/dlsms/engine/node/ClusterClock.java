@@ -1,5 +1,8 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.NodePorts;
+import dlsms.engine.port.Peers;
 import dlsms.engine.raft.Input;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.NodeId;

@@ -1,5 +1,7 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.LogStore;
 import dlsms.engine.raft.Input;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogEntry;

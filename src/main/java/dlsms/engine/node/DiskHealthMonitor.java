@@ -1,5 +1,9 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Disk;
+import dlsms.engine.port.DiskException;
+import dlsms.engine.port.NodePorts;
 import dlsms.engine.raft.DiskHealth;
 import dlsms.engine.raft.Input;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.IoThread;
 import dlsms.engine.raft.Input;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.Message;

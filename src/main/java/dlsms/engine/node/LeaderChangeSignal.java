@@ -1,5 +1,6 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.IoThread;
 import java.util.concurrent.CompletableFuture;
 
 /** Completes futures when the leader changes. Any thread may call {@link #nextChange}. */

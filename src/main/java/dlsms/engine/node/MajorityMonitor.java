@@ -1,5 +1,6 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Peers;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.RaftStatus;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Peers;
 import dlsms.engine.raft.Envelope;
 import dlsms.engine.raft.Input;
 import dlsms.engine.raft.NodeId;

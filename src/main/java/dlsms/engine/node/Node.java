@@ -1,5 +1,14 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.HeapUsage;
+import dlsms.engine.port.IoThread;
+import dlsms.engine.port.NodePorts;
+import dlsms.engine.port.NodeTooOldException;
+import dlsms.engine.port.Peers;
+import dlsms.engine.port.ProposalOutcome;
+import dlsms.engine.port.StateReport;
 import dlsms.engine.raft.DiskHealth;
 import dlsms.engine.raft.Input;
 import dlsms.engine.raft.MemberChange;

@@ -1,5 +1,10 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.DiskException;
+import dlsms.engine.port.LogStore;
+import dlsms.engine.port.NodePorts;
+import dlsms.engine.port.StateMachine;
 import dlsms.engine.raft.DiskHealth;
 import dlsms.engine.raft.Input;
 import dlsms.engine.raft.LogEntry;

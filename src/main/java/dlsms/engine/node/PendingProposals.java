@@ -1,5 +1,9 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.NodePorts;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.DiskHealth;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.MemberChange;

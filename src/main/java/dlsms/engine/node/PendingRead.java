@@ -1,5 +1,7 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Deadline;
 import dlsms.engine.raft.Input;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,5 +1,7 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.NodePorts;
 import dlsms.engine.raft.Input;
 import dlsms.engine.raft.ReadAnswer;
 import java.util.ArrayList;

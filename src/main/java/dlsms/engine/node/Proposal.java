@@ -1,5 +1,8 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.Input;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.MemberChange;

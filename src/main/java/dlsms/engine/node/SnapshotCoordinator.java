@@ -1,5 +1,6 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.NodePorts;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.SnapshotMeta;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dlsms.engine.transport;
 
-import dlsms.engine.node.Clock;
-import dlsms.engine.node.Deadline;
-import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.Message;
 import dlsms.engine.raft.NodeId;
 import dlsms.wire.raft.ForwardRequest;
@@ -73,7 +73,7 @@ final class ForwardLink {
         this.backoff = new Backoff(limits.timeouts(), new SplittableRandom());
     }
 
-    /** Implements {@link dlsms.engine.node.Peers#forward}. */
+    /** Implements {@link dlsms.engine.port.Peers#forward}. */
     CompletableFuture<ProposalOutcome> forward(byte[] command, Deadline deadline) {
         if (!channel.isReady()) {
             return CompletableFuture.completedFuture(new ProposalOutcome.Refused("no connection to " + peer));

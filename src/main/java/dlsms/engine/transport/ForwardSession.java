@@ -1,9 +1,9 @@
 package dlsms.engine.transport;
 
 import com.google.protobuf.ByteString;
-import dlsms.engine.node.Deadline;
 import dlsms.engine.node.Node;
-import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.Message;
 import dlsms.engine.raft.NodeId;
 import dlsms.wire.raft.ForwardRequest;

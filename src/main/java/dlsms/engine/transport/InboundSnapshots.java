@@ -1,6 +1,6 @@
 package dlsms.engine.transport;
 
-import dlsms.engine.node.Snapshots;
+import dlsms.engine.port.Snapshots;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.SnapshotMeta;
 import dlsms.threads.Threads;

@@ -1,6 +1,6 @@
 package dlsms.engine.transport;
 
-import dlsms.engine.node.IoThread;
+import dlsms.engine.port.IoThread;
 import dlsms.net.tls.SecurePorts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;

@@ -1,7 +1,7 @@
 package dlsms.engine.transport;
 
-import dlsms.engine.node.Clock;
-import dlsms.engine.node.Peers;
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Peers;
 import dlsms.engine.raft.NodeId;
 import dlsms.wire.raft.HelloRequest;
 import dlsms.wire.raft.HelloResponse;

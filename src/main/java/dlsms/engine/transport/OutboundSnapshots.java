@@ -1,7 +1,7 @@
 package dlsms.engine.transport;
 
-import dlsms.engine.node.SnapshotReader;
-import dlsms.engine.node.Snapshots;
+import dlsms.engine.port.SnapshotReader;
+import dlsms.engine.port.Snapshots;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.transport.SnapshotTransfer.TransferAbortedException;
 import dlsms.threads.Threads;

@@ -1,7 +1,7 @@
 package dlsms.engine.transport;
 
 import dlsms.engine.node.Node;
-import dlsms.engine.node.StateReport;
+import dlsms.engine.port.StateReport;
 import dlsms.engine.raft.Message;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.SnapshotMeta;

@@ -1,7 +1,7 @@
 package dlsms.engine.transport;
 
 import com.google.protobuf.MessageLite;
-import dlsms.engine.node.Peers;
+import dlsms.engine.port.Peers;
 import dlsms.engine.raft.Message;
 import dlsms.engine.raft.NodeId;
 import dlsms.wire.raft.AppendEntriesRequest;

@@ -1,10 +1,10 @@
 package dlsms.engine.transport;
 
-import dlsms.engine.node.Deadline;
-import dlsms.engine.node.Peers;
-import dlsms.engine.node.ProposalOutcome;
-import dlsms.engine.node.Snapshots;
-import dlsms.engine.node.StateReport;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.Peers;
+import dlsms.engine.port.ProposalOutcome;
+import dlsms.engine.port.Snapshots;
+import dlsms.engine.port.StateReport;
 import dlsms.engine.raft.Envelope;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.Message;

@@ -1,6 +1,6 @@
 package dlsms.engine.transport;
 
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.SnapshotMeta;
 import dlsms.wire.raft.SnapshotChunk;

@@ -1,6 +1,6 @@
 package dlsms.engine.transport;
 
-import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.port.SnapshotReader;
 import dlsms.wire.raft.RaftServiceGrpc;
 import dlsms.wire.raft.SnapshotRequest;
 import dlsms.wire.raft.SnapshotResponse;

@@ -1,6 +1,6 @@
 package dlsms.engine.transport;
 
-import dlsms.engine.node.StateReport;
+import dlsms.engine.port.StateReport;
 import dlsms.engine.raft.NodeId;
 import dlsms.wire.raft.RaftServiceGrpc;
 import io.grpc.stub.StreamObserver;

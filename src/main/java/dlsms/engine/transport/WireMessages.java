@@ -2,11 +2,11 @@ package dlsms.engine.transport;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import dlsms.engine.node.Answer;
-import dlsms.engine.node.AppliedProposal;
-import dlsms.engine.node.HeapUsage;
-import dlsms.engine.node.Peers;
-import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.port.Answer;
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.HeapUsage;
+import dlsms.engine.port.Peers;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.Membership;
@@ -263,7 +263,7 @@ final class WireMessages {
         return membership;
     }
 
-    static StateReport convertReport(dlsms.engine.node.StateReport report) {
+    static StateReport convertReport(dlsms.engine.port.StateReport report) {
         var wire = StateReport.newBuilder()
                 .setLevelKnown(report.levelKnown())
                 .setLevel(report.level())
@@ -277,10 +277,10 @@ final class WireMessages {
         return wire.build();
     }
 
-    static dlsms.engine.node.StateReport convertReport(StateReport wire) {
+    static dlsms.engine.port.StateReport convertReport(StateReport wire) {
         SortedMap<Long, Long> hashes = new TreeMap<>();
         wire.getHashesList().forEach(each -> hashes.put(each.getIndex(), each.getHash()));
-        return new dlsms.engine.node.StateReport(
+        return new dlsms.engine.port.StateReport(
                 wire.getLevelKnown(),
                 wire.getLevel(),
                 wire.getAppliedIndex(),

@@ -1,10 +1,10 @@
 package dlsms.feature.cluster;
 
-import dlsms.engine.node.AppliedProposal;
-import dlsms.engine.node.Deadline;
 import dlsms.engine.node.Node;
 import dlsms.engine.node.NodeView;
-import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;

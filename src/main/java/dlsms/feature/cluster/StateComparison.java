@@ -2,9 +2,9 @@ package dlsms.feature.cluster;
 
 import dlsms.core.model.value.Level;
 import dlsms.core.statemachine.StateDivergence;
-import dlsms.engine.node.NodeTooOldException;
 import dlsms.engine.node.NodeView;
-import dlsms.engine.node.StateReport;
+import dlsms.engine.port.NodeTooOldException;
+import dlsms.engine.port.StateReport;
 import dlsms.service.Gateway;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package dlsms.feature.doctor;
 
-import dlsms.engine.node.HeapUsage;
 import dlsms.engine.node.NodeView;
+import dlsms.engine.port.HeapUsage;
 import dlsms.integration.projection.ProjectionStatus;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dlsms.server.folder;
 
 import dlsms.core.storage.FolderOwner;
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import dlsms.server.exit.FailureExplainer;
 import java.io.IOException;
 import java.nio.file.Files;

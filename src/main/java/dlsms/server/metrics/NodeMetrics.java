@@ -2,11 +2,11 @@ package dlsms.server.metrics;
 
 import dlsms.core.statemachine.PresenceTracker;
 import dlsms.core.storage.Outbox;
-import dlsms.engine.node.HeapUsage;
 import dlsms.engine.node.Node;
 import dlsms.engine.node.NodeCounters;
 import dlsms.engine.node.NodeCounters.Maintenance;
 import dlsms.engine.node.NodePressure;
+import dlsms.engine.port.HeapUsage;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.transport.PeerLinks;
 import dlsms.engine.transport.SnapshotTraffic;

@@ -23,7 +23,7 @@ import dlsms.core.storage.LibraryRecordsContract;
 import dlsms.core.storage.RememberedRequest;
 import dlsms.core.storage.StateChange;
 import dlsms.core.storage.WrongDataFolderException;
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogPosition;

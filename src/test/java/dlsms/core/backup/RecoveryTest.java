@@ -14,7 +14,7 @@ import dlsms.core.storage.Folders;
 import dlsms.core.storage.RocksBatch;
 import dlsms.core.storage.StoppedNodeSummary;
 import dlsms.core.storage.WrongDataFolderException;
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.Member;

@@ -20,7 +20,7 @@ import dlsms.core.storage.RememberedRequest;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.StateChange;
 import dlsms.core.storage.StoredHistory;
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.NodeId;
 import java.nio.file.Path;

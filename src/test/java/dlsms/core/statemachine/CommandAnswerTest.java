@@ -20,7 +20,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.Refusals;
-import dlsms.engine.node.Answer;
+import dlsms.engine.port.Answer;
 import dlsms.engine.raft.LogPosition;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -30,7 +30,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.SeatCommands;
-import dlsms.engine.node.NodeTooOldException;
+import dlsms.engine.port.NodeTooOldException;
 import dlsms.engine.raft.LogEntry;
 import java.nio.ByteBuffer;
 import java.time.Instant;

@@ -19,7 +19,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.storage.MemoryLibraryRecords;
 import dlsms.core.storage.NewestLevel;
-import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.port.AppliedProposal;
 import dlsms.engine.raft.LogEntry;
 import dlsms.service.AdjustableClock;
 import java.time.Duration;

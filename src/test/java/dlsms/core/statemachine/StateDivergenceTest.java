@@ -2,7 +2,7 @@ package dlsms.core.statemachine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.engine.node.StateReport;
+import dlsms.engine.port.StateReport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

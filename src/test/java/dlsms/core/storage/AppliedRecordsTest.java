@@ -7,7 +7,7 @@ import dlsms.core.model.UpgradeHold;
 import dlsms.core.model.state.LastIds;
 import dlsms.core.model.state.Retention;
 import dlsms.core.model.value.Level;
-import dlsms.engine.node.NodeTooOldException;
+import dlsms.engine.port.NodeTooOldException;
 import dlsms.engine.raft.LogPosition;
 import dlsms.wire.command.AppliedRecord;
 import java.time.Instant;

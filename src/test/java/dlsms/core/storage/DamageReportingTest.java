@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.backup.Backup;
 import dlsms.core.codec.CorruptDataException;
-import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.port.SnapshotReader;
 import dlsms.engine.raft.LogReadRequest;
 import java.nio.file.Path;
 import java.time.InstantSource;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogReadRequest;

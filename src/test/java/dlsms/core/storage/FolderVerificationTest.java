@@ -16,7 +16,7 @@ import dlsms.core.model.state.PinnedState;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.LendingFixture;
-import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.port.SnapshotReader;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.NodeId;

@@ -1,6 +1,6 @@
 package dlsms.core.storage;
 
-import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.port.SnapshotReader;
 import dlsms.engine.raft.HardState;
 import java.nio.file.Path;
 import java.util.List;

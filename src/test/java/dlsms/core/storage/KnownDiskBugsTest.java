@@ -9,7 +9,7 @@ import dlsms.core.model.Policy;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Role;
 import dlsms.core.statemachine.LibraryMachine;
-import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.port.SnapshotReader;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.engine.node.LogStore;
+import dlsms.engine.port.LogStore;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogEntry;

@@ -1,7 +1,7 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.engine.node.LogStore;
+import dlsms.engine.port.LogStore;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogEntry;

@@ -1,6 +1,6 @@
 package dlsms.core.storage;
 
-import dlsms.engine.node.LogStore;
+import dlsms.engine.port.LogStore;
 
 class MemoryLogStoreTest implements LogStoreContract {
 

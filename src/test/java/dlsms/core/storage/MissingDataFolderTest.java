@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import dlsms.engine.raft.LogReadRequest;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import dlsms.core.backup.NewClusterDatabase;
 import dlsms.core.backup.Restore;
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.LibraryEvent;
-import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.port.SnapshotReader;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.NodeId;
 import java.io.ByteArrayInputStream;

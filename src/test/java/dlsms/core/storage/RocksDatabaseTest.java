@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.model.Cluster;
 import dlsms.core.model.LibraryEvent;
-import dlsms.engine.node.DiskException;
+import dlsms.engine.port.DiskException;
 import dlsms.engine.raft.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.model.state.LastIds;
-import dlsms.engine.node.LogStore;
+import dlsms.engine.port.LogStore;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;

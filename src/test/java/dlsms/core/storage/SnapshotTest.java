@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.model.state.LastIds;
-import dlsms.engine.node.DiskException;
-import dlsms.engine.node.SnapshotReader;
-import dlsms.engine.node.SnapshotStaging;
+import dlsms.engine.port.DiskException;
+import dlsms.engine.port.SnapshotReader;
+import dlsms.engine.port.SnapshotStaging;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogPosition;

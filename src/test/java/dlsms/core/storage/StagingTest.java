@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dlsms.engine.node.DiskException;
-import dlsms.engine.node.SnapshotReader;
-import dlsms.engine.node.SnapshotStaging;
+import dlsms.engine.port.DiskException;
+import dlsms.engine.port.SnapshotReader;
+import dlsms.engine.port.SnapshotStaging;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package dlsms.engine.node;
 
 import dlsms.core.storage.MemoryLogStore;
+import dlsms.engine.port.LogStore;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogEntry;

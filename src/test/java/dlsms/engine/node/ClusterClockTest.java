@@ -5,6 +5,10 @@ import static dlsms.engine.node.NodeHarness.N2;
 import static dlsms.engine.node.NodeHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.Peers;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.Message;
 import java.time.Duration;

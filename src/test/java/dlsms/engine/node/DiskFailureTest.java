@@ -6,6 +6,9 @@ import static dlsms.engine.node.NodeHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.DiskHealth;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;

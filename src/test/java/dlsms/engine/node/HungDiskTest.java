@@ -3,6 +3,12 @@ package dlsms.engine.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.NodePorts;
+import dlsms.engine.port.Peers;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.Envelope;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.NodeId;

@@ -4,6 +4,7 @@ import static dlsms.engine.node.NodeHarness.N1;
 import static dlsms.engine.node.NodeHarness.N2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.engine.port.IoThread;
 import dlsms.engine.raft.Input;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;

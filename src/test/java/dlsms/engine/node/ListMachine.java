@@ -1,5 +1,8 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Answer;
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.StateMachine;
 import dlsms.engine.raft.LogEntry;
 import java.util.ArrayList;
 import java.util.List;

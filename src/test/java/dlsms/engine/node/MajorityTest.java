@@ -2,6 +2,8 @@ package dlsms.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.ProposalOutcome;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

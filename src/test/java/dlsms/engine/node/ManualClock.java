@@ -1,5 +1,6 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Clock;
 import java.time.Duration;
 
 /** A clock that advances only when a test moves it. */

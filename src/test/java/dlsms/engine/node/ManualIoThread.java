@@ -1,5 +1,6 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.IoThread;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** A fake I/O thread. The test chooses which thread plays it and when its queued tasks run. */

@@ -1,5 +1,6 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.Disk;
 import dlsms.engine.raft.SnapshotMeta;
 
 /** A fake disk that never fails and does not support installing snapshots. */

@@ -1,6 +1,16 @@
 package dlsms.engine.node;
 
 import dlsms.core.storage.MemoryLogStore;
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.Disk;
+import dlsms.engine.port.DiskException;
+import dlsms.engine.port.IoThread;
+import dlsms.engine.port.LogStore;
+import dlsms.engine.port.NodePorts;
+import dlsms.engine.port.Peers;
+import dlsms.engine.port.ProposalOutcome;
+import dlsms.engine.port.StateMachine;
 import dlsms.engine.raft.Envelope;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;

@@ -2,6 +2,7 @@ package dlsms.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.engine.port.NodePorts;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.RaftSettings;
 import java.time.Duration;

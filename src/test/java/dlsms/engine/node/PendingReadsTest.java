@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dlsms.engine.port.Deadline;
 import dlsms.engine.raft.Envelope;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;

@@ -5,6 +5,11 @@ import static dlsms.engine.node.NodeHarness.N2;
 import static dlsms.engine.node.NodeHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.IoThread;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.MemberChange;
 import dlsms.engine.raft.Message;

@@ -1,5 +1,6 @@
 package dlsms.engine.node;
 
+import dlsms.engine.port.LogStore;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogEntry;

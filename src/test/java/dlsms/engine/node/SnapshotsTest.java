@@ -5,6 +5,8 @@ import static dlsms.engine.node.NodeHarness.N2;
 import static dlsms.engine.node.NodeHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.Membership;

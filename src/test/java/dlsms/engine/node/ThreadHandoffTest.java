@@ -5,6 +5,9 @@ import static dlsms.engine.node.NodeHarness.N2;
 import static dlsms.engine.node.NodeHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.Input;
 import dlsms.engine.raft.Message;
 import dlsms.engine.raft.RaftSettings;

@@ -1,8 +1,8 @@
 package dlsms.engine.transport;
 
-import dlsms.engine.node.SnapshotReader;
-import dlsms.engine.node.SnapshotStaging;
-import dlsms.engine.node.Snapshots;
+import dlsms.engine.port.SnapshotReader;
+import dlsms.engine.port.SnapshotStaging;
+import dlsms.engine.port.Snapshots;
 import dlsms.engine.raft.LogBase;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.Member;

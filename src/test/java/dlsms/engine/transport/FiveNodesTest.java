@@ -3,9 +3,9 @@ package dlsms.engine.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.engine.node.AppliedProposal;
 import dlsms.engine.node.NodeSettings;
-import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.ProposalOutcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -3,11 +3,11 @@ package dlsms.engine.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.engine.node.Answer;
-import dlsms.engine.node.AppliedProposal;
-import dlsms.engine.node.Clock;
-import dlsms.engine.node.Deadline;
-import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.port.Answer;
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.NodeId;
 import dlsms.process.FreePorts;

@@ -1,16 +1,16 @@
 package dlsms.engine.transport;
 
 import dlsms.core.storage.MemoryLogStore;
-import dlsms.engine.node.Clock;
-import dlsms.engine.node.Deadline;
 import dlsms.engine.node.ListMachine;
 import dlsms.engine.node.NoOpDisk;
 import dlsms.engine.node.Node;
-import dlsms.engine.node.NodePorts;
 import dlsms.engine.node.NodeSettings;
-import dlsms.engine.node.ProposalOutcome;
 import dlsms.engine.node.ReadLevel;
 import dlsms.engine.node.ReadResult;
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.NodePorts;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.RaftSettings;
 import dlsms.engine.raft.SnapshotMeta;

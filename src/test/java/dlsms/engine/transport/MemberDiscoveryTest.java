@@ -3,8 +3,8 @@ package dlsms.engine.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.engine.node.Clock;
-import dlsms.engine.node.Peers;
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Peers;
 import dlsms.engine.raft.Member;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.MembershipAt;

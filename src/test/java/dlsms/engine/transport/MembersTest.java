@@ -3,10 +3,10 @@ package dlsms.engine.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.engine.node.Clock;
-import dlsms.engine.node.Deadline;
-import dlsms.engine.node.ProposalOutcome;
-import dlsms.engine.node.StateReport;
+import dlsms.engine.port.Clock;
+import dlsms.engine.port.Deadline;
+import dlsms.engine.port.ProposalOutcome;
+import dlsms.engine.port.StateReport;
 import dlsms.engine.raft.Member;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.NodeId;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.port.AppliedProposal;
 import dlsms.engine.raft.NodeId;
 import dlsms.process.FreePorts;
 import dlsms.wire.raft.AppendEntriesRequest;

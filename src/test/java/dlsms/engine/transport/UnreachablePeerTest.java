@@ -3,8 +3,8 @@ package dlsms.engine.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.engine.node.AppliedProposal;
-import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.NodeId;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dlsms.engine.node.Answer;
-import dlsms.engine.node.AppliedProposal;
-import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.port.Answer;
+import dlsms.engine.port.AppliedProposal;
+import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.Member;

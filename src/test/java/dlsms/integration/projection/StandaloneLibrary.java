@@ -20,7 +20,7 @@ import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.Outbox;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.SmallOutbox;
-import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.port.AppliedProposal;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.NodeId;

@@ -1,4 +1,4 @@
-package dlsms.engine.node;
+package dlsms.engine.port;
 
 /** The outcome of a proposal. */
 public sealed interface ProposalOutcome

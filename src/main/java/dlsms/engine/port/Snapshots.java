@@ -1,4 +1,4 @@
-package dlsms.engine.node;
+package dlsms.engine.port;
 
 /** Provides access to outgoing and incoming state snapshots. Thread-safe. */
 public interface Snapshots {

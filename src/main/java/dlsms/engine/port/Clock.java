@@ -1,4 +1,4 @@
-package dlsms.engine.node;
+package dlsms.engine.port;
 
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,4 +1,4 @@
-package dlsms.engine.node;
+package dlsms.engine.port;
 
 /** The state machine's answer to a proposal. It is encoded only if it is sent to another node. */
 public interface Answer {

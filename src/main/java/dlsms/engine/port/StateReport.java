@@ -1,4 +1,4 @@
-package dlsms.engine.node;
+package dlsms.engine.port;
 
 import java.util.Collections;
 import java.util.SortedMap;
@@ -27,7 +27,7 @@ public record StateReport(
         this(levelKnown, level, appliedIndex, upgradeHold, hashes, HeapUsage.UNKNOWN);
     }
 
-    StateReport with(HeapUsage usage) {
+    public StateReport with(HeapUsage usage) {
         return new StateReport(levelKnown, level, appliedIndex, upgradeHold, hashes, usage);
     }
 }

@@ -1,4 +1,4 @@
-package dlsms.engine.node;
+package dlsms.engine.port;
 
 /**
  * How full a node's heap is.

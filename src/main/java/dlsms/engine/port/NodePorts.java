@@ -1,4 +1,4 @@
-package dlsms.engine.node;
+package dlsms.engine.port;
 
 /**
  * The interfaces between the main loop and the outside world.

@@ -1,4 +1,4 @@
-package dlsms.engine.node;
+package dlsms.engine.port;
 
 /**
  * Thrown when the disk or another node has data from a later release. Nothing is damaged or changed, but the node must

@@ -1,4 +1,4 @@
-package dlsms.engine.node;
+package dlsms.engine.port;
 
 import dlsms.engine.raft.Envelope;
 import dlsms.engine.raft.Membership;
@@ -27,7 +27,7 @@ public interface Peers {
     CompletableFuture<ProposalOutcome> forward(NodeId leader, byte[] command, Deadline deadline);
 
     /**
-     * Starts sending a snapshot in the background; {@link Node#onSnapshotSent} reports the outcome. Does nothing if a
+     * Starts sending a snapshot in the background; {@code Node.onSnapshotSent} reports the outcome. Does nothing if a
      * snapshot is already being sent to that node. Thread-safe.
      */
     void sendSnapshot(NodeId to);

@@ -1,4 +1,4 @@
-package dlsms.engine.node;
+package dlsms.engine.port;
 
 /**
  * Thrown when reading or writing fails because the disk is full or broken, or access is denied. Each interface that
