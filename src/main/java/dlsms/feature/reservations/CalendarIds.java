@@ -6,7 +6,7 @@ import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Micros;
-import dlsms.integration.sheet.CalendarFile;
+import dlsms.integration.sheet.calendar.CalendarFile;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 

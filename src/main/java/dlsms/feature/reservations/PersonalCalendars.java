@@ -13,7 +13,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.feature.settings.Places;
 import dlsms.integration.auth.CalendarFileNames;
 import dlsms.integration.language.Language;
-import dlsms.integration.sheet.CalendarFile;
+import dlsms.integration.sheet.calendar.CalendarFile;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;

@@ -13,7 +13,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.statemachine.CalendarChanges;
 import dlsms.integration.auth.DeviceKeys;
 import dlsms.integration.language.Language;
-import dlsms.integration.sheet.CalendarFile;
+import dlsms.integration.sheet.calendar.CalendarFile;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;

@@ -7,7 +7,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.state.LibraryState;
-import dlsms.integration.sheet.HolidayFile;
+import dlsms.integration.sheet.calendar.HolidayFile;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;

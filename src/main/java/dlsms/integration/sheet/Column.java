@@ -1,5 +1,7 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.sheet.dates.SwappedDateDetector;
+import dlsms.integration.sheet.text.CellText;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Set;

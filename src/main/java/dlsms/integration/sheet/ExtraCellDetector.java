@@ -1,5 +1,6 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.sheet.text.RawRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.sheet.limits.ReadBudget;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,5 +1,8 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.sheet.limits.FileLimit;
+import dlsms.integration.sheet.limits.ReadBudget;
+import dlsms.integration.sheet.text.CellText;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,5 +1,11 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.sheet.limits.FileLimit;
+import dlsms.integration.sheet.limits.PackedStrings;
+import dlsms.integration.sheet.limits.ReadBudget;
+import dlsms.integration.sheet.text.CellText;
+import dlsms.integration.sheet.text.ErrorValues;
+import dlsms.integration.sheet.text.RawRows;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,5 +1,7 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.sheet.limits.FileLimit;
+import dlsms.integration.sheet.text.CellText;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;

@@ -1,5 +1,6 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.sheet.text.CellText;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

@@ -1,6 +1,9 @@
 package dlsms.integration.sheet;
 
 import dlsms.integration.language.AbbreviatedList;
+import dlsms.integration.sheet.dates.DateCells;
+import dlsms.integration.sheet.dates.DateTimeCells;
+import dlsms.integration.sheet.limits.ReadBudget;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,5 +1,15 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.sheet.dates.DateOrderDetector;
+import dlsms.integration.sheet.dates.SwappedDateDetector;
+import dlsms.integration.sheet.limits.FileLimit;
+import dlsms.integration.sheet.limits.ReadBudget;
+import dlsms.integration.sheet.text.CsvRows;
+import dlsms.integration.sheet.text.RawRows;
+import dlsms.integration.sheet.text.TextFile;
+import dlsms.integration.sheet.workbook.XlsxRows;
+import dlsms.integration.sheet.workbook.XlsxWorkbook;
+import dlsms.integration.sheet.workbook.ZipParts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.Charset;

@@ -1,5 +1,6 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.sheet.text.CellText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStreamWriter;

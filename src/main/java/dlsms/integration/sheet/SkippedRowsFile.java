@@ -1,5 +1,8 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.sheet.text.CellText;
+import dlsms.integration.sheet.text.RawRows;
+import dlsms.integration.sheet.workbook.XlsxCell;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;

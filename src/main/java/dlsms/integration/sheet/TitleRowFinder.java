@@ -1,5 +1,6 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.sheet.text.RawRows;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

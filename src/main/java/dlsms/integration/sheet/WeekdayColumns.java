@@ -1,5 +1,7 @@
 package dlsms.integration.sheet;
 
+import dlsms.integration.sheet.dates.DayNames;
+import dlsms.integration.sheet.dates.TimeCells;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,6 +1,7 @@
 /**
- * Reads and writes CSV, Excel and calendar files, and parses dates and times in their cells.
+ * Reads and writes tables as CSV and Excel files, and identifies their columns. The subpackages handle the file
+ * formats, dates and limits.
  *
- * <p>Start with {@link SheetReader}, {@link SheetWriter} or {@link CalendarFile}.
+ * <p>Start with {@link SheetReader}, which returns a {@link SheetFile}, or with {@link SheetWriter}.
  */
 package dlsms.integration.sheet;

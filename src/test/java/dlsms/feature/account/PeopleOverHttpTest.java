@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.http.SingleNodeTestBase;
-import dlsms.integration.sheet.ValidCalendar;
+import dlsms.integration.sheet.calendar.ValidCalendar;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;

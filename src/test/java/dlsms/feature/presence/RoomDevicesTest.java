@@ -10,7 +10,7 @@ import biweekly.component.VEvent;
 import com.google.gson.JsonObject;
 import dlsms.http.LaneLibrary;
 import dlsms.http.WebNode;
-import dlsms.integration.sheet.ValidCalendar;
+import dlsms.integration.sheet.calendar.ValidCalendar;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;

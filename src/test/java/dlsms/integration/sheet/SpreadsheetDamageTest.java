@@ -2,6 +2,8 @@ package dlsms.integration.sheet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.integration.sheet.dates.OpeningHoursCells;
+import dlsms.integration.sheet.text.ErrorValues;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;

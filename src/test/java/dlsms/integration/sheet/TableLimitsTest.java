@@ -5,6 +5,9 @@ import static dlsms.integration.sheet.Workbooks.text;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dlsms.integration.sheet.limits.FileLimit;
+import dlsms.integration.sheet.limits.ReadBudget;
+import dlsms.integration.sheet.workbook.ZipParts;
 import dlsms.tier.Tier;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

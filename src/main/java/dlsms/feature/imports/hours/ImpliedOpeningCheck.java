@@ -1,9 +1,9 @@
 package dlsms.feature.imports.hours;
 
 import dlsms.feature.imports.table.CellReader;
-import dlsms.integration.sheet.OpeningHoursCells;
 import dlsms.integration.sheet.SheetFile;
-import dlsms.integration.sheet.TimeCells;
+import dlsms.integration.sheet.dates.OpeningHoursCells;
+import dlsms.integration.sheet.dates.TimeCells;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;

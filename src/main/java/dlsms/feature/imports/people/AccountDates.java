@@ -5,8 +5,8 @@ import static dlsms.feature.imports.table.PeopleColumns.VALID_UNTIL;
 
 import dlsms.feature.imports.table.CellReader;
 import dlsms.integration.sheet.Column;
-import dlsms.integration.sheet.DateTimeCells;
 import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.dates.DateTimeCells;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.Set;

@@ -4,9 +4,9 @@ import static dlsms.feature.imports.reservations.ReservationColumns.END;
 import static dlsms.feature.imports.reservations.ReservationColumns.START;
 
 import dlsms.feature.imports.table.ImportJob;
-import dlsms.integration.sheet.DateTimeCells;
-import dlsms.integration.sheet.DateTimeCells.ParsedDateTime;
 import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.dates.DateTimeCells;
+import dlsms.integration.sheet.dates.DateTimeCells.ParsedDateTime;
 import java.util.Optional;
 import java.util.stream.Stream;
 

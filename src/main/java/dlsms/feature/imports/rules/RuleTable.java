@@ -21,7 +21,7 @@ import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.RemarkLines;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
-import dlsms.integration.sheet.TimeCells;
+import dlsms.integration.sheet.dates.TimeCells;
 import dlsms.service.Problem;
 import dlsms.service.Result;
 import java.time.DayOfWeek;

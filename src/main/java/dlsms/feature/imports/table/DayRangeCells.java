@@ -1,9 +1,9 @@
 package dlsms.feature.imports.table;
 
 import dlsms.integration.sheet.Column;
-import dlsms.integration.sheet.DateCells;
-import dlsms.integration.sheet.DateTimeCells;
 import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.dates.DateCells;
+import dlsms.integration.sheet.dates.DateTimeCells;
 import java.time.LocalDate;
 import java.util.Optional;
 

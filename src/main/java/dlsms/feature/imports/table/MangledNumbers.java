@@ -1,7 +1,7 @@
 package dlsms.feature.imports.table;
 
 import dlsms.core.model.value.TypedText;
-import dlsms.integration.sheet.ErrorValues;
+import dlsms.integration.sheet.text.ErrorValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

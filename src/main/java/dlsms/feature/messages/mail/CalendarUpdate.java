@@ -8,7 +8,7 @@ import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageText;
 import dlsms.feature.reservations.PersonalCalendars;
 import dlsms.integration.language.Language;
-import dlsms.integration.sheet.CalendarFile;
+import dlsms.integration.sheet.calendar.CalendarFile;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package dlsms.feature.messages.mail;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageText;
 import dlsms.feature.messages.text.SingleLine;
-import dlsms.integration.sheet.CalendarFile;
+import dlsms.integration.sheet.calendar.CalendarFile;
 import jakarta.activation.DataHandler;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;

@@ -16,7 +16,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.imports.table.ImportReport;
-import dlsms.integration.sheet.ImportableSize;
+import dlsms.integration.sheet.limits.ImportableSize;
 import dlsms.service.Result;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
