@@ -1,6 +1,9 @@
 package dlsms.integration.sheet;
 
 import dlsms.integration.language.AbbreviatedList;
+import dlsms.integration.sheet.dates.DateCells;
+import dlsms.integration.sheet.dates.DateTimeCells;
+import dlsms.integration.sheet.limits.ReadBudget;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
@@ -82,6 +85,17 @@ public sealed interface SheetFile {
             return titles.keySet().stream()
                     .filter(title -> titles.get(title).isEmpty())
                     .toList();
+        }
+
+        /** Creates the parser for these date columns. Columns that the table lacks are ignored. */
+        public DateTimeCells dateParser(Column... dateColumns) {
+            List<Column> present = Stream.of(dateColumns)
+                    .filter(column -> columns.contains(column.name()))
+                    .toList();
+            Stream<String> cells = lines.stream()
+                    .limit(present.isEmpty() ? 0 : Long.MAX_VALUE)
+                    .flatMap(line -> present.stream().map(line::cell));
+            return DateTimeCells.of(cells, dateOrder);
         }
 
         /** Returns the table with a remark added to the description of its format. */

@@ -19,13 +19,13 @@ import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.PlaceRowGroups;
 import dlsms.feature.imports.table.SeatTable;
-import dlsms.integration.sheet.DateCells;
-import dlsms.integration.sheet.DateTimeCells;
-import dlsms.integration.sheet.OpeningHoursCells;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
-import dlsms.integration.sheet.TimeCells;
 import dlsms.integration.sheet.WeekdayColumns;
+import dlsms.integration.sheet.dates.DateCells;
+import dlsms.integration.sheet.dates.DateTimeCells;
+import dlsms.integration.sheet.dates.OpeningHoursCells;
+import dlsms.integration.sheet.dates.TimeCells;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.format.TextStyle;
@@ -92,7 +92,7 @@ final class HoursTable {
         this.groups = new PlaceRowGroups(job);
         this.table = table;
         this.cells = cells;
-        this.dateParser = DateTimeCells.of(table, DATE, DAY, WEEKDAY, LAST_DAY)
+        this.dateParser = table.dateParser(DATE, DAY, WEEKDAY, LAST_DAY)
                 .withOrderMatching(parser -> table.lines().stream().allMatch(line -> fitsWeekday(line, parser)));
     }
 

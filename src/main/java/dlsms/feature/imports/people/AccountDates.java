@@ -5,8 +5,8 @@ import static dlsms.feature.imports.table.PeopleColumns.VALID_UNTIL;
 
 import dlsms.feature.imports.table.CellReader;
 import dlsms.integration.sheet.Column;
-import dlsms.integration.sheet.DateTimeCells;
 import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.dates.DateTimeCells;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +26,7 @@ record AccountDates(LocalDate today, DateTimeCells dateParser) {
         if (Stream.of(VALID_UNTIL, BLOCKED_UNTIL).map(Column::name).noneMatch(file.columns()::contains)) {
             return Optional.empty();
         }
-        return Optional.of(new AccountDates(today, DateTimeCells.of(file, VALID_UNTIL, BLOCKED_UNTIL)));
+        return Optional.of(new AccountDates(today, file.dateParser(VALID_UNTIL, BLOCKED_UNTIL)));
     }
 
     /**

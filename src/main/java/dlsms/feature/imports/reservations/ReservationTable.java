@@ -32,11 +32,11 @@ import dlsms.feature.imports.table.PeopleColumns;
 import dlsms.feature.imports.table.Placeholders;
 import dlsms.feature.imports.table.SeatTable;
 import dlsms.integration.sheet.Column;
-import dlsms.integration.sheet.DateTimeCells;
-import dlsms.integration.sheet.DateTimeCells.ParsedDateTime;
-import dlsms.integration.sheet.ErrorValues;
 import dlsms.integration.sheet.RemarkLines;
 import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.dates.DateTimeCells;
+import dlsms.integration.sheet.dates.DateTimeCells.ParsedDateTime;
+import dlsms.integration.sheet.text.ErrorValues;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -93,7 +93,7 @@ final class ReservationTable {
                 .limit(SAMPLED_ROWS_MAX)
                 .filter(line -> DateTimeCells.lacksYear(line.cell(START)))
                 .toList();
-        return DateTimeCells.of(table, DATE, START, END, CREATED, CHECKED_IN, CHECKED_OUT)
+        return table.dateParser(DATE, START, END, CREATED, CHECKED_IN, CHECKED_OUT)
                 .withOrderMatching(parser -> linesWithoutYear.stream()
                         .allMatch(line -> parser.parseWithoutYear(line.cell(START), line.cell(CREATED))
                                 .isPresent()));

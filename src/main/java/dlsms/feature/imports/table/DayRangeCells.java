@@ -1,9 +1,9 @@
 package dlsms.feature.imports.table;
 
 import dlsms.integration.sheet.Column;
-import dlsms.integration.sheet.DateCells;
-import dlsms.integration.sheet.DateTimeCells;
 import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.dates.DateCells;
+import dlsms.integration.sheet.dates.DateTimeCells;
 import java.time.LocalDate;
 import java.util.Optional;
 
@@ -45,7 +45,7 @@ public final class DayRangeCells {
     private final CellReader cells;
 
     public DayRangeCells(SheetFile.Table table, CellReader cells) {
-        this.dateParser = DateTimeCells.of(table, FIRST_DAY, LAST_DAY);
+        this.dateParser = table.dateParser(FIRST_DAY, LAST_DAY);
         this.cells = cells;
     }
 

@@ -18,10 +18,10 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
 import dlsms.integration.sheet.Column;
-import dlsms.integration.sheet.DateTimeCells;
 import dlsms.integration.sheet.RemarkLines;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
+import dlsms.integration.sheet.dates.DateTimeCells;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -186,7 +186,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
 
     @Override
     public SeatTable forFile(SheetFile.Table file, LocalDate today) {
-        return new SeatTable(ownColumns, DateTimeCells.of(file, CLOSED_FROM, CLOSED_UNTIL));
+        return new SeatTable(ownColumns, file.dateParser(CLOSED_FROM, CLOSED_UNTIL));
     }
 
     @Override
