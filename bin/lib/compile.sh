@@ -22,9 +22,9 @@ generate_code() {
   rm -rf "$before"
 }
 
-# Copies the changed files under $1 to $2.
+# Copies the changed files under $1 to $2. A moved file keeps its modification time, so compare the status change.
 copy_changed() {
-  (cd "$1" && find . -type f -newer "$home/$tests_classpath" -exec cp --parents -t "$home/$2" {} +)
+  (cd "$1" && find . -type f -cnewer "$home/$tests_classpath" -exec cp --parents -t "$home/$2" {} +)
 }
 
 run_javac() { # folder for the classes, files
