@@ -30,8 +30,8 @@ final class StaticPages {
     private static final String MODULES_PREFIX = "/modules";
 
     /**
-     * Matches the paths at which releases up to 0.4 served their modules. A page that asks for one is outdated, and gets
-     * {@link #RELOAD_SCRIPT} instead.
+     * Matches the paths at which releases up to 0.4 served their modules. A page that asks for one is outdated, and
+     * gets {@link #RELOAD_SCRIPT} instead.
      */
     private static final Pattern OLD_MODULE =
             Pattern.compile("(?:/(?:student|staff|hall|draw)(?:/[a-z-]+)?)?/[a-z0-9-]+\\.js");

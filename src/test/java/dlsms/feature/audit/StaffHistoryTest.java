@@ -69,7 +69,8 @@ class StaffHistoryTest {
     }
 
     private static void byLena(String verb, String path, String body) {
-        String script = "const [verb, path, body] = arguments; const { ask } = await import('/modules/shared/api/api.js');"
+        String script = "const [verb, path, body] = arguments;"
+                + " const { ask } = await import('/modules/shared/api/api.js');"
                 + "await ask(path, { verb, body: JSON.parse(body) }); return 'done';";
         assertThat(browser.run(script, verb, path, body.replace('\'', '"')))
                 .as(path)

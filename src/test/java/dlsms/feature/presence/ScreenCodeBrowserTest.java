@@ -294,8 +294,8 @@ class ScreenCodeBrowserTest {
 
     /** Waits until the page shows its text for a refusal reason. */
     private void awaitRefusal(String reason, String detail) {
-        String script =
-                "return (await import('/modules/shared/api/refusals.js')).refusalText({ reason: arguments[0], detail: arguments[1] })";
+        String script = "return (await import('/modules/shared/api/refusals.js'))"
+                + ".refusalText({ reason: arguments[0], detail: arguments[1] })";
         browser.await("[role=alert]", (String) browser.run(script, reason, detail));
     }
 

@@ -326,7 +326,8 @@ class StudentChangesTest {
             alice.othersTake(seat, now, seat == A1 + 9 ? Duration.between(now, free) : Duration.ofHours(3));
         }
         Object clock = browser.run(
-                "return (await import('/modules/shared/base/times.js')).formatClock(new Date(arguments[0]))", free.toString());
+                "return (await import('/modules/shared/base/times.js'))" + ".formatClock(new Date(arguments[0]))",
+                free.toString());
         browser.awaitThat(
                 "return document.querySelector('.none p')?.textContent === 'The next seat is free at " + clock + ".'");
         alice.check("full");
