@@ -21,7 +21,9 @@ public enum Level {
     /** The level of release 1.0.0. */
     FOUR,
     /** The level of release 1.1.0. A released level never changes, so new behaviours need a higher one. */
-    FIVE;
+    FIVE,
+    /** The level of release 1.2.0, which is not released yet. */
+    SIX;
 
     /** The level of a cluster that has never been raised. */
     public static final Level OLDEST = ZERO;

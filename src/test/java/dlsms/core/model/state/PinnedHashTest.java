@@ -34,7 +34,8 @@ class PinnedHashTest {
             "2aa4e746ecd54530",
             "f13f37c2a8bdab8e",
             "512b36992b1cf28e",
-            "36c78fc2b00d4f67");
+            "36c78fc2b00d4f67",
+            "a474403a48e83eff");
 
     @ParameterizedTest
     @EnumSource

@@ -118,7 +118,7 @@ class DatedRulesTest {
 
         Outcome night = ann.reserves(DESK, new Slot(campus.at("2026-03-08 23:00"), campus.at("2026-03-09 01:30")));
 
-        assertThat(night).isInstanceOf(level == Level.FIVE ? Outcome.Reserved.class : Outcome.Rejected.class);
+        assertThat(night).isInstanceOf(level.supports(Level.FIVE) ? Outcome.Reserved.class : Outcome.Rejected.class);
     }
 
     @Test
