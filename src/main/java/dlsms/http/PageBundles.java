@@ -56,6 +56,26 @@ final class PageBundles {
             "rooms", List.of("student", "refusals", "rooms"),
             "other", List.of("student", "refusals", "account", "hall", "draw"));
 
+    /**
+     * The beginnings of keys that only other pages show, such as refusals of staff's actions. Leaving them out keeps
+     * the students' first view small.
+     */
+    private static final Map<String, List<String>> UNUSED_BY_GROUP = Map.of(
+            "student",
+            List.of(
+                    "link.",
+                    "SEAT_FEATURE_REQUESTED",
+                    "SEAT_FEATURE_IN_USE",
+                    "CLOSING_HITS_",
+                    "NUMBER_",
+                    "SUBSTITUTE_",
+                    "NO_KEY_OUT",
+                    "NO_REMINDER_DUE",
+                    "DEVICE_KEY_",
+                    "NOT_AWAITING_APPROVAL",
+                    "NO_OPEN_REPORT",
+                    "BUSY-screen"));
+
     /** Defers reading the files until the first use. */
     private static final class Build {
         static final Map<String, ResponseBody> CONTENTS = new TreeMap<>();
@@ -65,7 +85,7 @@ final class PageBundles {
             FILES.forEach(name -> CONTENTS.put(name, ResponseBody.of(StaticPages.readResource("bundles/" + name))));
             var all = new StringBuilder(StaticPages.readResource("pages/manifest.webmanifest"));
             CONTENTS.values().forEach(content -> all.append(content.etag()));
-            all.append(new TreeMap<>(SECTIONS_BY_GROUP));
+            all.append(new TreeMap<>(SECTIONS_BY_GROUP)).append(UNUSED_BY_GROUP);
             Translations.bundled()
                     .names()
                     .keySet()
@@ -145,6 +165,10 @@ final class PageBundles {
         return group.equals(MANIFEST)
                 ? Optional.of(templates.render(currentTexts, preferredLanguages, "/manifest.webmanifest"))
                 : Optional.ofNullable(SECTIONS_BY_GROUP.get(group))
-                        .map(sections -> texts.sectionsModule(currentTexts, preferredLanguages, sections));
+                        .map(sections -> texts.sectionsModule(
+                                currentTexts,
+                                preferredLanguages,
+                                sections,
+                                UNUSED_BY_GROUP.getOrDefault(group, List.of())));
     }
 }

@@ -6,6 +6,7 @@ import dlsms.integration.language.Language;
 import dlsms.integration.language.Translations;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,28 +57,36 @@ final class PageTexts {
         ResponseBody module = responseCache.get(
                 currentTexts,
                 language.tag() + "/" + section,
-                () -> toScriptModule(section(currentTexts, language, section)));
+                () -> toScriptModule(section(currentTexts, language, section, List.of())));
         Responses.sendCacheable(context, "text/javascript; charset=utf-8", module, "no-cache");
     }
 
-    /** Returns a module that exports several sections by name. */
-    ResponseBody sectionsModule(Translations currentTexts, String[] preferredLanguages, List<String> names) {
+    /**
+     * Returns a module that exports several sections by name.
+     *
+     * @param unusedPrefixes the beginnings of the keys that the page never shows
+     */
+    ResponseBody sectionsModule(
+            Translations currentTexts, String[] preferredLanguages, List<String> names, List<String> unusedPrefixes) {
         Language language = currentTexts.choose(preferredLanguages);
-        return responseCache.get(currentTexts, language.tag() + names, () -> {
+        return responseCache.get(currentTexts, language.tag() + names + unusedPrefixes, () -> {
             var sections = new TreeMap<String, Section>();
-            names.forEach(name -> sections.put(name, section(currentTexts, language, name)));
+            names.forEach(name -> sections.put(name, section(currentTexts, language, name, unusedPrefixes)));
             return toScriptModule(sections);
         });
     }
 
-    private static Section section(Translations currentTexts, Language language, String name) {
+    private static Section section(
+            Translations currentTexts, Language language, String name, List<String> unusedPrefixes) {
+        var texts = new LinkedHashMap<>(language.section(name));
+        texts.keySet().removeIf(key -> unusedPrefixes.stream().anyMatch(key::startsWith));
         return new Section(
                 language.tag(),
                 language.direction(),
                 language.formatLocale().toLanguageTag(),
                 currentTexts.names(),
                 language.englishPluralKeys(name),
-                language.section(name));
+                texts);
     }
 
     private static String toScriptModule(Object content) {

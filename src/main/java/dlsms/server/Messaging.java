@@ -1,7 +1,5 @@
 package dlsms.server;
 
-import dlsms.core.model.PersonalNotice;
-import dlsms.core.model.User;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.feature.doctor.DailyChecks;
@@ -18,7 +16,7 @@ import dlsms.feature.messages.mail.MailSender;
 import dlsms.feature.messages.mail.MailSettings;
 import dlsms.feature.messages.push.NotificationSender;
 import dlsms.feature.messages.push.PushSender;
-import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.messages.text.LinkFactory;
 import dlsms.feature.messages.text.MessageLinks;
 import dlsms.feature.messages.webhook.WebhookSender;
 import dlsms.integration.auth.ActionLinks;
@@ -28,10 +26,8 @@ import dlsms.server.metrics.MessageMetrics;
 import dlsms.service.Gateway;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /** Creates and runs the configured email, push notification and webhook senders. */
 final class Messaging implements AutoCloseable {
@@ -109,12 +105,11 @@ final class Messaging implements AutoCloseable {
                         .start());
     }
 
-    private BiFunction<User, PersonalNotice, List<MessageContent.Link>> createLinkProvider() {
+    private LinkFactory createLinkProvider() {
         var actions = new ActionLinks(gateway::clusterSecret);
         return config.site()
-                .<BiFunction<User, PersonalNotice, List<MessageContent.Link>>>map(
-                        site -> new MessageLinks(site, actions, gateway::translations))
-                .orElse((user, notice) -> List.of());
+                .<LinkFactory>map(site -> new MessageLinks(site, actions, gateway::translations))
+                .orElse(LinkFactory.NONE);
     }
 
     @Override

@@ -2,8 +2,8 @@ package dlsms.server;
 
 import dlsms.feature.loans.Allocations;
 import dlsms.feature.loans.Loans;
-import dlsms.feature.messages.LinkedActions;
 import dlsms.feature.messages.MessageSettings;
+import dlsms.feature.messages.links.LinkedActions;
 import dlsms.feature.messages.mail.EmailCodeSender;
 import dlsms.feature.messages.push.NotificationSender;
 import dlsms.feature.messages.push.PushSubscriptions;

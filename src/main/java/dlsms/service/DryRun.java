@@ -6,6 +6,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.rules.LibraryRules;
+import dlsms.core.rules.context.Decision;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -15,8 +16,9 @@ import java.util.Set;
  * The result of a dry run of a command against the current state.
  *
  * @param refusal the reason for refusing the command, or empty if it would be accepted
+ * @param decision what the rules would do; empty if the cluster's level is too low to ask them
  */
-public record DryRun(LibraryCommand command, Optional<Failure> refusal) {
+public record DryRun(LibraryCommand command, Optional<Failure> refusal, Optional<Decision> decision) {
 
     /**
      * Tries the commands in order without changing the state, and returns the dry run of the first one that would be
@@ -24,21 +26,29 @@ public record DryRun(LibraryCommand command, Optional<Failure> refusal) {
      * dry run of the first command.
      */
     public static DryRun firstAccepted(
-            Gateway gateway, LibraryState state, Actor actor, Instant now, List<? extends LibraryCommand> commands) {
-        var rules = new LibraryRules(gateway.machine().policy());
+            LibraryState state, Actor actor, Instant now, List<? extends LibraryCommand> commands) {
+        var rules = new LibraryRules(state.policy());
         Optional<DryRun> firstRefusal = Optional.empty();
         for (LibraryCommand command : commands) {
-            Optional<Failure> refusal = gateway.checkLevel(command.requiredLevel())
-                    .or(() -> rules.decide(state, actor, now, command).outcome() instanceof Outcome.Rejected rejection
-                            ? Optional.of(new Failure.Rejected(rejection))
-                            : Optional.empty());
-            var dryRun = new DryRun(command, refusal);
+            DryRun dryRun = of(rules, state, actor, now, command);
             if (dryRun.isAcceptedWithPresence()) {
                 return dryRun;
             }
             firstRefusal = firstRefusal.or(() -> Optional.of(dryRun));
         }
         return firstRefusal.orElseThrow();
+    }
+
+    private static DryRun of(LibraryRules rules, LibraryState state, Actor actor, Instant now, LibraryCommand command) {
+        Optional<Failure> levelRefusal = Failure.UpgradeUnderWay.check(state.level(), command.requiredLevel());
+        if (levelRefusal.isPresent()) {
+            return new DryRun(command, levelRefusal, Optional.empty());
+        }
+        Decision decision = rules.decide(state, actor, now, command);
+        Optional<Failure> refusal = decision.outcome() instanceof Outcome.Rejected rejection
+                ? Optional.of(new Failure.Rejected(rejection))
+                : Optional.empty();
+        return new DryRun(command, refusal, Optional.of(decision));
     }
 
     /**

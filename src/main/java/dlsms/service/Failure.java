@@ -1,9 +1,11 @@
 package dlsms.service;
 
 import dlsms.core.model.Outcome;
+import dlsms.core.model.value.Level;
 import dlsms.engine.port.HeapUsage;
 import dlsms.integration.auth.AccountProblem;
 import dlsms.net.gate.Limit;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The reason why a use case failed. {@link Problem} converts it to the error that callers see. */
@@ -137,7 +139,15 @@ public sealed interface Failure {
     record ImportUnknown() implements Failure {}
 
     /** The request needs a higher level than the cluster has reached, and nothing was changed. */
-    record UpgradeUnderWay(int level, int needed) implements Failure {}
+    record UpgradeUnderWay(int level, int needed) implements Failure {
+
+        /** Returns the failure if the cluster's level doesn't support the required one. */
+        static Optional<Failure> check(Level current, Level required) {
+            return current.supports(required)
+                    ? Optional.empty()
+                    : Optional.of(new UpgradeUnderWay(current.number(), required.number()));
+        }
+    }
 
     /**
      * The operation must run on the leader, and this node is not the leader.

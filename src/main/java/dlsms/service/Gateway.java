@@ -156,10 +156,7 @@ public final class Gateway implements AutoCloseable {
 
     /** Returns a failure if the cluster has not been upgraded to the needed level yet. */
     public Optional<Failure> checkLevel(Level requirement) {
-        Level currentLevel = machine.level();
-        return currentLevel.supports(requirement)
-                ? Optional.empty()
-                : Optional.of(new Failure.UpgradeUnderWay(currentLevel.number(), requirement.number()));
+        return Failure.UpgradeUnderWay.check(machine.level(), requirement);
     }
 
     /** Proposes a command that changes one record. */

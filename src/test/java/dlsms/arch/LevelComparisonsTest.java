@@ -39,7 +39,7 @@ class LevelComparisonsTest {
 
     /** The classes that define the levels, negotiate the cluster's level, or refuse commands that are too new. */
     private static final Set<String> ALLOWED =
-            Set.of("Level", "Behaviour", "LevelRaiser", "LevelRules", "StateComparison", "Gateway");
+            Set.of("Level", "Behaviour", "LevelRaiser", "LevelRules", "StateComparison", "Failure");
 
     /** The constants that are valid as initial or reported values. */
     private static final Set<String> BOUNDS = Set.of("OLDEST", "NEWEST");

@@ -7,6 +7,7 @@ import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,7 +21,8 @@ import java.util.function.Function;
  * @param since when the user joined the waitlist, for waitlist notices
  * @param reason the reason given by staff, or the message sent to a waitlisted user; may be empty
  * @param period the period concerned, if any. For a waitlist notice, this is the requested period or just its start.
- *     For a lent seat, it is the period of the closure
+ *     For a lent seat, it is the period of the closure. For a stay that was ended early, it is the
+ *     period before that
  * @param loan present if the kind is {@link Kind#LOAN}
  * @param branch the branch of a draw entry that got no seat; otherwise empty
  * @param replaces the old reservation, if {@code reservation} has just replaced one, as in a move; stored only from
@@ -40,6 +42,8 @@ public record PersonalNotice(
         Optional<LoanUpdate> loan,
         String branch,
         Optional<ReservationId> replaces) {
+
+    private static final Duration SOON = Duration.ofHours(1);
 
     public PersonalNotice {
         // Remove the host's answer to the room question, which is private. Notices also go to guests and webhooks, and
@@ -100,7 +104,18 @@ public record PersonalNotice(
     }
 
     public MessagePriority priority() {
+        if (kind == Kind.NEXT_STEP_CHANGED) {
+            // A change of the rules can concern everybody, and most of them have days to read about it.
+            return reservation.orElseThrow().slot().start().isBefore(time.plus(SOON))
+                    ? MessagePriority.REMINDER
+                    : MessagePriority.BULK;
+        }
         return loan.map(update -> update.step().priority()).orElse(kind.priority());
+    }
+
+    /** Returns whether the user has to act within minutes. */
+    public boolean isUrgent() {
+        return loan.isEmpty() && (priority() == MessagePriority.URGENT || priority() == MessagePriority.REMINDER);
     }
 
     /**
@@ -128,6 +143,11 @@ public record PersonalNotice(
                 replaces);
     }
 
+    public PersonalNotice withReservation(Reservation other) {
+        return new PersonalNotice(
+                id, user, kind, time, Optional.of(other), seat, until, since, reason, period, loan, branch, replaces);
+    }
+
     public PersonalNotice withKind(Kind other) {
         return new PersonalNotice(
                 id, user, other, time, reservation, seat, until, since, reason, period, loan, branch, replaces);
@@ -151,12 +171,6 @@ public record PersonalNotice(
     /** Returns whether the notice is for everyone who may approve its reservation, rather than for one user. */
     public boolean isForStaff() {
         return kind == Kind.APPROVAL_REQUESTED && user.equals(Actor.SYSTEM.user());
-    }
-
-    /** Returns whether this is the reminder of a reservation that needs no check-in. */
-    public boolean isReminderWithoutCheckIn() {
-        return (kind == Kind.CHECK_IN_SOON || kind == Kind.MEETING_SOON)
-                && reservation.filter(Reservation::startsAutomatically).isPresent();
     }
 
     /**
@@ -345,7 +359,9 @@ public record PersonalNotice(
         /** The user has checked out. */
         OWN_CHECKED_OUT,
         /** The user's reservation starts in some hours; see {@link MessageDefaults#earlyReminderHours}. */
-        EARLY_REMINDER;
+        EARLY_REMINDER,
+        /** The {@link NextStep} has changed without any action of the user, and no other notice says so. */
+        NEXT_STEP_CHANGED;
 
         public boolean isOnlyForWebhooks() {
             return this == OWN_CHECKED_IN || this == OWN_CHECKED_OUT;
@@ -361,6 +377,7 @@ public record PersonalNotice(
                 case DRAW_WON, DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> true;
                 case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED, ACCESSIBILITY_LOST -> true;
                 case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON, APPROVAL_REQUESTED, EARLY_REMINDER -> true;
+                case NEXT_STEP_CHANGED -> true;
                 default -> false;
             };
         }
@@ -373,11 +390,6 @@ public record PersonalNotice(
         /** Returns whether the kind needs {@link Behaviour#DISPLACED_REQUESTS}. */
         public boolean isAboutDisplacedRequest() {
             return this == DRAW_CHANGED || this == DRAW_SKIPPED || this == DRAW_PARTY_WON || this == WAIT_CHANGED;
-        }
-
-        /** Returns whether the user has to act within minutes. */
-        public boolean isUrgent() {
-            return priority() == MessagePriority.URGENT || priority() == MessagePriority.REMINDER;
         }
 
         private MessagePriority priority() {

@@ -105,6 +105,14 @@ public record Policy(
                 : releaseTime;
     }
 
+    /** Caps a pending room's deadline for guests or approval at the time when the room is released anyway. */
+    public Instant partyDeadline(Reservation room, Instant deadline) {
+        Instant latest = room.heldForApprovalUntil().isPresent()
+                ? room.slot().end()
+                : seatReleaseTime(room).orElseThrow();
+        return deadline.isBefore(latest) ? deadline : latest;
+    }
+
     /** Returns when the reservation becomes a no-show or is completed, or empty if it has already ended. */
     public Optional<Instant> seatReleaseTime(Reservation reservation) {
         return switch (reservation.status()) {

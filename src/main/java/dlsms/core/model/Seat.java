@@ -68,6 +68,11 @@ public record Seat(
         return distanceTo(other, Picture.File.NONE);
     }
 
+    /** Returns the note for the seat's users, or an empty string. */
+    public String note() {
+        return details.texts().getOrDefault(SeatText.NOTE, "");
+    }
+
     /** Returns whether the seat is a group room. */
     public boolean isRoom() {
         return details.features().contains(SeatFeature.GROUP_ROOM);

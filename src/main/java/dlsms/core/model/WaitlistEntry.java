@@ -172,6 +172,14 @@ public record WaitlistEntry(
         return desired.filter(freeSlot.start()::isBefore).orElse(freeSlot.start());
     }
 
+    /** Returns the requested period. If the entry has no end, returns only the start, which its offer may supply. */
+    public Optional<Slot> periodOrStart() {
+        return requestedPeriod()
+                .or(() -> offer.map(open -> startIn(open.slot()))
+                        .or(() -> desired)
+                        .map(start -> new Slot(start, start)));
+    }
+
     /** Returns a copy that is waiting again, without a notification or an offer. */
     public WaitlistEntry asWaiting() {
         return new WaitlistEntry(

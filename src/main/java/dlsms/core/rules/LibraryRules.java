@@ -3,6 +3,7 @@ package dlsms.core.rules;
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.Actor;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.NextStep;
 import dlsms.core.model.OfferResult;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
@@ -52,12 +53,12 @@ import dlsms.core.rules.eligibility.PeriodQuotaRules;
 import dlsms.core.rules.eligibility.QuotaChargeRules;
 import dlsms.core.rules.loans.AllocationRules;
 import dlsms.core.rules.loans.LoanRules;
-import dlsms.core.rules.presence.CarriedCheckIns;
 import dlsms.core.rules.presence.DeadlineExtensions;
 import dlsms.core.rules.reservations.AnySeatRules;
 import dlsms.core.rules.reservations.ArrivalRules;
 import dlsms.core.rules.reservations.AttendanceRules;
 import dlsms.core.rules.reservations.DueDeadlines;
+import dlsms.core.rules.reservations.NextSteps;
 import dlsms.core.rules.reservations.PartyRules;
 import dlsms.core.rules.reservations.PresenceRules;
 import dlsms.core.rules.reservations.ReservationChangeRules;
@@ -164,9 +165,9 @@ public final class LibraryRules {
                 context, QuotaChargeRules.withCharges(context, PeriodQuotaRules.withUsageCounted(context, decision)));
     }
 
-    /** Returns whether the reservation needs no check-in if its user stays at the desk until it starts. */
-    public static boolean willCarryCheckInOver(LibraryState state, Reservation reservation, Instant now) {
-        return CarriedCheckIns.isExpected(new RuleContext(state, Actor.SYSTEM, now), reservation);
+    /** Returns what the holder of a reservation must do next; {@link NextStep#seenBy} gives a guest's step. */
+    public static NextStep nextStep(LibraryState state, Reservation reservation) {
+        return NextSteps.of(state, reservation);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dlsms.core.statemachine;
 
+import dlsms.core.model.BookingRules;
 import dlsms.core.model.CustomTexts;
 import dlsms.core.model.LibraryDetail;
 import dlsms.core.model.LibraryEvent;
@@ -104,6 +105,9 @@ public final class CalendarChanges {
             case Reservation _ -> recordChange(RESERVATION_KEY_BASE, change, now);
             case Seat _ -> recordChange(SEAT_KEY_BASE, change, now);
             case User _ -> recordChange(USER_KEY_BASE, change, now);
+            case BookingRules _
+            when state.has(Behaviour.NEXT_STEP_NOTICES) -> // entries say how to check in
+                put(StateChange.ALL_CALENDAR_ENTRIES, now);
             case StateRecord _ when affectsCalendars(change) -> put(StateChange.ALL_CALENDAR_ENTRIES, now);
             case StateRecord _ -> {}
         }

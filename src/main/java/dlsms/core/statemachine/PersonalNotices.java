@@ -7,6 +7,7 @@ import dlsms.core.model.DrawEntry;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Loan;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
@@ -42,7 +43,7 @@ public final class PersonalNotices {
      * @param through the last entry's index
      * @param missed the number of requested entries that are no longer in the outbox
      */
-    public record Batch(List<PersonalNotice> notices, long through, long missed) {}
+    public record Batch(List<PersonalNotice> notices, List<RuleChange> ruleChanges, long through, long missed) {}
 
     /** Returns the notices for the next batch of entries after {@code index}. Skips entries no longer in the outbox. */
     public Batch after(long index) {
@@ -62,10 +63,12 @@ public final class PersonalNotices {
     private Batch after(long index, Optional<Predicate<UserId>> messageFilter) {
         Outbox.Batch batch = outbox.after(index, BATCH_ENTRIES_MAX, BATCH_BYTES_MAX);
         List<PersonalNotice> notices = new ArrayList<>();
+        List<RuleChange> ruleChanges = new ArrayList<>();
         for (OutboxEntry entry : batch.entries()) {
             notices.addAll(of(entry, messageFilter));
+            RuleChange.of(entry).ifPresent(ruleChanges::add);
         }
-        return new Batch(notices, batch.through(), batch.after() - index);
+        return new Batch(notices, ruleChanges, batch.through(), batch.after() - index);
     }
 
     /**
@@ -84,7 +87,8 @@ public final class PersonalNotices {
             toNotice(entry, event, id, withdrawnOffers)
                     .or(() -> messageFilter.flatMap(wantsOwnActions -> event.recordChange()
                             .flatMap(changed -> offerExpiredNotice(entry, changed, id)
-                                    .or(() -> ownActionNotice(entry, changed, id, wantsOwnActions)))))
+                                    .or(() -> ownActionNotice(entry, changed, id, wantsOwnActions))
+                                    .or(() -> changedStepNotice(entry, changed, id)))))
                     .ifPresent(notices::add);
             Optional.ofNullable(loanNotices.get(i))
                     .filter(notice -> messageFilter.isPresent()
@@ -94,6 +98,7 @@ public final class PersonalNotices {
         notices.addAll(RoomNotices.of(entry, messageFilter.orElse(user -> false)));
         if (messageFilter.isPresent() && !notices.isEmpty()) {
             notices.replaceAll(new ReplacedReservations(entry)::addReplacedId);
+            notices.replaceAll(new KnownPeriods(entry)::addPeriod);
         }
         return notices;
     }
@@ -374,8 +379,30 @@ public final class PersonalNotices {
                         Optional.of(offer.until()),
                         Optional.empty(),
                         "",
-                        Optional.empty(),
+                        ((WaitlistEntry) changed.before().orElseThrow()).periodOrStart(),
                         Optional.empty()));
+    }
+
+    /**
+     * Returns the notice that a reservation has got another deadline without its holder's doing, as when a gate starts
+     * a break, or an outage postpones a check-in.
+     */
+    private static Optional<PersonalNotice> changedStepNotice(
+            OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id) {
+        return changed.before().orElse(null) instanceof Reservation before
+                        && changed.after().orElse(null) instanceof Reservation after
+                        && !entry.actor().user().equals(after.user())
+                        && ownDeadline(after).isPresent()
+                        && !ownDeadline(after).equals(ownDeadline(before))
+                ? Optional.of(PersonalNotice.of(
+                        id, after.user(), PersonalNotice.Kind.NEXT_STEP_CHANGED, entry.stamp(), after))
+                : Optional.empty();
+    }
+
+    private static Optional<Instant> ownDeadline(Reservation reservation) {
+        return reservation.isAway() || reservation.status() == Reservation.Status.CONFIRMED && !reservation.isPending()
+                ? Policy.DEFAULT.seatReleaseTime(reservation)
+                : Optional.empty();
     }
 
     /**
@@ -438,7 +465,7 @@ public final class PersonalNotices {
                         Optional.empty(),
                         Optional.empty(),
                         publicReason(entry),
-                        Optional.empty(),
+                        before.periodOrStart(),
                         Optional.empty()));
     }
 

@@ -11,7 +11,9 @@ import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Access;
 import dlsms.feature.account.Accounts;
 import dlsms.feature.account.SignInFlow;
+import dlsms.feature.messages.links.LinkedActions;
 import dlsms.feature.messages.push.PushSubscriptions;
+import dlsms.feature.reservations.ReservationProtos;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
@@ -252,7 +254,9 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
         var message = ActionLink.newBuilder()
                 .setAction(ActionLink.Action.valueOf(linkedAction.action().name()))
                 .setState(ActionLink.State.valueOf(linkedAction.state().name()))
-                .setWholeSeries(linkedAction.isForWholeSeries());
+                .setWholeSeries(linkedAction.isForWholeSeries())
+                .setCountsAsNoShow(linkedAction.countsAsNoShow());
+        linkedAction.nextStep().map(ReservationProtos::of).ifPresent(message::setNextStep);
         linkedAction
                 .refused()
                 .ifPresent(problem -> message.setReason(problem.reason())
@@ -262,6 +266,7 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                 .place()
                 .ifPresent(place -> message.setSeat(place.seat())
                         .setGroupRoom(place.isRoom())
+                        .setSeatNote(place.note())
                         .setTimeZone(place.timeZone())
                         .setArea(place.area().displayName())
                         .setBranch(place.branch().displayName())

@@ -1,8 +1,12 @@
 package dlsms.feature.overview;
 
+import dlsms.core.model.CheckInTerms;
+import dlsms.core.model.NextStep;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Policy;
 import dlsms.core.model.Scope;
 import dlsms.core.model.User;
+import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.SeatId;
 import dlsms.feature.account.AccountApi;
@@ -78,7 +82,9 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 .subscriptions()
                 .forEach(each -> message.addPushSubscriptionKeys(each.keys().publicKey()));
         snapshot.reservations().forEach(each -> message.addReservations(ReservationProtos.of(each)));
-        snapshot.carriedCheckIns().forEach(each -> message.addCarriedCheckInIds(each.number()));
+        snapshot.reservations().stream()
+                .filter(each -> each.nextStep().kind() == NextStep.Kind.CARRIED_OVER)
+                .forEach(each -> message.addCarriedCheckInIds(each.reservation().number()));
         snapshot.invitations().forEach(each -> message.addInvitations(ReservationProtos.forGuest(each, user.id())));
         snapshot.draws().entries().forEach(each -> message.addDrawEntries(DailyDrawApi.entry(each)));
         for (Waitlist.EntryView each : snapshot.waitlistEntries()) {
@@ -120,6 +126,7 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 .setBranch(view.area().branch())
                 .setArea(view.area().area())
                 .setBookingRules(BookingRulesApi.message(view.rules()))
+                .setCheckInTerms(toCheckInTerms(view.rules()))
                 .setOpenDays(OpeningHoursApi.days(view.calendar(), view.today(), PlaceView.DAYS_SHOWN));
         catalogue.branches().forEach(each -> message.addBranches(SeatProtos.toBranchProto(each, catalogue.details())));
         catalogue
@@ -128,9 +135,21 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 .sorted(Comparator.comparing(Area::getName, SearchText.NATURAL_ORDER))
                 .forEach(message::addAreas);
         view.upcomingRules()
-                .forEach((day, rules) -> message.putLaterRules(day.toString(), BookingRulesApi.message(rules)));
+                .forEach((day, rules) -> message.putLaterRules(day.toString(), BookingRulesApi.message(rules))
+                        .putLaterCheckInTerms(day.toString(), toCheckInTerms(rules)));
         view.otherAreaRules().forEach(rules -> message.addOtherAreaRules(BookingRulesApi.message(rules)));
         return message.build();
+    }
+
+    private static dlsms.wire.v1.CheckInTerms toCheckInTerms(RuleBook.EffectiveRules rules) {
+        var terms = CheckInTerms.of(rules.rules(), Policy.DEFAULT);
+        return dlsms.wire.v1.CheckInTerms.newBuilder()
+                .setAutomatic(terms.isAutomatic())
+                .setEarlyMinutes((int) terms.early().toMinutes())
+                .setLateMinutes((int) terms.late().toMinutes())
+                .setCountsNoShows(terms.countsNoShows())
+                .setPresence(terms.proof().field())
+                .build();
     }
 
     private static OwnPlace toOwnPlace(PlaceView view) {

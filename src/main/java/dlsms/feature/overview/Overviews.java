@@ -5,7 +5,6 @@ import dlsms.core.model.Allocation;
 import dlsms.core.model.Application;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Refusal;
-import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
@@ -13,7 +12,6 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.LoanBook;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.UserId;
-import dlsms.core.rules.LibraryRules;
 import dlsms.feature.notices.NoticeList;
 import dlsms.feature.reservations.AgendaSortKey;
 import dlsms.feature.reservations.DailyDraws;
@@ -52,7 +50,6 @@ public final class Overviews {
     record UserState(
             NoticeList.Reader reader,
             List<Reservations.Detail> reservations,
-            List<Reservation> carriedCheckIns,
             List<Reservations.Detail> invitations,
             List<Waitlist.EntryView> waitlistEntries,
             DailyDraws.UserEntries draws,
@@ -124,12 +121,7 @@ public final class Overviews {
         var loans = LoanHints.of(state.loans(), user.id(), now);
         DailyDraws.UserEntries draws = DailyDraws.userEntries(state, Actor.of(user), user.id());
         List<Reservations.Detail> invitations = Rooms.invitations(state, Actor.of(user), user.id());
-        List<Reservation> carriedCheckIns = reservations.stream()
-                .map(Reservations.Detail::reservation)
-                .filter(each -> LibraryRules.willCarryCheckInOver(state, each, now))
-                .toList();
-        return new UserState(
-                reader, reservations, carriedCheckIns, invitations, waiting, draws, loans, ownPlaces, place);
+        return new UserState(reader, reservations, invitations, waiting, draws, loans, ownPlaces, place);
     }
 
     private static Scope areaOf(LibraryState state, WaitlistEntry entry) {

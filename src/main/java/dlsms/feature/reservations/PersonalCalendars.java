@@ -1,5 +1,6 @@
 package dlsms.feature.reservations;
 
+import dlsms.core.model.NextStep;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
@@ -13,6 +14,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.feature.settings.Places;
 import dlsms.integration.auth.CalendarFileNames;
 import dlsms.integration.language.Language;
+import dlsms.integration.language.TimeFormatter;
 import dlsms.integration.sheet.calendar.CalendarFile;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -20,6 +22,7 @@ import dlsms.service.Inputs;
 import dlsms.service.Result;
 import java.net.URI;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,7 +101,7 @@ public final class PersonalCalendars {
 
     private record Agenda(CalendarIds ids, List<Entry> stays) {}
 
-    private record Entry(Reservations.Detail detail, Instant modifiedAt) {}
+    private record Entry(Reservations.Detail detail, NextStep nextStep, ZoneId zone, Instant modifiedAt) {}
 
     private CompletableFuture<Result<Agenda>> readAgenda(Call call, UserId user) {
         Instant now = gateway.now();
@@ -112,15 +115,19 @@ public final class PersonalCalendars {
                                 Stream.concat(
                                                 own.stream().map(Reservations.Detail::reservation),
                                                 upcomingMeetings(state, user, now))
-                                        .map(stay -> readEntry(state, stay))
+                                        .map(stay -> readEntry(state, user, stay))
                                         .toList())));
     }
 
     /** Reads the reservation again, so that its data and its modification time belong to the same version. */
-    private Entry readEntry(LibraryState state, Reservation earlier) {
+    private Entry readEntry(LibraryState state, UserId reader, Reservation earlier) {
         Reservation current = state.reservation(earlier.id()).orElse(earlier);
+        Reservations.Detail detail = Reservations.detail(state, current);
         return new Entry(
-                Reservations.detail(state, current),
+                detail,
+                detail.nextStep().seenBy(reader, current),
+                TimeFormatter.zoneOrUtc(
+                        state.calendars().at(detail.seat()).zone().zone()),
                 gateway.machine().calendarChanges().changedAt(current));
     }
 
@@ -172,6 +179,7 @@ public final class PersonalCalendars {
                 reservation.isPending(),
                 link(siteUrl, reservation),
                 titleLanguage(texts),
+                description(new TimeFormatter(texts, entry.zone()), seat.isRoom(), entry.nextStep()),
                 Optional.of(entry.modifiedAt()));
     }
 
@@ -180,6 +188,14 @@ public final class PersonalCalendars {
         String title = format(texts, isRoom ? "seat_room" : "seat", Map.of("seat", seat))
                 + (area.isEmpty() ? "" : " · " + area);
         return texts.withDirectionMark(isPending ? format(texts, "tentative", Map.of("title", title)) : title);
+    }
+
+    /** Returns the next step for a calendar. A break is left out, because it is over before a calendar is refreshed. */
+    public static String description(TimeFormatter times, boolean isRoom, NextStep step) {
+        return step.kind() == NextStep.Kind.RETURN
+                ? ""
+                : times.language()
+                        .withDirectionMark(NextStepText.timeless(times, isRoom).of(step));
     }
 
     /**

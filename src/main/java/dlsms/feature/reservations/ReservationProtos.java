@@ -2,6 +2,8 @@ package dlsms.feature.reservations;
 
 import com.google.protobuf.Timestamp;
 import dlsms.core.model.Actor;
+import dlsms.core.model.NextStep;
+import dlsms.core.model.Policy;
 import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.UserId;
 import dlsms.service.grpc.Convert;
@@ -32,10 +34,11 @@ public final class ReservationProtos {
                 .setSeatLabel(detail.seat().label())
                 .setGroupRoom(detail.seat().isRoom())
                 .setStudentId(reservation.isAnonymous() ? "" : detail.user().studentId())
-                .setUserName(detail.user().name());
+                .setUserName(detail.user().name())
+                .setNextStep(of(detail.nextStep()));
         reservation.checkedIn().map(Convert::timestamp).ifPresent(message::setCheckInTime);
-        if (reservation.status() == dlsms.core.model.Reservation.Status.CONFIRMED && !reservation.startsAutomatically()
-                || reservation.isAway()) {
+        NextStep.Kind step = detail.nextStep().kind();
+        if (step != NextStep.Kind.NOTHING && step != NextStep.Kind.AUTOMATIC) {
             detail.releasedAt().map(Convert::timestamp).ifPresent(message::setCheckInDeadline);
         }
         reservation
@@ -67,6 +70,17 @@ public final class ReservationProtos {
         return message.build();
     }
 
+    public static dlsms.wire.v1.NextStep of(NextStep step) {
+        var message = dlsms.wire.v1.NextStep.newBuilder()
+                .setKind(dlsms.wire.v1.NextStep.Kind.valueOf(step.kind().name()))
+                .setOtherwise(dlsms.wire.v1.NextStep.Consequence.valueOf(
+                        step.otherwise().name()))
+                .setPresence(step.proof().field());
+        step.from().map(Convert::timestamp).ifPresent(message::setFromTime);
+        step.by().map(Convert::timestamp).ifPresent(message::setByTime);
+        return message.build();
+    }
+
     /** Converts a reservation for a caller who may be one of its guests. */
     public static Reservation forCaller(Reservations.Detail detail, Actor caller) {
         return detail.isVisibleTo(caller) ? of(detail) : forGuest(detail, caller.user());
@@ -92,8 +106,11 @@ public final class ReservationProtos {
      * ID, the proof of presence, the host's answer to the room's question, and the other guests.
      */
     public static Reservation forGuest(Reservations.Detail detail, UserId guest) {
-        Reservation.Builder message =
-                of(detail).toBuilder().clearStudentId().clearProof().clearRoomAnswer();
+        Reservation.Builder message = of(detail).toBuilder()
+                .clearStudentId()
+                .clearProof()
+                .clearRoomAnswer()
+                .setNextStep(of(detail.nextStep().seenBy(guest, detail.reservation())));
         message.getPartyBuilder().clearGuests();
         detail.reservation()
                 .party()
@@ -110,12 +127,8 @@ public final class ReservationProtos {
                 .setApproved(party.approved());
         party.guests().forEach(guest -> message.addGuests(toGuestProto(detail, guest)));
         if (detail.reservation().isPending()) {
-            // Cap the confirmation and approval deadlines at the time when the seat is released anyway.
-            Instant latestDeadline = detail.reservation().heldForApprovalUntil().isPresent()
-                    ? detail.reservation().slot().end()
-                    : detail.releasedAt().orElseThrow();
             Function<Instant, Timestamp> capDeadline =
-                    by -> Convert.timestamp(by.isBefore(latestDeadline) ? by : latestDeadline);
+                    by -> Convert.timestamp(Policy.DEFAULT.partyDeadline(detail.reservation(), by));
             party.confirmBy().map(capDeadline).ifPresent(message::setConfirmDeadline);
             party.approveBy().map(capDeadline).ifPresent(message::setApprovalDeadline);
         }

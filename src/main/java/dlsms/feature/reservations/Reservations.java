@@ -2,6 +2,7 @@ package dlsms.feature.reservations;
 
 import dlsms.core.model.Actor;
 import dlsms.core.model.Guest;
+import dlsms.core.model.NextStep;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
@@ -63,8 +64,9 @@ public final class Reservations {
      * A reservation with its seat and its user.
      *
      * @param guests the guests' accounts; may be empty if the reservation ended long ago
+     * @param nextStep the next step of the reservation's holder
      */
-    public record Detail(Reservation reservation, Seat seat, User user, List<User> guests) {
+    public record Detail(Reservation reservation, Seat seat, User user, List<User> guests, NextStep nextStep) {
 
         public boolean isVisibleTo(Actor reader) {
             return reader.maySee(reservation.user(), seat.branch());
@@ -311,27 +313,27 @@ public final class Reservations {
      * The state needed to list one user's reservations. Seat lookups always succeed, because seats are never removed.
      */
     private record UserListInput(
-            LiveReservations inMemory, User user, Timetable seats, Map<ReservationId, List<User>> guests) {
+            LiveReservations inMemory, User user, Timetable seats, Map<ReservationId, Detail> liveDetails) {
 
         static UserListInput of(LibraryState state, UserId user) {
             LiveReservations inMemory = LiveReservations.of(state, user);
             // Keep a separate list of guest accounts for each reservation, to avoid leaking email addresses. With one
             // shared list, inviting somebody by student ID would make that person's account available to all of the
             // host's reservations. A past reservation could then show the person's email address.
-            Map<ReservationId, List<User>> guests = new TreeMap<>();
-            inMemory.live().forEach(each -> guests.put(each.id(), guestsOf(state, each)));
-            return new UserListInput(inMemory, state.accounts().getOrPlaceholder(user), state.timetable(), guests);
+            Map<ReservationId, Detail> liveDetails = new TreeMap<>();
+            inMemory.live().forEach(each -> liveDetails.put(each.id(), detail(state, each)));
+            return new UserListInput(inMemory, state.accounts().getOrPlaceholder(user), state.timetable(), liveDetails);
         }
 
         List<Detail> details(Actor reader, List<Reservation> reservations) {
             return reservations.stream()
-                    .map(each -> new Detail(
-                            each,
-                            seats.seat(each.seat()).orElseThrow().seat(),
-                            user,
-                            guests.getOrDefault(each.id(), List.of())))
+                    .map(each -> liveDetails.containsKey(each.id()) ? liveDetails.get(each.id()) : pastDetail(each))
                     .filter(each -> each.isVisibleTo(reader))
                     .toList();
+        }
+
+        private Detail pastDetail(Reservation past) {
+            return new Detail(past, seats.seat(past.seat()).orElseThrow().seat(), user, List.of(), NextStep.NOTHING);
         }
     }
 
@@ -384,13 +386,14 @@ public final class Reservations {
                 .toList();
     }
 
-    // Adds the seat, user and guests to a reservation. The seat always exists, because seats are never removed.
+    /** Adds the seat, the user, the guests and the next step to a reservation. Seats are never removed. */
     public static Detail detail(LibraryState state, Reservation reservation) {
         return new Detail(
                 reservation,
                 state.seat(reservation.seat()).orElseThrow(),
                 state.accounts().getOrPlaceholder(reservation.user()),
-                guestsOf(state, reservation));
+                guestsOf(state, reservation),
+                LibraryRules.nextStep(state, reservation));
     }
 
     private static List<User> guestsOf(LibraryState state, Reservation reservation) {

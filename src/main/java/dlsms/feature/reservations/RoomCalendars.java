@@ -175,6 +175,7 @@ public final class RoomCalendars {
                     isTentative,
                     "",
                     PersonalCalendars.titleLanguage(texts),
+                    "",
                     Optional.of(modifiedAt));
         }
     }

@@ -109,9 +109,8 @@ public final class SeatActions {
                 .map(end -> new LibraryCommand.Reserve(
                         user.id(), seat, new Slot(period.start(), end), false, PartyRequest.ALONE))
                 .toList();
-        DryRun whole = DryRun.firstAccepted(gateway, state, Actor.of(user), now, commands.subList(0, 1));
-        DryRun longest =
-                whole.refusal().isEmpty() ? whole : DryRun.firstAccepted(gateway, state, Actor.of(user), now, commands);
+        DryRun whole = DryRun.firstAccepted(state, Actor.of(user), now, commands.subList(0, 1));
+        DryRun longest = whole.refusal().isEmpty() ? whole : DryRun.firstAccepted(state, Actor.of(user), now, commands);
         var status = new ActionStatus(
                 Action.RESERVE,
                 whole.refusal().map(Problem::of),
@@ -151,8 +150,8 @@ public final class SeatActions {
             }
         }
         List<ActionStatus> all = new ArrayList<>();
-        commandsByAction.forEach((action, commands) ->
-                all.add(statusOf(action, DryRun.firstAccepted(gateway, state, actor, now, commands))));
+        commandsByAction.forEach(
+                (action, commands) -> all.add(statusOf(action, DryRun.firstAccepted(state, actor, now, commands))));
         return new Actions(ownReservation, all);
     }
 

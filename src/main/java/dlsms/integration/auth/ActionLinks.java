@@ -42,17 +42,13 @@ public final class ActionLinks {
         this.secret = secret;
     }
 
-    /** Returns the action links for this notice's message, most popular action first. */
+    /** Returns the action links that this notice's message offers if they would work, most popular action first. */
     public static List<ActionLink> linksFor(PersonalNotice notice) {
         return switch (notice.kind()) {
             case SEAT_FREE -> offerLinks(notice);
-            case EARLY_REMINDER -> reservationLinks(notice, Action.GIVE_BACK);
-            case CHECK_IN_SOON ->
-                notice.isReminderWithoutCheckIn()
-                        ? reservationLinks(notice, Action.GIVE_BACK)
-                        : reservationLinks(notice, Action.CHECK_IN, Action.GIVE_BACK);
-            case MEETING_SOON ->
-                notice.isReminderWithoutCheckIn() ? List.of() : reservationLinks(notice, Action.CHECK_IN);
+            case RESERVED, OWN_RESERVED, DRAW_WON, EARLY_REMINDER -> reservationLinks(notice, Action.GIVE_BACK);
+            case CHECK_IN_SOON -> reservationLinks(notice, Action.CHECK_IN, Action.GIVE_BACK);
+            case MEETING_SOON, NEXT_STEP_CHANGED -> reservationLinks(notice, Action.CHECK_IN);
             case ENDS_SOON -> reservationLinks(notice, Action.STAY_LONGER);
             case INVITED, MEETING_MOVED ->
                 reservationLinks(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION);

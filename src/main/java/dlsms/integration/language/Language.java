@@ -114,6 +114,21 @@ public final class Language {
                         .replaceAll(each -> Matcher.quoteReplacement(values.get(each.group(1)))));
     }
 
+    /** Like {@link #format}, but for a group room uses the text's {@code _room} variant if it has one. */
+    public Optional<String> formatForSeat(String section, String key, boolean isRoom, Map<String, String> values) {
+        boolean hasVariant = isRoom && section(section).containsKey(key + "_room");
+        return format(section, hasVariant ? key + "_room" : key, values);
+    }
+
+    /** Joins the sentences that are not empty. Not every language puts a space between them. */
+    public String joinSentences(List<String> sentences) {
+        return sentences.stream()
+                .filter(sentence -> !sentence.isEmpty())
+                .reduce((first, second) -> format("email", "sentences", Map.of("first", first, "second", second))
+                        .orElseThrow())
+                .orElse("");
+    }
+
     private String selectForm(LocalizedText text, Map<String, String> values) {
         if (!text.isPlural() || !values.containsKey("count")) {
             return text.defaultForm();

@@ -3,9 +3,10 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { ask, Problem } from '../shared/api/api.js';
 import { refusalText } from '../shared/api/refusals.js';
-import { formatClock, formatEnd, libraryNow, parseTime, useZone } from '../shared/base/times.js';
+import { formatEnd, libraryNow, parseTime, useZone, formatTimeOrDate } from '../shared/base/times.js';
 import { byName, say } from '../shared/base/words.js';
 import { textContext, isRoom, mergedPeriods, seatLabel } from '../shared/domain/availability.js';
+import { nextStepOf, nextStepText } from '../shared/domain/next-step.js';
 import { elapsedMillisMax, possibleEnds } from '../shared/domain/slots.js';
 import { digitsForm } from '../shared/ui/digits.js';
 import { displayWidth } from '../shared/ui/seat-plan.js';
@@ -161,11 +162,13 @@ export class KioskVisit {
       (each) => isSameReservation && !allowedActions.length && each.kind === 'CHECK_IN',
     );
     const from = parseTime(reservation.start_time);
-    const times = { from: formatClock(from), until: formatEnd(parseTime(reservation.end_time), from) };
+    const times = { from: formatTimeOrDate(from), until: formatEnd(parseTime(reservation.end_time), from) };
+    const stepText = nextStepText(nextStepOf(reservation), textContext(reservation.group_room));
     return html`
       <section class="card">
         <h2>${say('kiosk-seat', { label, context: textContext(reservation.group_room) })}</h2>
         <p>${say('kiosk-times', times)}</p>
+        ${stepText ? html`<p class="next-step">${stepText}</p>` : nothing}
         ${allowedActions.map(
           ({ kind }) => html`
           <button class="wide ${kind === 'CHECK_IN' ? 'main' : ''}" data-action=${kind} ?disabled=${isBusy}

@@ -9,6 +9,7 @@ import { refusalText } from '../shared/api/refusals.js';
 import { formatEnd, parseTime, useZone, formatTimeOrDate } from '../shared/base/times.js';
 import { localName, say } from '../shared/base/words.js';
 import { textContext, isTaken } from '../shared/domain/availability.js';
+import { nextStepText } from '../shared/domain/next-step.js';
 import { nameAndLogo, legalLinks, loadLibrary } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
 
@@ -91,7 +92,11 @@ function linkView({ action, state, reason, text, details, whole_series: isForSer
         until: formatEnd(parseTime(seat.end_time), parseTime(seat.start_time)),
       }
     : {};
-  values.context = textContext(seat.group_room);
+  const context = textContext(seat.group_room);
+  values.context = context;
+  const stepText = nextStepText(seat.next_step ?? {}, context);
+  const step = stepText ? html`<p class="next-step">${stepText}</p>` : nothing;
+  const isKept = action !== 'GIVE_BACK' && action !== 'DECLINE_INVITATION';
   const place = [localName(seat.branch_names) ?? seat.branch, localName(seat.area_names) ?? seat.area]
     .filter(Boolean)
     .join(' · ');
@@ -103,11 +108,14 @@ function linkView({ action, state, reason, text, details, whole_series: isForSer
         ? html`
       <p class="state">${say(promptKey, values)}</p>
       ${isForSeries ? html`<p>${say('link.whole-series')}</p>` : nothing}
+      ${step}
       <button class="main wide" ?disabled=${isBusy} @click=${() =>
-        requestLink(':use')}>${say(buttonKey, values)}</button>`
+        requestLink(':use')}>${say(seat.counts_as_no_show ? 'rule.cancel-as-missed' : buttonKey, values)}</button>`
         : state === 'DONE'
           ? html`
       <p class="state free" role="status">${say(confirmationKey, values)}</p>
+      ${step}
+      ${isKept && seat.seat_note ? html`<p>${seat.seat_note}</p>` : nothing}
       <a class="main" href="/#mine">${say('mine.title')}</a>`
           : html`
       <p class="state" role="status">${
@@ -115,10 +123,13 @@ function linkView({ action, state, reason, text, details, whole_series: isForSer
           ? say('link.offer-over')
           : refusalText({ reason, detail: text, details })
       }</p>
+      ${step}
       ${
         reason === 'TERMS_NOT_ACCEPTED'
           ? html`<a class="main" href="/#mine">${say('link.terms')}</a>`
-          : html`<a class="main" href="/">${say('mine.find')}</a>`
+          : stepText
+            ? html`<a class="main" href="/#mine">${say('mine.title')}</a>`
+            : html`<a class="main" href="/">${say('mine.find')}</a>`
       }`
     }`;
 }

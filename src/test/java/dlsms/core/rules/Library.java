@@ -1,5 +1,6 @@
 package dlsms.core.rules;
 
+import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.Actor;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
@@ -21,6 +22,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.context.Decision;
+import dlsms.engine.raft.LogPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -65,6 +67,7 @@ public final class Library {
     private final LibraryRules correctRules;
     private final Rules rules;
     private Consumer<LibraryEvent> listener = event -> {};
+    private Consumer<OutboxEntry> entryListener = entry -> {};
     private Instant now = MORNING;
 
     public Library(Policy policy) {
@@ -153,15 +156,15 @@ public final class Library {
     public Outcome does(Actor actor, LibraryCommand command) {
         commands.add(new RecordedCommand(now, actor, command));
         state.evict(now).forEach(over -> pastReservations.put(over.id(), over));
-        return correctRules
-                .apply(
-                        state,
-                        correctRules.withRights(state, actor, now, command),
-                        now,
-                        command,
-                        rules.decide(state, actor, now, command),
-                        this::apply)
-                .outcome();
+        Decision applied = correctRules.apply(
+                state,
+                correctRules.withRights(state, actor, now, command),
+                now,
+                command,
+                rules.decide(state, actor, now, command),
+                this::apply);
+        entryListener.accept(new OutboxEntry(new LogPosition(1, commands.size()), now, actor, applied.events()));
+        return applied.outcome();
     }
 
     private void apply(LibraryEvent event) {
@@ -188,6 +191,11 @@ public final class Library {
     /** Returns a change that puts a seat into maintenance or takes it out. */
     public static SeatChange maintenance(boolean closed) {
         return SeatChange.builder().maintenance(closed).build();
+    }
+
+    /** Sets a listener that receives each command's events after they were applied, even if there are none. */
+    public void setEntryListener(Consumer<OutboxEntry> next) {
+        entryListener = next;
     }
 
     /** Sets a listener that receives each event before it is applied. */

@@ -86,7 +86,7 @@ public final class SampleLoanMessages {
                 reader,
                 Optional.empty(),
                 SampleMessages.LIBRARY,
-                links.apply(reader, notice),
+                links.create(reader, notice, ActionLinks.linksFor(notice)),
                 Optional.of(facts));
     }
 

@@ -3,7 +3,9 @@ package dlsms.feature.messages;
 import dlsms.core.model.AccountAccess;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountHistory;
+import dlsms.core.model.NextStep;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.Profile;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.Reservation;
@@ -16,6 +18,8 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.messages.text.MessageContent;
+import dlsms.integration.auth.ActionLink;
+import dlsms.integration.auth.ActionLinks;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +62,28 @@ public final class SampleMessages {
                 List.of(new MessageContent.Link(
                         language.equals("de") ? "Annehmen" : language.equals("zh") ? "接受" : "Accept seat",
                         URI.create("https://seats.uni.example/do#x=1&y=2"))),
-                Optional.empty());
+                Optional.empty(),
+                "",
+                List.of(),
+                nextStep(notice.kind()),
+                ActionLinks.linksFor(notice).stream().map(ActionLink::action).toList());
+    }
+
+    /** Returns the usual step for the kinds that are about nothing else. */
+    private static NextStep nextStep(PersonalNotice.Kind kind) {
+        Optional<Instant> deadline = Optional.of(TIME.start().plus(Duration.ofMinutes(15)));
+        return switch (kind) {
+            case CHECK_IN_SOON, MEETING_SOON, NEXT_STEP_CHANGED ->
+                new NextStep(
+                        NextStep.Kind.CHECK_IN,
+                        Optional.of(TIME.start()),
+                        deadline,
+                        NextStep.Consequence.RELEASED,
+                        PresenceRequirement.NONE);
+            case REPORTED_EMPTY -> NextStep.of(NextStep.Kind.RETURN, deadline, NextStep.Consequence.RELEASED);
+            case INVITED -> NextStep.of(NextStep.Kind.CONFIRM, Optional.empty(), NextStep.Consequence.NONE);
+            default -> NextStep.NOTHING;
+        };
     }
 
     public static User reader(String language) {
@@ -99,7 +124,9 @@ public final class SampleMessages {
                 new UserId(7),
                 new SeatId(5),
                 TIME,
-                Reservation.Status.CONFIRMED,
+                kind == PersonalNotice.Kind.MEETING_CANCELLED
+                        ? Reservation.Status.CANCELLED
+                        : Reservation.Status.CONFIRMED,
                 NOW.minus(Duration.ofDays(1)),
                 Optional.empty(),
                 kind == PersonalNotice.Kind.REPORTED_EMPTY

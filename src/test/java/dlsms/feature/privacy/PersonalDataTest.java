@@ -14,6 +14,7 @@ import dlsms.core.model.LoanKey;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.LocalPeriod;
+import dlsms.core.model.NextStep;
 import dlsms.core.model.Offer;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.ProfileField;
@@ -122,7 +123,8 @@ class PersonalDataTest {
         User user = full(User.class);
         var seat = new Seat(new SeatId(1), "Main", "Hall", true, true, false, "H1", SeatDetails.DEFAULT);
         var own = new PersonalDataCollector.ReservationListing(
-                List.of(new Reservations.Detail(full(Reservation.class), seat, user, List.of(user))), true);
+                List.of(new Reservations.Detail(full(Reservation.class), seat, user, List.of(user), NextStep.NOTHING)),
+                true);
         var found = new PersonalDataCollector.PersonalRecords(
                 user,
                 own,

@@ -100,6 +100,8 @@ final class CommandLevels {
             when choice.pageLanguage().isPresent() -> Behaviour.FALLBACK_LANGUAGES;
             case LibraryCommand.ChooseMessages choice when choice.withoutPassword() -> Behaviour.PASSWORD_RESETS;
             case MessagingCommand.SetWebhook(Webhook webhook)
+            when webhook.extraKinds().contains(PersonalNotice.Kind.NEXT_STEP_CHANGED) -> Behaviour.NEXT_STEP_NOTICES;
+            case MessagingCommand.SetWebhook(Webhook webhook)
             when webhook.extraKinds().contains(PersonalNotice.Kind.EARLY_REMINDER) -> Behaviour.MESSAGE_DEFAULTS;
             case MessagingCommand.SetWebhook(Webhook webhook)
             when webhook.extraKinds().contains(PersonalNotice.Kind.ACCESSIBILITY_LOST) ->

@@ -88,6 +88,14 @@ public final class RuleBook {
         rebuildIndex();
     }
 
+    /** Returns a copy in which the record with this number is replaced, or removed if {@code rules} is empty. */
+    public RuleBook copyWith(int number, Optional<BookingRules> rules) {
+        var copy = new RuleBook(state);
+        copy.byNumber.putAll(byNumber);
+        rules.ifPresentOrElse(copy::put, () -> copy.remove(number));
+        return copy;
+    }
+
     private void rebuildIndex() {
         byScope.clear();
         placesWithRules.clear();

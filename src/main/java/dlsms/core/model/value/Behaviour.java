@@ -413,7 +413,10 @@ public enum Behaviour {
     /** A reported room that is given up and taken back counts towards its guests' quotas again. */
     UNDO_RECOUNTS_GUESTS(Level.FIVE),
     /** A branch can show the free times of its rooms without sign-in. */
-    PUBLIC_ROOM_TIMES(Level.FIVE);
+    PUBLIC_ROOM_TIMES(Level.FIVE),
+
+    /** A user gets a message, and their calendar an update, if rules or other people change their next step. */
+    NEXT_STEP_NOTICES(Level.SIX);
 
     private final Level level;
 

@@ -104,11 +104,14 @@ public final class ProofRules {
      */
     public static Optional<Outcome.Rejected> checkReturn(
             RuleContext context, Reservation away, Optional<Proof> suppliedProof) {
-        return away.isReportedEmpty()
-                        || context.rules(away).isEnabled(BookingRule.PRESENCE_ON_RETURN)
-                        || isByGuest(context, away)
+        return returnNeedsProof(context, away) || isByGuest(context, away)
                 ? check(context, away, strongestProof(context, away, suppliedProof))
                 : Optional.empty();
+    }
+
+    /** Returns whether the holder's own return from a break needs the proof that a check-in needs. */
+    public static boolean returnNeedsProof(RuleContext context, Reservation away) {
+        return away.isReportedEmpty() || context.rules(away).isEnabled(BookingRule.PRESENCE_ON_RETURN);
     }
 
     /**

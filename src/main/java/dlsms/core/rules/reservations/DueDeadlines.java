@@ -78,20 +78,23 @@ public final class DueDeadlines {
     }
 
     /**
-     * Automatically checks in a reservation that has started, if no check-in is required. This also applies if staff
+     * Returns whether a confirmed reservation is checked in at its start without any action. This also applies if staff
      * removed the check-in requirement after the reservation was made.
      */
-    private static Optional<Reservation> checkInAutomatically(RuleContext context, Reservation open) {
-        boolean isStarted = open.status() == Status.CONFIRMED
+    static boolean needsNoCheckIn(RuleContext context, Reservation open) {
+        return open.status() == Status.CONFIRMED
                 && !open.isPending()
-                && !context.now().isBefore(open.slot().start());
-        return isStarted && (open.details().noCheckIn() || context.rules(open).isEnabled(BookingRule.NO_CHECK_IN))
+                && (open.details().noCheckIn() || context.rules(open).isEnabled(BookingRule.NO_CHECK_IN));
+    }
+
+    private static Optional<Reservation> checkInAutomatically(RuleContext context, Reservation open) {
+        return !context.now().isBefore(open.slot().start()) && needsNoCheckIn(context, open)
                 ? Optional.of(open.with(open.details().withNoCheckIn(true))
                         .checkedInAt(context.notAfterNow(open.usableFrom())))
                 : Optional.empty();
     }
 
-    private Cause causeOfEnd(RuleContext context, Reservation due) {
+    Cause causeOfEnd(RuleContext context, Reservation due) {
         if (due.status() == Status.CHECKED_IN) {
             return context.now().isBefore(due.slot().end()) ? Cause.STAYED_AWAY : Cause.COMPLETED;
         }

@@ -1,5 +1,6 @@
 package dlsms.feature.messages.delivery;
 
+import dlsms.core.model.NextStep;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.QueuedMessage;
@@ -9,27 +10,32 @@ import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.Permission;
+import dlsms.core.rules.LibraryRules;
+import dlsms.feature.messages.links.LinkedActions;
+import dlsms.feature.messages.text.LinkFactory;
 import dlsms.feature.messages.text.LoanMessageData;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageFormatter;
 import dlsms.feature.reservations.CalendarIds;
+import dlsms.integration.auth.ActionLink;
+import dlsms.integration.auth.ActionLinks;
+import dlsms.integration.language.TimeFormatter;
 import dlsms.integration.language.Translations;
 import java.net.URI;
-import java.time.DateTimeException;
+import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiFunction;
 
 /** Looks up the current data needed to render each message. Reads the state, so it must run on the main loop. */
 final class MessageContentLoader {
 
     private final LibraryState state;
+    private final Instant now;
     private final Translations translations;
     private final Optional<URI> siteUrl;
-    private final BiFunction<User, PersonalNotice, List<MessageContent.Link>> linkFactory;
+    private final LinkFactory linkFactory;
 
     /**
      * @param siteUrl the base URL of the web pages
@@ -37,10 +43,12 @@ final class MessageContentLoader {
      */
     MessageContentLoader(
             LibraryState state,
+            Instant now,
             Translations translations,
             Optional<URI> siteUrl,
-            BiFunction<User, PersonalNotice, List<MessageContent.Link>> linkFactory) {
+            LinkFactory linkFactory) {
         this.state = state;
+        this.now = now;
         this.translations = translations;
         this.siteUrl = siteUrl;
         this.linkFactory = linkFactory;
@@ -55,7 +63,8 @@ final class MessageContentLoader {
     Optional<AddressedMessage> load(QueuedMessage message) {
         Optional<User> user = state.user(message.notice().user()).filter(recipient -> !recipient.isErased());
         if (message.channel() == MessageChannel.WEBHOOK) {
-            return user.map(recipient -> buildMessage(message, recipient, message.notice(), List.of()));
+            return user.map(recipient ->
+                    buildMessage(message, recipient, message.notice(), NextStep.NOTHING, List.of(), List.of()));
         }
         if (user.isEmpty()
                 || !RecipientAddresses.targets(user.get(), message.channel()).contains(message.target())) {
@@ -64,16 +73,63 @@ final class MessageContentLoader {
         var factory = new MessageFactory(state, Set.of(message.channel()));
         return factory.refreshForUser(message.notice())
                 .filter(notice -> !isSuperseded(notice))
-                .map(notice -> buildMessage(message, user.get(), notice, furtherDates(message, user.get())));
+                .map(this::withCurrentReservation)
+                .flatMap(notice -> loadForUser(message, user.get(), notice));
+    }
+
+    private Optional<AddressedMessage> loadForUser(QueuedMessage message, User user, PersonalNotice notice) {
+        NextStep step = nextStep(notice);
+        if (notice.kind() == PersonalNotice.Kind.NEXT_STEP_CHANGED && !isWorthTelling(step)) {
+            return Optional.empty();
+        }
+        List<MessageContent> furtherDates = furtherDates(message, user);
+        // A link is for one date, so it would mislead in a message about several.
+        List<ActionLink> actions = furtherDates.isEmpty() ? possibleActions(user, notice, step) : List.of();
+        return Optional.of(buildMessage(message, user, notice, step, actions, furtherDates));
+    }
+
+    /** A message about a reservation that is still open describes it as it is now, such as approved meanwhile. */
+    private PersonalNotice withCurrentReservation(PersonalNotice notice) {
+        return notice.reservation()
+                .filter(original -> original.status().isOpen() && !isForFormerGuest(notice))
+                .flatMap(original -> state.reservation(original.id()))
+                .map(notice::withReservation)
+                .orElse(notice);
+    }
+
+    private NextStep nextStep(PersonalNotice notice) {
+        if (isForFormerGuest(notice) || notice.kind() == PersonalNotice.Kind.APPROVAL_REQUESTED) {
+            return NextStep.NOTHING;
+        }
+        return notice.reservation()
+                .map(reservation -> LibraryRules.nextStep(state, reservation).seenBy(notice.user(), reservation))
+                .orElse(NextStep.NOTHING);
+    }
+
+    /** By now the user may be back, or a room may be pending again, which has its own notice. */
+    private static boolean isWorthTelling(NextStep changedStep) {
+        return switch (changedStep.kind()) {
+            case CHECK_IN, CARRIED_OVER, AUTOMATIC -> true;
+            case RETURN -> changedStep.otherwise().releasesSeat();
+            case CONFIRM, AWAIT_GUESTS, AWAIT_APPROVAL, NOTHING -> false;
+        };
+    }
+
+    private List<ActionLink> possibleActions(User user, PersonalNotice notice, NextStep step) {
+        return ActionLinks.linksFor(notice).stream()
+                .filter(link -> link.action() != ActionLink.Action.CHECK_IN || step.kind() == NextStep.Kind.CHECK_IN)
+                .filter(link -> LinkedActions.wouldWork(state, link, user, now))
+                .toList();
     }
 
     private List<MessageContent> furtherDates(QueuedMessage message, User user) {
-        if (!SeriesConfirmations.isConfirmation(state, message.notice())) {
+        if (!SeriesConfirmations.listsDates(state, message.notice())) {
             return List.of();
         }
         return SeriesConfirmations.currentDates(state, message.notice()).stream()
                 .skip(1)
-                .map(date -> buildMessage(message, user, date, List.of()).content())
+                .map(date -> buildMessage(message, user, date, nextStep(date), List.of(), List.of())
+                        .content())
                 .toList();
     }
 
@@ -102,7 +158,12 @@ final class MessageContentLoader {
     }
 
     private AddressedMessage buildMessage(
-            QueuedMessage message, User user, PersonalNotice notice, List<MessageContent> furtherDates) {
+            QueuedMessage message,
+            User user,
+            PersonalNotice notice,
+            NextStep step,
+            List<ActionLink> actions,
+            List<MessageContent> furtherDates) {
         String language = MessageFormatter.of(translations, user).language().tag();
         Optional<Seat> seat = notice.seat().flatMap(state::seat);
         Optional<LoanMessageData> loan =
@@ -120,12 +181,14 @@ final class MessageContentLoader {
                 message.id(),
                 notice,
                 user.withPassword(""),
-                seat.map(each -> toSeatLocation(each, language)),
+                seat.map(each -> toSeatLocation(each, language, isAboutUsingSeat(notice, step))),
                 library,
-                siteUrl.isEmpty() ? List.of() : linkFactory.apply(user, notice),
+                linkFactory.create(user, notice, actions),
                 loan,
                 seat.map(room -> roomAnswer(message, user, room)).orElse(""),
-                furtherDates);
+                furtherDates,
+                step,
+                actions.stream().map(ActionLink::action).toList());
         return new AddressedMessage(message, content, RecipientAddresses.addressFor(user, message));
     }
 
@@ -162,14 +225,23 @@ final class MessageContentLoader {
                 .map(entry -> new Scope(entry.branch(), ""));
     }
 
-    private MessageContent.SeatLocation toSeatLocation(Seat seat, String language) {
+    /** Returns whether the reader is about to use the seat, or has just been moved to it, and so needs its note. */
+    private static boolean isAboutUsingSeat(PersonalNotice notice, NextStep step) {
+        return switch (step.kind()) {
+            case CHECK_IN, CARRIED_OVER, AUTOMATIC, AWAIT_GUESTS, AWAIT_APPROVAL -> true;
+            case RETURN, CONFIRM, NOTHING -> notice.kind() == PersonalNotice.Kind.MOVED;
+        };
+    }
+
+    private MessageContent.SeatLocation toSeatLocation(Seat seat, String language, boolean withNote) {
         Scope area = Scope.of(seat);
         return new MessageContent.SeatLocation(
                 seat.displayName(),
                 state.places().detailsOf(area).displayName(language),
                 details(area).map(PlaceDetails::floor).orElse(""),
                 state.places().detailsOf(new Scope(seat.branch(), "")).displayName(language),
-                seat.isRoom());
+                seat.isRoom(),
+                withNote ? seat.note() : "");
     }
 
     private Optional<PlaceDetails> details(Scope place) {
@@ -177,10 +249,6 @@ final class MessageContentLoader {
     }
 
     private ZoneId zone(Scope place) {
-        try {
-            return ZoneId.of(state.calendars().at(place).zone().zone());
-        } catch (DateTimeException e) {
-            return ZoneOffset.UTC; // the zone is newer than this JDK's time zone data
-        }
+        return TimeFormatter.zoneOrUtc(state.calendars().at(place).zone().zone());
     }
 }

@@ -1,14 +1,12 @@
 package dlsms.feature.messages.delivery;
 
-import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
-import dlsms.core.model.User;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.MessageChannel;
-import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.messages.text.LinkFactory;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -30,7 +28,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -57,7 +54,7 @@ public final class MessageDispatcher implements AutoCloseable {
     private final Gateway gateway;
     private final Map<MessageChannel, MessageSender> senders;
     private final Optional<URI> siteUrl;
-    private final BiFunction<User, PersonalNotice, List<MessageContent.Link>> linkFactory;
+    private final LinkFactory linkFactory;
     private final DeliveryCounters counters;
     private final ExecutorService executor =
             Executors.newCachedThreadPool(Threads.named("sender").factory());
@@ -74,7 +71,7 @@ public final class MessageDispatcher implements AutoCloseable {
             Gateway gateway,
             Map<MessageChannel, MessageSender> senders,
             Optional<URI> siteUrl,
-            BiFunction<User, PersonalNotice, List<MessageContent.Link>> linkFactory,
+            LinkFactory linkFactory,
             DeliveryCounters counters) {
         this.gateway = gateway;
         this.senders = Map.copyOf(senders);
@@ -135,7 +132,7 @@ public final class MessageDispatcher implements AutoCloseable {
 
     /** Returns the channel's messages to send now. Runs on the main loop while the producer's thread waits. */
     private Stream<DueMessage> findDueMessages(LibraryState state, MessageChannel channel, Instant now) {
-        var contentLoader = new MessageContentLoader(state, gateway.translations(), siteUrl, linkFactory);
+        var contentLoader = new MessageContentLoader(state, now, gateway.translations(), siteUrl, linkFactory);
         Set<String> sendingIds = inFlightIds.get(channel);
         int max = senders.get(channel).concurrentSendsMax();
         return state.messages().findDue(channel, now, max + sendingIds.size()).stream()

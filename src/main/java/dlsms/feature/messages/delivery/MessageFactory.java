@@ -4,6 +4,7 @@ import dlsms.core.model.Cluster;
 import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.Offer;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.User;
@@ -88,7 +89,8 @@ public final class MessageFactory {
      */
     Stream<QueuedMessage> create(PersonalNotice originalNotice, String localId) {
         PersonalNotice notice = downgradeToLevel(originalNotice, state.level());
-        if (notice.kind().needsExtendedNotices() && !state.has(Behaviour.EXTENDED_NOTICES)) {
+        if (notice.kind().needsExtendedNotices() && !state.has(Behaviour.EXTENDED_NOTICES)
+                || notice.kind() == PersonalNotice.Kind.NEXT_STEP_CHANGED && !state.has(Behaviour.NEXT_STEP_NOTICES)) {
             return Stream.empty();
         }
         String id = withClusterPrefix(state.cluster(), localId);
@@ -96,8 +98,9 @@ public final class MessageFactory {
         if (user.isEmpty() && !notice.isForStaff()) {
             return Stream.empty();
         }
-        Optional<PersonalNotice> forUser =
-                SeriesConfirmations.isFurtherDate(state, notice) ? Optional.empty() : refreshForUser(notice);
+        Optional<PersonalNotice> forUser = SeriesConfirmations.isFurtherDate(state, notice)
+                ? Optional.empty()
+                : refreshForUser(notice).map(this::asChangeIfCarryOverFailed);
         Stream<QueuedMessage> personal = forUser.stream()
                 .flatMap(current -> notice.isForStaff()
                         ? createStaffMessages(current, id)
@@ -167,7 +170,7 @@ public final class MessageFactory {
     }
 
     private Stream<QueuedMessage> create(User user, PersonalNotice notice, String id) {
-        Instant expiry = SeriesConfirmations.isConfirmation(state, notice)
+        Instant expiry = SeriesConfirmations.listsDates(state, notice)
                 ? expiresAt(SeriesConfirmations.currentDates(state, notice).getLast())
                 : OpenRequests.lastEnd(state, notice).orElseGet(() -> expiresAt(notice));
         return MessagePreferences.channelsFor(user, notice, state.messageDefaults()).stream()
@@ -203,7 +206,7 @@ public final class MessageFactory {
      * user asked for.
      */
     Optional<PersonalNotice> refreshForUser(PersonalNotice notice) {
-        if (SeriesConfirmations.isConfirmation(state, notice)) {
+        if (SeriesConfirmations.listsDates(state, notice)) {
             return SeriesConfirmations.currentDates(state, notice).stream().findFirst();
         }
         return switch (notice.kind()) {
@@ -211,8 +214,7 @@ public final class MessageFactory {
                 refreshFreeSeat(
                         notice,
                         entry -> LibraryRules.offeredPeriod(state, entry, notice.time())
-                                .or(entry::requestedPeriod));
-            case CHECK_IN_SOON -> refresh(notice).map(this::adjustForCarriedCheckIn);
+                                .or(entry::periodOrStart));
             case DRAW_LOST -> isStillWaiting(notice) ? Optional.of(notice) : Optional.empty();
             default -> OpenRequests.isRequest(notice) ? OpenRequests.refresh(state, notice) : refresh(notice);
         };
@@ -226,13 +228,18 @@ public final class MessageFactory {
                 .anyMatch(loss.period().orElseThrow()::overlaps);
     }
 
-    /** Keeps a reminder from asking for a check-in that will carry over from the user's current reservation. */
-    private PersonalNotice adjustForCarriedCheckIn(PersonalNotice reminder) {
-        Reservation current = reminder.reservation().orElseThrow();
-        boolean isAutomatic =
-                current.details().noCheckIn() || LibraryRules.willCarryCheckInOver(state, current, reminder.time());
-        return Reminders.withReservation(
-                reminder, current.with(current.details().withNoCheckIn(isAutomatic)));
+    /**
+     * Turns the reminder at a reservation's start into a change, because the user may have been told that their
+     * check-in would carry over. That is never promised where a check-in needs proof.
+     */
+    private PersonalNotice asChangeIfCarryOverFailed(PersonalNotice notice) {
+        boolean hasFailed = notice.kind() == PersonalNotice.Kind.CHECK_IN_SOON
+                && state.has(Behaviour.NEXT_STEP_NOTICES)
+                && notice.reservation()
+                        .filter(next -> !notice.time().isBefore(next.slot().start())
+                                && LibraryRules.nextStep(state, next).proof() == PresenceRequirement.NONE)
+                        .isPresent();
+        return hasFailed ? notice.withKind(PersonalNotice.Kind.NEXT_STEP_CHANGED) : notice;
     }
 
     /**
@@ -277,11 +284,13 @@ public final class MessageFactory {
      */
     private PersonalNotice adjustForClosingTime(PersonalNotice notice) {
         Instant end = notice.reservation().orElseThrow().slot().end();
-        boolean staysOpen = notice.seat()
+        Duration minute = Duration.ofMinutes(1);
+        boolean closes = notice.seat()
                 .flatMap(state::seat)
-                .filter(seat -> state.calendars().at(seat).isOpen(end, end.plus(Duration.ofMinutes(1))))
+                .map(state.calendars()::at)
+                .filter(hours -> hours.isOpen(end.minus(minute), end) && !hours.isOpen(end, end.plus(minute)))
                 .isPresent();
-        return notice.withKind(staysOpen ? PersonalNotice.Kind.ENDS_SOON : PersonalNotice.Kind.CLOSES_SOON);
+        return notice.withKind(closes ? PersonalNotice.Kind.CLOSES_SOON : PersonalNotice.Kind.ENDS_SOON);
     }
 
     private Optional<PersonalNotice> refreshFreeSeat(
@@ -310,7 +319,7 @@ public final class MessageFactory {
         return state.reservation(original.id())
                 .filter(now -> now.status() == Reservation.Status.CONFIRMED
                         && now.slot().start().equals(original.slot().start()))
-                .map(now -> Reminders.withReservation(reminder, now));
+                .map(reminder::withReservation);
     }
 
     private Optional<PersonalNotice> keepIfCheckedInAndUnchanged(PersonalNotice notice) {

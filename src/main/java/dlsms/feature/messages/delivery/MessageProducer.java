@@ -6,6 +6,7 @@ import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.MessageProgress;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Reservation;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.state.LibraryState;
@@ -16,6 +17,7 @@ import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.statemachine.PersonalNotices;
+import dlsms.core.statemachine.RuleChange;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.threads.Threads;
@@ -34,6 +36,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -202,7 +205,14 @@ public final class MessageProducer implements AutoCloseable {
                 nextNotices,
                 (factory, notice) -> factory.create(notice, notice.id().toString()));
         List<Announcement.Part> announcementParts = announcementParts(nextNotices);
+        List<RuleChange> ruleChanges = batch.ruleChanges().stream()
+                .filter(change -> change.id().compareTo(from) > 0 && change.id().compareTo(to) <= 0)
+                .toList();
+        boolean hasQueuedChanges = queueInParts(ruleChanges.stream()
+                .flatMap(change -> changedSteps(change).stream())
+                .toList());
         if (!messages.isEmpty()
+                || hasQueuedChanges
                 || !announcementParts.isEmpty()
                 || !position.defaults().equals(defaultsAtCheckpoint)
                 || to.index() - stored.lastProcessed().index() > CHECKPOINT_INTERVAL_ENTRIES) {
@@ -276,15 +286,28 @@ public final class MessageProducer implements AutoCloseable {
         }
         NoticeId readTo = position.progress().lastProcessed();
         Timetable timetable = read(LibraryState::timetable);
-        List<Reminders.Reminder> dueReminders = Stream.concat(
-                        Reminders.findDue(timetable, time, readTo),
-                        position.defaults().earlyReminderLeadTime().stream()
-                                .flatMap(leadTime -> Reminders.findDueEarly(timetable, time, readTo, leadTime)))
+        List<IdentifiedNotice> dueReminders = Reminders.findAllDue(timetable, time, readTo, position.defaults())
                 .toList();
+        if (queueInParts(dueReminders)) {
+            propose(Optional.of(readTo), new MessageProgress(readTo, time.end()));
+        }
+        remindedUntil = time.end();
+    }
+
+    private List<IdentifiedNotice> changedSteps(RuleChange change) {
+        if (!gateway.has(Behaviour.NEXT_STEP_NOTICES)) {
+            return List.of();
+        }
+        List<Reservation> affected = inParts(ChangedSteps.candidates(read(LibraryState::timetable), change))
+                .flatMap(part -> read(state -> ChangedSteps.keepAffected(state, change, part)).stream())
+                .toList();
+        return ChangedSteps.notices(change, affected);
+    }
+
+    /** Queues the messages of notices that no event stands for. Returns whether there were any. */
+    private boolean queueInParts(List<IdentifiedNotice> allNotices) {
         boolean hasQueued = false;
-        for (int at = 0; at < dueReminders.size(); at += MESSAGES_PER_ENTRY_MAX) {
-            List<Reminders.Reminder> part =
-                    dueReminders.subList(at, Math.min(at + MESSAGES_PER_ENTRY_MAX, dueReminders.size()));
+        for (List<IdentifiedNotice> part : inParts(allNotices).toList()) {
             List<QueuedMessage> messages =
                     createMessages(part, (factory, each) -> factory.create(each.notice(), each.id()));
             if (!messages.isEmpty()) {
@@ -292,10 +315,11 @@ public final class MessageProducer implements AutoCloseable {
                 hasQueued = true;
             }
         }
-        if (hasQueued) {
-            propose(Optional.of(readTo), new MessageProgress(readTo, time.end()));
-        }
-        remindedUntil = time.end();
+        return hasQueued;
+    }
+
+    private static <T> Stream<List<T>> inParts(List<T> all) {
+        return all.stream().gather(Gatherers.windowFixed(MESSAGES_PER_ENTRY_MAX));
     }
 
     /**

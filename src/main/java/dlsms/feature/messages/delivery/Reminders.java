@@ -1,5 +1,6 @@
 package dlsms.feature.messages.delivery;
 
+import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation;
@@ -28,12 +29,17 @@ final class Reminders {
 
     private Reminders() {}
 
-    /** @param id a stable id, which is the same each time this reminder is created */
-    record Reminder(PersonalNotice notice, String id) {}
-
     /** @param period the period from the previous run of reminders until now */
-    static Stream<Reminder> findDue(Timetable timetable, Slot period, NoticeId position) {
-        Stream<Reminder> inAdvance = timetable.seats().stream()
+    static Stream<IdentifiedNotice> findAllDue(
+            Timetable timetable, Slot period, NoticeId position, MessageDefaults defaults) {
+        return Stream.concat(
+                findDue(timetable, period, position),
+                defaults.earlyReminderLeadTime().stream()
+                        .flatMap(leadTime -> findDueEarly(timetable, period, position, leadTime)));
+    }
+
+    static Stream<IdentifiedNotice> findDue(Timetable timetable, Slot period, NoticeId position) {
+        Stream<IdentifiedNotice> inAdvance = timetable.seats().stream()
                 .flatMap(seat -> seat.reservationsEndingAfter(period.start(), RESERVATIONS_PER_SEAT_MAX).stream())
                 .flatMap(reservation -> Stream.concat(
                         findDue(reservation, period, position).stream(),
@@ -46,7 +52,8 @@ final class Reminders {
      * Finds the library's early reminders. Only those that fall due in the period are returned, so turning them on
      * sends none for the reservations that start sooner than {@code leadTime}.
      */
-    static Stream<Reminder> findDueEarly(Timetable timetable, Slot period, NoticeId position, Duration leadTime) {
+    static Stream<IdentifiedNotice> findDueEarly(
+            Timetable timetable, Slot period, NoticeId position, Duration leadTime) {
         // A slot excludes its end, but a reminder that is due at the period's end belongs to the period.
         var starts = new Slot(
                 period.start().plus(leadTime), period.end().plus(leadTime).plusSeconds(1));
@@ -66,7 +73,7 @@ final class Reminders {
      * Reminds users who have just had the same desk, but whose check-in didn't carry over. The earlier reminder may
      * have come before they could check in, or have said that they needn't.
      */
-    private static Stream<Reminder> findDueAtStart(SeatSchedule seat, Slot period, NoticeId position) {
+    private static Stream<IdentifiedNotice> findDueAtStart(SeatSchedule seat, Slot period, NoticeId position) {
         if (seat.seat().isShared()) {
             return Stream.empty();
         }
@@ -91,7 +98,7 @@ final class Reminders {
                         && !previous.slot().end().isAfter(start));
     }
 
-    private static Optional<Reminder> findDue(Reservation reservation, Slot period, NoticeId position) {
+    private static Optional<IdentifiedNotice> findDue(Reservation reservation, Slot period, NoticeId position) {
         return switch (reservation.status()) {
             case CONFIRMED ->
                 createIfDue(
@@ -111,7 +118,7 @@ final class Reminders {
         };
     }
 
-    private static Stream<Reminder> findDueForGuests(Reservation meeting, Slot period, NoticeId position) {
+    private static Stream<IdentifiedNotice> findDueForGuests(Reservation meeting, Slot period, NoticeId position) {
         if (!meeting.status().isOpen()) {
             return Stream.empty();
         }
@@ -124,11 +131,11 @@ final class Reminders {
                                         period,
                                         position)
                                 .stream()
-                                .map(reminder -> new Reminder(
+                                .map(reminder -> new IdentifiedNotice(
                                         reminder.notice().withRecipient(guest), reminder.id() + "-" + guest)));
     }
 
-    private static Optional<Reminder> createIfDue(
+    private static Optional<IdentifiedNotice> createIfDue(
             Reservation reservation, PersonalNotice.Kind kind, Instant eventTime, Slot period, NoticeId position) {
         return isDue(reservation, eventTime.minus(LEAD_TIME), period) && eventTime.isAfter(period.end())
                 ? Optional.of(create(reservation, kind, eventTime, period, position))
@@ -140,18 +147,13 @@ final class Reminders {
         return dueAt.isAfter(period.start()) && !dueAt.isAfter(period.end()) && !dueAt.isBefore(reservation.created());
     }
 
-    private static Reminder create(
+    private static IdentifiedNotice create(
             Reservation reservation, PersonalNotice.Kind kind, Instant eventTime, Slot period, NoticeId position) {
         PersonalNotice notice = notice(reservation, kind, eventTime, period.end(), position);
-        return new Reminder(
+        return new IdentifiedNotice(
                 notice,
                 "reservation-" + reservation.id() + "-" + kind.name().toLowerCase(Locale.ROOT) + "-"
                         + eventTime.getEpochSecond());
-    }
-
-    /** Returns a host's reminder for another version of its reservation. */
-    static PersonalNotice withReservation(PersonalNotice reminder, Reservation reservation) {
-        return notice(reservation, reminder.kind(), reminder.until().orElseThrow(), reminder.time(), reminder.id());
     }
 
     private static PersonalNotice notice(

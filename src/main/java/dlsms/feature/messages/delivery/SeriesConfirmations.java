@@ -24,6 +24,19 @@ final class SeriesConfirmations {
                 && state.has(Behaviour.MESSAGE_DEFAULTS);
     }
 
+    /**
+     * Returns whether the notice's message lists all dates: a confirmation, or new rules for the holder of a series.
+     */
+    static boolean listsDates(LibraryState state, PersonalNotice notice) {
+        return isConfirmation(state, notice)
+                || notice.kind() == PersonalNotice.Kind.NEXT_STEP_CHANGED
+                        && notice.reservation()
+                                .filter(date -> isOriginalDate(date)
+                                        && date.user().equals(notice.user())
+                                        && date.slot().start().isAfter(notice.time()))
+                                .isPresent();
+    }
+
     /** Returns whether the notice needs no message, because that of the first reservation covers it. */
     static boolean isFurtherDate(LibraryState state, PersonalNotice notice) {
         return isConfirmation(state, notice)
@@ -38,7 +51,9 @@ final class SeriesConfirmations {
         return state.reservationsOf(original.user()).stream()
                 .filter(date -> date.isInSeriesWith(original)
                         && isOriginalDate(date)
-                        && date.status().isOpen())
+                        && (date.status() == Reservation.Status.CONFIRMED
+                                || date.status().isOpen()
+                                        && confirmation.kind() != PersonalNotice.Kind.NEXT_STEP_CHANGED))
                 .sorted(Comparator.comparing(date -> date.slot().start()))
                 .map(date -> PersonalNotice.of(
                                 confirmation.id(), confirmation.user(), confirmation.kind(), confirmation.time(), date)
@@ -47,7 +62,7 @@ final class SeriesConfirmations {
     }
 
     /** A date that is moved or restored gets a new id, and its own message. */
-    private static boolean isOriginalDate(Reservation reservation) {
+    static boolean isOriginalDate(Reservation reservation) {
         return reservation.details().series().isPresent()
                 && reservation.stayId().equals(reservation.id());
     }

@@ -1,6 +1,7 @@
 package dlsms.feature.messages.mail;
 
 import dlsms.core.model.Guest;
+import dlsms.core.model.NextStep;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
@@ -22,6 +23,8 @@ public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, I
             case RESERVED, MOVED, CHANGED, STAYED_AWAY, SEAT_RESTORED, OWN_RESERVED, OWN_CHANGED -> of(content, false);
             case CANCELLED, NO_SHOW, OWN_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> of(content, true);
             case GUESTS_CONFIRMED, APPROVED, OWN_ACCEPTED, DRAW_WON -> of(content, false);
+            case NEXT_STEP_CHANGED ->
+                content.nextStep().kind() == NextStep.Kind.RETURN ? Optional.empty() : of(content, false);
             case DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> Optional.empty();
             case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED -> Optional.empty();
             case GUEST_DECLINED ->
@@ -87,7 +90,9 @@ public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, I
                 location.branch(),
                 reservation.isPending(),
                 PersonalCalendars.link(content.library().siteUrl(), reservation),
-                PersonalCalendars.titleLanguage(language));
+                PersonalCalendars.titleLanguage(language),
+                PersonalCalendars.description(MessageText.timesFor(content), location.isRoom(), content.nextStep()),
+                Optional.empty());
     }
 
     /** Returns the iTIP method (RFC 5546), which the email's calendar part must declare. */

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Renders the HTML of an email: one column and one button. It uses only tables and inline styles, as Outlook requires.
@@ -25,6 +24,12 @@ final class MailHtml {
     private static final String PARAGRAPH =
             "<p class=\"%s\" style=\"margin:0 0 8px;font-size:16px;line-height:1.45;color:%s\">%s</p>\n";
     private static final String LINK = "<a class=\"link\" href=\"%s\" style=\"color:#1d4f91\">%s</a>";
+
+    /** The box around the next step. It is a table, because Outlook ignores padding on paragraphs. */
+    private static final String NEXT_STEP = "<table role=\"presentation\" width=\"100%%\" cellpadding=\"0\""
+            + " cellspacing=\"0\" border=\"0\" style=\"margin:4px 0 12px\"><tr><td class=\"step\" bgcolor=\"#fff0d6\""
+            + " style=\"padding:10px 12px;border-%s:4px solid #9a5b00;border-radius:6px;font-size:16px;"
+            + "line-height:1.45;color:#17202e\">%s</td></tr></table>\n";
 
     /** The button's HTML. Outlook ignores padding on links, so the table cell has the colour and the link fills it. */
     private static final String BUTTON = "<table role=\"presentation\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\""
@@ -64,12 +69,16 @@ final class MailHtml {
     }
 
     private static String paragraphs(MessageText text) {
-        return Stream.concat(
-                        Stream.of(text.advice())
-                                .filter(each -> !each.isEmpty())
-                                .map(each -> PARAGRAPH.formatted("ink", "#17202e", Html.escape(each))),
-                        text.details().stream().map(each -> PARAGRAPH.formatted("soft", "#566072", Html.escape(each))))
-                .collect(Collectors.joining());
+        var html = new StringBuilder();
+        if (!text.advice().isEmpty()) {
+            html.append(PARAGRAPH.formatted("ink", "#17202e", Html.escape(text.advice())));
+        }
+        if (!text.nextStep().isEmpty()) {
+            html.append(NEXT_STEP.formatted(
+                    text.language().isRightToLeft() ? "right" : "left", Html.escape(text.nextStep())));
+        }
+        text.details().forEach(each -> html.append(PARAGRAPH.formatted("soft", "#566072", Html.escape(each))));
+        return html.toString();
     }
 
     private static String customParagraph(MessageText text) {

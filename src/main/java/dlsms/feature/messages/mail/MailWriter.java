@@ -135,7 +135,7 @@ final class MailWriter {
 
     private static String plainText(
             MessageText text, List<MessageContent.Link> links, List<MessageContent.Link> footer) {
-        String body = Stream.concat(Stream.of(text.subject(), text.advice()), text.details().stream())
+        String body = Stream.concat(Stream.of(text.subject(), text.advice(), text.nextStep()), text.details().stream())
                 .map(text.language()::withDirectionMark)
                 .filter(each -> !each.isEmpty())
                 .collect(Collectors.joining("\n"));

@@ -44,14 +44,14 @@ public record PushNotification(
 
         return new PushNotification(
                 content.id(),
-                new Text(text.language(), text.subject(), text.advice()),
+                new Text(text.language(), text.subject(), text.body()),
                 topic(notice),
                 content.links().stream()
                         .findFirst()
                         .map(link -> path(link.url()))
                         .orElse(DEFAULT_PAGE),
                 MessageFactory.expiresAt(notice),
-                notice.kind().isUrgent());
+                notice.isUrgent());
     }
 
     /** Returns a URL's path and fragment. The host is omitted, because the browser may use another host name. */

@@ -10,6 +10,7 @@ import dlsms.core.model.LoanKey;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.RuleTerms;
+import dlsms.integration.language.TimeFormatter;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ final class LoanText {
     private final LoanUpdate update;
     private final LoanMessageData data;
     private final MessageFormatter formatter;
+    private final TimeFormatter times;
     private final Map<String, String> values = new HashMap<>();
 
     private LoanText(MessageContent content) {
@@ -32,6 +34,7 @@ final class LoanText {
         this.update = content.notice().loan().orElseThrow();
         this.data = content.loan().orElseThrow();
         this.formatter = MessageText.formatterFor(content);
+        this.times = MessageText.timesFor(content);
     }
 
     static MessageText of(MessageContent content) {
@@ -137,16 +140,16 @@ final class LoanText {
         if (term.ended().isEmpty()) {
             put("days", formatDays(term.days()));
         }
-        put("last", formatter.formatDate(term.days().last()));
+        put("last", times.date(term.days().last()));
         put(
                 "ended",
-                formatter.formatDate(term.ended()
+                times.date(term.ended()
                         .map(moment ->
                                 LocalDate.ofInstant(moment, content.library().zone()))
                         .orElse(term.days().last())));
         put("key", loan.key().name());
         if (term.canBeExtended()) {
-            put("latest", formatter.formatDate(term.lastExtensionDay()));
+            put("latest", times.date(term.lastExtensionDay()));
         }
         enableLinesIf("bring", loan.key().mustBeReturned());
         enableLinesIf(
@@ -159,16 +162,15 @@ final class LoanText {
     }
 
     private String formatDays(RuleTerms.Days days) {
-        return formatter.formatDate(days.first()) + " – " + formatter.formatDate(days.last());
+        return times.date(days.first()) + " – " + times.date(days.last());
     }
 
     private String formatDeadline(Instant moment) {
-        return formatDateTime(
-                MessageText.displayDeadline(moment, content.library().zone()));
+        return formatDateTime(times.shownDeadline(moment));
     }
 
     private String formatDateTime(Instant moment) {
-        return MessageText.formatDateTime(moment, content.library().zone(), formatter);
+        return times.dayAndTime(moment);
     }
 
     private String format(String text, Map<String, String> arguments) {

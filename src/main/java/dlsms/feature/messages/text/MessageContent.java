@@ -1,8 +1,10 @@
 package dlsms.feature.messages.text;
 
+import dlsms.core.model.NextStep;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.User;
 import dlsms.feature.reservations.CalendarIds;
+import dlsms.integration.auth.ActionLink;
 import dlsms.integration.language.Translations;
 import java.net.URI;
 import java.time.ZoneId;
@@ -18,7 +20,9 @@ import java.util.Optional;
  * @param loan present if the notice is about a loan or an application
  * @param roomAnswer the host's answer to the library's question about room reservations; empty except in emails to
  *     approvers
- * @param furtherDates the other dates of a new series that this message confirms
+ * @param furtherDates the other dates of the series that this message is about
+ * @param nextStep what the recipient must do to keep the notice's reservation
+ * @param possibleActions the notice's actions that would work now. Without a site address they have no links
  */
 public record MessageContent(
         String id,
@@ -29,7 +33,9 @@ public record MessageContent(
         List<Link> links,
         Optional<LoanMessageData> loan,
         String roomAnswer,
-        List<MessageContent> furtherDates) {
+        List<MessageContent> furtherDates,
+        NextStep nextStep,
+        List<ActionLink.Action> possibleActions) {
 
     public MessageContent(
             String id,
@@ -39,11 +45,15 @@ public record MessageContent(
             Library library,
             List<Link> links,
             Optional<LoanMessageData> loan) {
-        this(id, notice, recipient, location, library, links, loan, "", List.of());
+        this(id, notice, recipient, location, library, links, loan, "", List.of(), NextStep.NOTHING, List.of());
     }
 
-    /** The display names of a seat and its location. A missing name is an empty string. */
-    public record SeatLocation(String seat, String area, String floor, String branch, boolean isRoom) {
+    /** The display names of a seat and its location, and the seat's note. What is missing is an empty string. */
+    public record SeatLocation(String seat, String area, String floor, String branch, boolean isRoom, String note) {
+
+        public SeatLocation(String seat, String area, String floor, String branch, boolean isRoom) {
+            this(seat, area, floor, branch, isRoom, "");
+        }
 
         public SeatLocation(String seat, String area, String floor, String branch) {
             this(seat, area, floor, branch, false);

@@ -7,18 +7,14 @@ import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
 import dlsms.integration.language.Translations;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
-/**
- * Creates a message's links: one for each action that the recipient can take, or a link to a page if there are no
- * actions.
- */
-public final class MessageLinks implements BiFunction<User, PersonalNotice, List<MessageContent.Link>> {
+/** Creates a message's links: one for each action that would work, and one to a page unless an action comes first. */
+public final class MessageLinks implements LinkFactory {
 
     private final String siteUrl;
     private final ActionLinks actions;
@@ -32,20 +28,30 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
     }
 
     @Override
-    public List<MessageContent.Link> apply(User recipient, PersonalNotice notice) {
+    public List<MessageContent.Link> create(User recipient, PersonalNotice notice, List<ActionLink> possibleActions) {
         MessageFormatter formatter = MessageFormatter.of(translations.get(), recipient);
-        List<ActionLink> actionLinks = ActionLinks.linksFor(notice);
-        return actionLinks.isEmpty()
-                ? Stream.concat(
-                                Stream.of(pageLink(formatter, notice.kind())),
-                                notice.loan().flatMap(update -> drawLink(formatter, update)).stream())
-                        .toList()
-                : Stream.concat(
-                                actionLinks.stream()
-                                        .map(link ->
-                                                link(formatter, link.action().name(), actions.path(link, recipient))),
-                                notice.isForSeries() ? Stream.of(pageLink(formatter, notice.kind())) : Stream.empty())
-                        .toList();
+        List<MessageContent.Link> links = new ArrayList<>();
+        possibleActions.forEach(
+                action -> links.add(link(formatter, action.action().name(), actions.path(action, recipient))));
+        if (!leadsWithAction(notice, possibleActions)) {
+            links.addFirst(pageLink(formatter, notice.kind()));
+        } else if (notice.isForSeries()) {
+            links.add(pageLink(formatter, notice.kind()));
+        }
+        notice.loan().flatMap(update -> drawLink(formatter, update)).ifPresent(links::add);
+        return List.copyOf(links);
+    }
+
+    /**
+     * The first link is the button, and a tap on a push notification opens it. It gives nothing up, unless asked to.
+     */
+    private static boolean leadsWithAction(PersonalNotice notice, List<ActionLink> possibleActions) {
+        return !possibleActions.isEmpty()
+                && switch (possibleActions.getFirst().action()) {
+                    case TAKE_SEAT, CHECK_IN, STAY_LONGER, ACCEPT_INVITATION -> true;
+                    case GIVE_BACK -> notice.kind() == PersonalNotice.Kind.EARLY_REMINDER;
+                    case LEAVE_WAITLIST, DECLINE_INVITATION -> false;
+                };
     }
 
     private MessageContent.Link pageLink(MessageFormatter formatter, PersonalNotice.Kind kind) {
@@ -59,6 +65,7 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                     LENT_SEAT_CLOSED,
                     ACCESSIBILITY_LOST,
                     EARLY_REMINDER,
+                    NEXT_STEP_CHANGED,
                     CHECK_IN_SOON,
                     ENDS_SOON,
                     CLOSES_SOON,

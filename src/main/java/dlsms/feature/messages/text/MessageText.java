@@ -1,14 +1,17 @@
 package dlsms.feature.messages.text;
 
-import dlsms.core.model.Party;
+import dlsms.core.model.NextStep;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.Slot;
+import dlsms.feature.reservations.NextStepText;
 import dlsms.integration.language.Language;
+import dlsms.integration.language.TimeFormatter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +24,19 @@ import java.util.stream.Stream;
  * The text of a message, in the reader's language and the library's time zone.
  *
  * @param subject a self-contained summary, for an inbox list or a smartwatch
- * @param advice what the reader should do or expect; may be empty
- * @param details the place, the time and the reason given by staff, unless the subject includes them
+ * @param advice why it happened, or what the reader can do; may be empty
+ * @param nextStep what the reader must do to keep the reservation; may be empty
+ * @param details the place, the time and the reason given by staff, unless the subject includes them, and the seat's
+ *     note
  */
-public record MessageText(Language language, String subject, String advice, List<String> details) {
+public record MessageText(Language language, String subject, String advice, String nextStep, List<String> details) {
 
     private static final Pattern LINK = Pattern.compile("\\S*(?:://|@|\\w\\w[.。]\\p{L}\\p{L})\\S*");
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
+
+    public MessageText(Language language, String subject, String advice, List<String> details) {
+        this(language, subject, advice, "", details);
+    }
 
     public static MessageText of(MessageContent content) {
         if (content.loan().isPresent()) {
@@ -35,61 +44,72 @@ public record MessageText(Language language, String subject, String advice, List
         }
         MessageFormatter formatter = formatterFor(content);
         Map<String, String> values = placeholderValues(content, formatter);
-        String name = content.notice().kind().name();
-        MessageText standardText = of(formatter, content.notice().isForSeries() ? name + "-series" : name, values);
-        MessageText text = content.notice()
-                .reservation()
-                .filter(Reservation::isPending)
-                .map(room -> standardText.forPendingRoom(content.notice().kind(), room.party(), formatter, values))
-                .orElse(standardText);
-        String advice = specialAdviceKey(content.notice())
-                .map(key -> formatter.format(key, values).orElseThrow())
-                .orElse(text.advice());
+        String subject = MessageKeys.subjects(content).stream()
+                .flatMap(key -> format(formatter, key, values).stream())
+                .findFirst()
+                .orElseGet(() -> formatter.format("other", values).orElseThrow());
+        List<String> advice = MessageKeys.advice(content).stream()
+                .flatMap(key -> format(formatter, key, values).stream())
+                .toList();
         return new MessageText(
-                        text.language(),
-                        text.subject(),
-                        advice,
-                        formatDetails(content, formatter, values, text.subject()))
+                        formatter.language(),
+                        subject,
+                        formatter.language().joinSentences(advice),
+                        formatNextStep(content, formatter, values),
+                        formatDetails(content, formatter, values, subject))
                 .withFurtherDates(content, formatter);
     }
 
-    /** Counts the further dates of a series in the subject, and lists them below the details. */
+    private static String formatNextStep(
+            MessageContent content, MessageFormatter formatter, Map<String, String> values) {
+        NextStep step = content.nextStep();
+        return content.notice().kind() == PersonalNotice.Kind.REPORTED_EMPTY
+                        && step.otherwise().releasesSeat()
+                ? stepTextFor(content)
+                        .withConditions(
+                                formatter
+                                        .format("REPORTED_EMPTY.advice", values)
+                                        .orElseThrow(),
+                                step)
+                : stepTextFor(content).of(step);
+    }
+
+    /** Counts the further dates of a series in the subject, and lists all dates below the details. */
     private MessageText withFurtherDates(MessageContent content, MessageFormatter formatter) {
         if (content.furtherDates().isEmpty()) {
             return this;
         }
         String count = Integer.toString(content.furtherDates().size());
-        Stream<String> dates = Stream.concat(Stream.of(content), content.furtherDates().stream())
-                .map(date -> formatDate(date, content.location()));
+        List<String> lines = new ArrayList<>(details);
+        lines.add(formatDate(content, content.location()));
+        content.furtherDates().forEach(date -> lines.add(formatDate(date, content.location())));
+        lines.add(formatter.format("series-calendar", Map.of()).orElseThrow());
         return new MessageText(
                 language,
                 formatter
                         .format("further-dates", Map.of("first", subject, "count", count))
                         .orElseThrow(),
                 advice,
-                Stream.concat(details.stream(), dates).toList());
+                nextStep,
+                List.copyOf(lines));
     }
 
-    /** Formats a date of a series, with its place if that differs from the first date's. */
+    /** Formats a date of a series and its deadline, with its place and note if they differ from the first date's. */
     private static String formatDate(MessageContent date, Optional<MessageContent.SeatLocation> firstPlace) {
         MessageFormatter formatter = formatterFor(date);
         Map<String, String> values = placeholderValues(date, formatter);
-        return date.location().equals(firstPlace)
-                ? values.get("when")
-                : values.get("when") + " · " + formatLocation(date.location().orElseThrow(), formatter, values);
+        Instant start = date.notice().reservation().orElseThrow().slot().start();
+        Stream<String> otherPlace = date.location().stream()
+                .filter(place -> !firstPlace.equals(Optional.of(place)))
+                .flatMap(place -> Stream.of(formatLocation(place, formatter, values), SingleLine.of(place.note())));
+        return Stream.concat(Stream.of(values.get("when"), stepTextFor(date).brief(date.nextStep(), start)), otherPlace)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(" · "));
     }
 
-    /** Returns the text to use where the usual advice for the notice's kind would be wrong. */
-    private static Optional<String> specialAdviceKey(PersonalNotice notice) {
-        if (notice.isReminderWithoutCheckIn()) {
-            return Optional.of("no-check-in");
-        }
-        boolean stillCounts = notice.kind() == PersonalNotice.Kind.CANCELLED
-                && notice.reservation()
-                        .filter(stay ->
-                                stay.checkedIn().isPresent() && !stay.details().interrupted())
-                        .isPresent();
-        return stillCounts ? Optional.of("CANCELLED.advice-counted") : Optional.empty();
+    /** Returns the advice and the next step, for a channel that has room for only one paragraph. */
+    public String body() {
+        return language.joinSentences(List.of(advice, nextStep));
     }
 
     /** Returns the lines of the paragraph that the library adds to every email, if any. */
@@ -99,32 +119,6 @@ public record MessageText(Language language, String subject, String advice, List
                 .strip()
                 .lines()
                 .toList();
-    }
-
-    /**
-     * Returns this text adapted to a room reservation that still awaits its guests' confirmations or staff approval.
-     */
-    private MessageText forPendingRoom(
-            PersonalNotice.Kind kind, Party party, MessageFormatter formatter, Map<String, String> values) {
-        String awaited =
-                party.approveBy().isEmpty() ? "guests" : party.confirmBy().isEmpty() ? "approval" : "both";
-        String pendingText = formatter.format("awaits." + awaited, values).orElseThrow();
-        String pendingAdvice = switch (kind) {
-            case APPROVAL_REQUESTED, MEETING_CANCELLED, OWN_DECLINED -> advice;
-            case CHECK_IN_SOON, MEETING_SOON -> pendingText; // nobody can check in yet
-            default -> advice.isEmpty() ? pendingText : joinSentences(advice, pendingText, formatter);
-        };
-        return new MessageText(
-                language,
-                formatter.format(kind.name() + ".subject-pending", values).orElse(subject),
-                pendingAdvice,
-                details);
-    }
-
-    private static String joinSentences(String first, String second, MessageFormatter formatter) {
-        return formatter
-                .format("sentences", Map.of("first", first, "second", second))
-                .orElseThrow();
     }
 
     /** Returns the named text from the language files, without details. */
@@ -148,6 +142,18 @@ public record MessageText(Language language, String subject, String advice, List
                         .isPresent());
     }
 
+    public static TimeFormatter timesFor(MessageContent content) {
+        return new TimeFormatter(
+                formatterFor(content).language(), content.library().zone());
+    }
+
+    private static NextStepText stepTextFor(MessageContent content) {
+        return new NextStepText(
+                timesFor(content),
+                formatterFor(content).isAboutRoom(),
+                content.notice().time());
+    }
+
     private static List<String> formatDetails(
             MessageContent content, MessageFormatter formatter, Map<String, String> values, String subject) {
         Optional<String> place = content.location().map(each -> formatLocation(each, formatter, values));
@@ -157,7 +163,10 @@ public record MessageText(Language language, String subject, String advice, List
                         time,
                         formatter.format("host", values),
                         formatter.format("reason", values),
-                        formatter.format("room-answer", values))
+                        formatter.format("room-answer", values),
+                        content.location()
+                                .map(each -> SingleLine.of(each.note()))
+                                .filter(note -> !note.isEmpty()))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -177,7 +186,7 @@ public record MessageText(Language language, String subject, String advice, List
     private static Map<String, String> placeholderValues(MessageContent content, MessageFormatter formatter) {
         Map<String, String> values = new HashMap<>();
         PersonalNotice notice = content.notice();
-        ZoneId zone = content.library().zone();
+        TimeFormatter times = timesFor(content);
         content.location()
                 .map(MessageContent.SeatLocation::seat)
                 .ifPresent(seat -> putIfNotBlank(values, "seat", seat));
@@ -193,20 +202,16 @@ public record MessageText(Language language, String subject, String advice, List
                 notice.kind() == PersonalNotice.Kind.INVITED ? withoutLinks(notice.reason()) : notice.reason());
         putIfNotBlank(values, "answer", withoutLinks(content.roomAnswer()));
         notice.until().ifPresent(until -> {
-            putIfNotBlank(
-                    values, "until", formatRelative(displayDeadline(until, zone), notice.time(), zone, formatter));
-            putIfNotBlank(values, "day", formatter.formatDay(until, zone));
+            putIfNotBlank(values, "until", times.relativeTo(notice.time(), times.shownDeadline(until)));
+            putIfNotBlank(values, "day", times.day(until));
         });
-        notice.reservation()
-                .flatMap(Reservation::checkInDeadline)
-                .ifPresent(deadline -> putIfNotBlank(
-                        values,
-                        "deadline",
-                        formatRelative(displayDeadline(deadline, zone), notice.time(), zone, formatter)));
-        notice.reservation().map(Reservation::slot).or(notice::period).ifPresent(slot -> {
-            putIfNotBlank(values, "when", formatSlot(slot, zone, formatter));
-            putIfNotBlank(values, "start", formatRelative(slot.start(), notice.time(), zone, formatter));
-            putIfNotBlank(values, "end", formatRelative(slot.end(), notice.time(), zone, formatter));
+        stepTextFor(content)
+                .deadline(content.nextStep())
+                .ifPresent(deadline -> putIfNotBlank(values, "deadline", deadline));
+        notice.period().or(() -> notice.reservation().map(Reservation::slot)).ifPresent(slot -> {
+            putIfNotBlank(values, "when", formatSlot(slot, times, formatter));
+            putIfNotBlank(values, "start", times.relativeTo(notice.time(), slot.start()));
+            putIfNotBlank(values, "end", times.relativeTo(notice.time(), slot.end()));
         });
         return values;
     }
@@ -224,42 +229,19 @@ public record MessageText(Language language, String subject, String advice, List
     }
 
     /** Formats a slot's day, start and end. A long slot that passes midnight also shows its last day. */
-    private static String formatSlot(Slot slot, ZoneId zone, MessageFormatter formatter) {
-        String start = formatDateTime(slot.start(), zone, formatter);
+    private static String formatSlot(Slot slot, TimeFormatter times, MessageFormatter formatter) {
+        ZoneId zone = times.zone();
+        String start = times.dayAndTime(slot.start());
         LocalDate day = LocalDate.ofInstant(slot.start(), zone);
         Instant midnight = day.plusDays(1).atStartOfDay(zone).toInstant();
         if (slot.equals(new Slot(day.atStartOfDay(zone).toInstant(), midnight))) {
             return formatter
-                    .format("all-day", Map.of("day", formatter.formatDay(slot.start(), zone)))
+                    .format("all-day", Map.of("day", times.day(slot.start())))
                     .orElseThrow();
         }
         if (slot.end().isAfter(midnight) && slot.length().compareTo(Duration.ofHours(12)) >= 0) {
-            return start + " – " + formatDateTime(slot.end(), zone, formatter);
+            return start + " – " + times.dayAndTime(slot.end());
         }
-        return slot.end().isAfter(slot.start()) ? start + " – " + formatter.formatTime(slot.end(), zone) : start;
-    }
-
-    /**
-     * Shows a midnight deadline as 23:59 of the previous day, because readers could take "Tuesday 00:00" to mean the
-     * end of Tuesday.
-     */
-    static Instant displayDeadline(Instant moment, ZoneId zone) {
-        Instant midnight = LocalDate.ofInstant(moment, zone).atStartOfDay(zone).toInstant();
-        return Duration.between(midnight, moment).toMinutes() == 0 ? midnight.minusSeconds(60) : moment;
-    }
-
-    /** Formats a time, leaving out the date if it is the day of the message. */
-    private static String formatRelative(Instant moment, Instant now, ZoneId zone, MessageFormatter formatter) {
-        boolean isToday =
-                moment.atZone(zone).toLocalDate().equals(now.atZone(zone).toLocalDate());
-        return isToday ? formatter.formatTime(moment, zone) : formatDateTime(moment, zone, formatter);
-    }
-
-    static String formatDateTime(Instant moment, ZoneId zone, MessageFormatter formatter) {
-        return formatter
-                .format(
-                        "moment",
-                        Map.of("day", formatter.formatDay(moment, zone), "time", formatter.formatTime(moment, zone)))
-                .orElseThrow();
+        return slot.end().isAfter(slot.start()) ? start + " – " + times.time(slot.end()) : start;
     }
 }

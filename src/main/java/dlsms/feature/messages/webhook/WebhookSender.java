@@ -154,10 +154,12 @@ public final class WebhookSender implements MessageSender, AutoCloseable {
         notice.replaces().ifPresent(old -> data.addProperty("replaces_reservation_id", old.value()));
         notice.loan().ifPresent(update -> addLoan(data, update, letter.loan().orElseThrow()));
         notice.until().ifPresent(until -> data.addProperty("until", until.toString()));
-        notice.period().ifPresent(period -> {
-            data.addProperty("wanted_from", period.start().toString());
-            data.addProperty("wanted_until", period.end().toString());
-        });
+        if (notice.reservation().isEmpty()) {
+            notice.period().ifPresent(period -> {
+                data.addProperty("wanted_from", period.start().toString());
+                data.addProperty("wanted_until", period.end().toString());
+            });
+        }
         if (!notice.reason().isEmpty()) {
             data.addProperty("reason", notice.reason());
         }

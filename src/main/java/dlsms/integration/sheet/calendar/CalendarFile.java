@@ -41,6 +41,7 @@ public final class CalendarFile {
      * @param isTentative true if the event may still be cancelled for lack of confirmations or approval
      * @param link the URL of the event's page, or an empty string
      * @param language the language tag of the title, or an empty string
+     * @param description the text above the link, or an empty string
      * @param modifiedAt when the event last changed, or empty to use the file's time stamp
      */
     public record Event(
@@ -53,21 +54,8 @@ public final class CalendarFile {
             boolean isTentative,
             String link,
             String language,
-            Optional<Instant> modifiedAt) {
-
-        public Event(
-                String id,
-                int revision,
-                Instant start,
-                Instant end,
-                String title,
-                String place,
-                boolean isTentative,
-                String link,
-                String language) {
-            this(id, revision, start, end, title, place, isTentative, link, language, Optional.empty());
-        }
-    }
+            String description,
+            Optional<Instant> modifiedAt) {}
 
     /**
      * Returns a calendar event's UID in the old format, which is unique only within one installation. Stays that began
@@ -171,7 +159,11 @@ public final class CalendarFile {
         component.setLocation(event.location());
         if (!event.link().isEmpty()) {
             component.setUrl(event.link());
-            component.setDescription(event.link()); // for calendar apps that don't show the URL property
+        }
+        // The link is repeated for calendar apps that don't show the URL property.
+        String description = (event.description() + "\n" + event.link()).strip();
+        if (!description.isEmpty()) {
+            component.setDescription(description);
         }
         return component;
     }

@@ -1,6 +1,9 @@
+/** @typedef {import('dlsms/api').components['schemas']} Schemas */
+
 /**
- * The booking rules of a place. A rule that is not set is absent.
- * @typedef {Partial<import('dlsms/api').components['schemas']['BookingRules']>} BookingRules
+ * The booking rules of a place. A rule that is not set is absent. The students' page adds what they say about checking
+ * in.
+ * @typedef {Partial<Schemas['BookingRules']> & {checkIn?: Schemas['CheckInTerms']}} BookingRules
  */
 
 export {};

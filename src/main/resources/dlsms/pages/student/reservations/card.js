@@ -17,6 +17,7 @@ import {
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { isReported, overlaps, isPending } from '../../shared/domain/availability.js';
+import { nextStepOf, nextStepText, releasesSeat, withConditions } from '../../shared/domain/next-step.js';
 import { extensionMinutesFor } from '../../shared/domain/slots.js';
 import { changePresence, changeEnd, cancelOrCheckOut, reportProblem } from '../actions/actions.js';
 import { rulesAt, showSeatOnPlan } from '../state/load.js';
@@ -89,11 +90,12 @@ async function toggleOptions(reservation) {
 function timesOf(reservation) {
   const start = parseTime(reservation.start_time);
   const end = parseTime(reservation.end_time);
+  const { from_time: fromTime } = nextStepOf(reservation);
   const earlyCheckInMillis = (rulesAt(reservation).check_in_early_minutes ?? 0) * minute;
   return {
     start,
     end,
-    canCheckIn: start.getTime() - earlyCheckInMillis <= libraryNow().getTime(),
+    canCheckIn: (fromTime ? +parseTime(fromTime) : +start - earlyCheckInMillis) <= +libraryNow(),
     hasBegun: start <= libraryNow(),
   };
 }
@@ -167,7 +169,7 @@ function availableActions(group) {
           text: say('several.give-back', seatTextValues(each.seat_id)),
           act: () => cancelOrCheckOut([each]),
         }));
-  const isAutomatic = reservation.no_check_in && !hasBegun;
+  const isAutomatic = nextStepOf(reservation).kind === 'AUTOMATIC' && !hasBegun;
   if (reservation.status !== 'CHECKED_IN') {
     const series = sameBatch(reservation).filter((each) => each.status !== 'CHECKED_IN');
     const edit =
@@ -246,50 +248,57 @@ function brokenForm(reservation) {
       <button class="main">${say('problem.send')}</button></form>`;
 }
 
-/** @param {Reservation} reservation */
-const willCarryCheckInOver = (reservation) =>
-  !timesOf(reservation).hasBegun && mine.overview?.carried_check_in_ids?.includes(reservation.id);
+/** Whether the user has to check in or come back, now or later. @param {Reservation} reservation */
+const hasDeadline = (reservation) =>
+  ['CHECK_IN', 'RETURN'].includes(nextStepOf(reservation).kind ?? '') && !isPending(reservation);
 
 /**
  * Whether the user can check in now, and loses the seat unless they do.
  * @param {Reservation} reservation
  */
-export const isCheckInDue = (reservation) =>
-  Boolean(reservation.check_in_deadline)
-  && timesOf(reservation).canCheckIn
-  && !isPending(reservation)
-  && !willCarryCheckInOver(reservation);
+export const isCheckInDue = (reservation) => hasDeadline(reservation) && timesOf(reservation).canCheckIn;
+
+/** @param {Reservation} reservation */
+const stepText = (reservation) => nextStepText(nextStepOf(reservation), seatTextValues(reservation.seat_id).context);
 
 /** @param {Reservation} reservation */
 function status(reservation) {
   const { start, end, canCheckIn } = timesOf(reservation);
-  if (reservation.status === 'CONFIRMED' && !reservation.check_in_deadline) {
-    return say('mine.no-check-in');
+  const step = nextStepOf(reservation);
+  if (step.kind === 'AUTOMATIC' || step.kind === 'CARRIED_OVER') {
+    return stepText(reservation);
   }
-  if (willCarryCheckInOver(reservation)) {
-    return say('mine.check-in-carries-over');
+  if (reservation.status === 'CHECKED_IN' && !reservation.away) {
+    return say('mine.there', { time: formatClock(parseTime(reservation.check_in_time)), left: formatTimeLeft(end) });
   }
-  const checkInBy = parseTime(reservation.check_in_deadline);
+  const checkInBy = parseTime(step.by_time);
   const textValues = {
     ...seatTextValues(reservation.seat_id),
-    time: formatClock(shownDeadline(checkInBy)),
+    time: formatEnd(shownDeadline(checkInBy), start),
     left: formatTimeLeft(checkInBy),
   };
   if (reservation.away) {
     return say(reservation.reported_empty ? 'empty.answer-by' : 'mine.back-by', textValues);
   }
-  if (reservation.status === 'CHECKED_IN') {
-    return say('mine.there', { time: formatClock(parseTime(reservation.check_in_time)), left: formatTimeLeft(end) });
+  if (canCheckIn) {
+    return say('mine.check-in-by', textValues);
   }
   const days = daysUntil(start);
   const startText =
     days === 1
       ? say('mine.begins-tomorrow', textValues)
       : say('mine.begins', { ...textValues, left: days ? sayCount('span.days', days) : formatTimeLeft(start) });
-  if (canCheckIn) {
-    return say('mine.check-in-by', textValues);
-  }
-  return isPending(reservation) ? startText : `${say('mine.reserved')} ${startText}`;
+  return `${say('mine.reserved')} ${startText}`;
+}
+
+/**
+ * Says what happens after the deadline that the status names.
+ * @param {Reservation} reservation
+ * @param {string} context
+ */
+function consequenceText(reservation, context) {
+  const step = nextStepOf(reservation);
+  return hasDeadline(reservation) && withConditions(releasesSeat(step) ? say('mine.released', { context }) : '', step);
 }
 
 /** Renders an offline notice with the time of the last update, or nothing while online. */
@@ -347,7 +356,7 @@ function reservationRow(reservation) {
     details: [
       locationText(reservation),
       ...pendingText(reservation),
-      willCarryCheckInOver(reservation) && status(reservation),
+      !isPending(reservation) && stepText(reservation),
       count ? sayCount('several.more-dates', count) : '',
     ],
     card: seriesCard(reservation),
@@ -397,6 +406,7 @@ export function reservationCard(reservation, restOfSeries = []) {
   // If the card covers several seats and their reservations have not begun, the button that shows the plan appears
   // under "Options" rather than on the card itself.
   const hidesPlanButton = route.desk || (route.tab === 'seats' && isInView) || (group.length > 1 && !hasBegun);
+  const consequence = consequenceText(reservation, context);
   const elapsedMillis = libraryNow().getTime() - start.getTime();
   const progress = Math.min(Math.max(elapsedMillis / (end.getTime() - start.getTime()), 0), 1);
   return html`
@@ -412,10 +422,8 @@ export function reservationCard(reservation, restOfSeries = []) {
         <p class="where ${isInView ? 'detail' : ''}">${locationText(reservation)}</p>
         ${reservation.reported_empty ? html`<p class="reported" role="alert">${say('empty.asks')}</p>` : nothing}
         ${pendingText(reservation).map((each) => html`<small>${each}</small>`)}
-        <small class=${isPending(reservation) ? 'detail' : 'status'}>${status(reservation)}</small>
-        ${
-          isCheckInDue(reservation) ? html`<small class="detail">${say('mine.released', { context })}</small>` : nothing
-        }
+        ${isPending(reservation) ? nothing : html`<small class="status">${status(reservation)}</small>`}
+        ${consequence ? html`<small class="detail">${consequence}</small>` : nothing}
         ${mine.cachedAt ? html`<p class="code detail">${say('mine.code')} <b>${reservation.id}</b></p>` : nothing}
       </div>
       ${partySection(reservation)}

@@ -5,6 +5,7 @@ import { ask } from '../../shared/api/api.js';
 import { formatDeadline, libraryNow, formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { isPending } from '../../shared/domain/availability.js';
+import { nextStepOf, nextStepText } from '../../shared/domain/next-step.js';
 import { act, changePresence } from '../actions/actions.js';
 import { loadAreaNames } from '../state/load.js';
 import * as mine from '../state/mine.js';
@@ -14,9 +15,6 @@ import { isUnanswered } from '../state/unread-notices.js';
 import { laterDates } from './card.js';
 
 /** @typedef {import('../state/types.js').Reservation} Reservation */
-
-/** The check-in button appears this long before the start. The server refuses a check-in that is still too early. */
-const checkInAheadMillis = 15 * 60_000;
 
 /** @param {Reservation} invitation @param {boolean} accept */
 const sendAnswer = (invitation, accept, wholeSeries = false) =>
@@ -69,11 +67,12 @@ function card(/** @type {Reservation[]} */ series) {
   const hostText = say('invitation.title', { name: invitation.user_name ?? '' });
   const title = titleOf(invitation);
   const isPresent = invitation.status === 'CHECKED_IN' && !invitation.away;
+  const step = nextStepOf(invitation);
   const mayCheckIn =
     ownAnswer === 'CONFIRMED'
     && !isPresent
     && !isPending(invitation)
-    && parseTime(invitation.start_time).getTime() - libraryNow().getTime() <= checkInAheadMillis;
+    && parseTime(step.from_time ?? invitation.start_time) <= libraryNow();
   return html`
     <section class="card invitation" aria-label=${`${hostText}: ${title}`}>
       <div class="grow"><h2>${title}</h2>
@@ -86,7 +85,8 @@ function card(/** @type {Reservation[]} */ series) {
             : isPending(invitation)
               ? html`<small>${say('invitation.pending')}</small>`
               : ownAnswer === 'CONFIRMED'
-                ? html`<small>${say('invitation.one-checks-in')}</small>`
+                ? html`<small>${nextStepText(step, 'room')}
+                  ${step.kind === 'CHECK_IN' ? say('invitation.one-checks-in') : nothing}</small>`
                 : nothing
         }</div>
       ${

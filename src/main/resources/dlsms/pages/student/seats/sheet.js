@@ -2,16 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { featureName } from '../../shared/api/features.js';
-import {
-  formatClock,
-  shownDeadline,
-  formatEnd,
-  formatMinutes,
-  formatPeriod,
-  parseTime,
-} from '../../shared/base/times.js';
+import { formatClock, formatEnd, formatMinutes, formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { isReported, isRoom, seatLabel, overlaps } from '../../shared/domain/availability.js';
+import { isReported, isRoom, seatLabel, overlaps, textContext } from '../../shared/domain/availability.js';
+import { nextStepText, plannedStep } from '../../shared/domain/next-step.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { seatStateText } from '../../shared/ui/seat-plan.js';
 import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../actions/actions.js';
@@ -35,9 +29,6 @@ import { repetitionText, weeklyReservations, requestedWeeks } from './series-con
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
-
-/** The default check-in deadline in minutes after the start, used if no rule sets one. */
-const graceMinutes = 15;
 
 /** @param {Shown} shown */
 const freeUntil = ({ now: seatState }) => seatState.until?.getTime() ?? Infinity;
@@ -266,7 +257,6 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
     return html`<button class="main wide" @click=${() => openSheet(seat)}>
       ${say('party.begin')}</button>`;
   }
-  const checkInBy = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
   const text = selection.start
     ? say('seats.reserve', { when: formatPeriod(from, until) })
     : say('seats.reserve-now', { time: formatEnd(until) });
@@ -280,10 +270,20 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
         ? peopleForm({ seat, rules }, text, send)
         : html`<button class="main wide" @click=${() => send(undefined)}>${text}</button>`
     }
-    <p class="small">${say('seats.check-in-by', {
-      ...seatTextValues(seat.id),
-      time: formatClock(shownDeadline(checkInBy)),
-    })}</p>`;
+    ${nextStepNote(seat, from, until)}`;
+}
+
+/** Says what the user will have to do after reserving. @param {Seat} seat @param {Date} from @param {Date} until */
+function nextStepNote(seat, from, until) {
+  const terms = rulesAtRequestedStart().checkIn;
+  const followsOwnStay =
+    !isRoom(seat)
+    && mine.reservations.some(
+      (each) =>
+        each.seat_id === seat.id && each.status === 'CHECKED_IN' && !each.away && +parseTime(each.end_time) === +from,
+    );
+  const step = terms && plannedStep(terms, from, until, followsOwnStay);
+  return step ? html`<p class="small">${nextStepText(step, textContext(isRoom(seat)))}</p>` : nothing;
 }
 
 /** Explains the time that the bar keeps free around reservations. @param {import('../state/types.js').Seat} seat */

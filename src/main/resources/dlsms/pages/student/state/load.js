@@ -530,7 +530,12 @@ async function usePlace({ branch, area, areas, open_days: nearDays, ...loaded })
   }
   place.setAreas(areas);
   place.chooseArea(area);
-  place.setRules(loaded.booking_rules, loaded.later_rules);
+  const todaysRules = { ...loaded.booking_rules, checkIn: loaded.check_in_terms };
+  const laterRules = Object.entries(loaded.later_rules).map(([day, each]) => [
+    day,
+    { ...each, checkIn: loaded.later_check_in_terms?.[day] },
+  ]);
+  place.setRules(todaysRules, Object.fromEntries(laterRules));
   [requestedPlace, placeRequestedAt] = [placeAndDateKey(), Date.now()];
   // The overview has two weeks of opening hours. If the chosen start or the day of the next daily draw is later, also
   // load the hours around that day.
@@ -543,7 +548,7 @@ async function usePlace({ branch, area, areas, open_days: nearDays, ...loaded })
   const laterDays = day
     ? (await fetchOpenDays(branch, area, [firstUnloadedDay, daysAfter(day, -6)].sort()[1])).days
     : [];
-  if (place.rules === loaded.booking_rules) {
+  if (place.rules === todaysRules) {
     place.setOpenPeriods([...nearDays.days, ...laterDays].flatMap((each) => each.open_periods ?? []));
   }
 }

@@ -18,6 +18,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.CommandAnswer;
 import dlsms.feature.messages.RecordingSender;
+import dlsms.feature.messages.text.LinkFactory;
 import dlsms.service.Call;
 import dlsms.service.Result;
 import dlsms.service.TestNode;
@@ -80,7 +81,7 @@ public abstract class MessageProducerFixture {
                 node.gateway,
                 Map.of(MessageChannel.MAIL, mail),
                 Optional.empty(),
-                (user, notice) -> List.of(),
+                LinkFactory.NONE,
                 (channel, delivery) -> {});
         return new MessageProducer(node.gateway, node.personalNotices(), dispatch);
     }

@@ -25,6 +25,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.messages.MessageQueues;
 import dlsms.feature.messages.SampleMessages;
+import dlsms.feature.messages.text.LinkFactory;
 import dlsms.feature.messages.webhook.WebhookRequest;
 import dlsms.feature.messages.webhook.WebhookSender;
 import dlsms.feature.messages.webhook.WebhookSettings;
@@ -87,7 +88,7 @@ class MessageQueuesTest {
                 node.gateway,
                 Map.of(MessageChannel.WEBHOOK, sender),
                 Optional.empty(),
-                (user, notice) -> List.of(),
+                LinkFactory.NONE,
                 (channel, delivery) -> {});
         courier = new MessageProducer(node.gateway, node.personalNotices(), dispatch);
         queues = new MessageQueues(node.gateway, node.personalNotices(), Optional.of(sender));

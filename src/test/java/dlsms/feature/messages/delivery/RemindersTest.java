@@ -4,11 +4,13 @@ import static dlsms.core.rules.Campus.DESK;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.NextStep;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
+import dlsms.core.rules.LibraryRules;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,9 @@ class RemindersTest {
         accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
         accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));
 
-        assertThat(remindersAt(campus, "09:45")).singleElement().matches(PersonalNotice::isReminderWithoutCheckIn);
+        assertThat(remindersAt(campus, "09:45"))
+                .singleElement()
+                .matches(each -> stepOf(campus, each) == NextStep.Kind.CARRIED_OVER);
         assertThat(remindersAt(campus, "10:00")).isEmpty();
     }
 
@@ -36,7 +40,7 @@ class RemindersTest {
 
         PersonalNotice reminder = remindersAt(campus, "10:00").getFirst();
 
-        assertThat(reminder.isReminderWithoutCheckIn()).isFalse();
+        assertThat(stepOf(campus, reminder)).isEqualTo(NextStep.Kind.CHECK_IN);
         assertThat(MessageFactory.expiresAt(reminder)).isEqualTo(campus.at("10:15"));
         assertThat(remindersAt(campus, "10:01")).isEmpty();
     }
@@ -50,7 +54,15 @@ class RemindersTest {
         campus.waitsUntil("09:50");
         accepted(campus.ann.stepsAway(first));
 
-        assertThat(remindersAt(campus, "10:00")).singleElement().matches(each -> !each.isReminderWithoutCheckIn());
+        assertThat(remindersAt(campus, "10:00"))
+                .singleElement()
+                .matches(each -> stepOf(campus, each) == NextStep.Kind.CHECK_IN);
+    }
+
+    private static NextStep.Kind stepOf(Campus campus, PersonalNotice reminder) {
+        return LibraryRules.nextStep(
+                        campus.library.state, reminder.reservation().orElseThrow())
+                .kind();
     }
 
     private static List<PersonalNotice> remindersAt(Campus campus, String time) {

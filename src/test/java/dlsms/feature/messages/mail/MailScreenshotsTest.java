@@ -73,7 +73,7 @@ class MailScreenshotsTest {
                 reader,
                 Optional.of(SampleMessages.PLACE),
                 SampleMessages.LIBRARY,
-                links.apply(reader, notice),
+                links.create(reader, notice, ActionLinks.linksFor(notice)),
                 Optional.empty());
     }
 

@@ -18,6 +18,7 @@ import dlsms.core.statemachine.CommandAnswer;
 import dlsms.feature.messages.delivery.DeliveryResult;
 import dlsms.feature.messages.delivery.MessageDispatcher;
 import dlsms.feature.messages.delivery.MessageProducer;
+import dlsms.feature.messages.text.LinkFactory;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.net.proxy.DirectHosts;
 import dlsms.net.proxy.OutgoingProxy;
@@ -247,7 +248,7 @@ class PushSenderTest {
                 node.gateway,
                 Map.of(MessageChannel.PHONE, sender),
                 Optional.empty(),
-                (user, notice) -> List.of(),
+                LinkFactory.NONE,
                 (channel, delivery) -> {});
         try (var courier = new MessageProducer(node.gateway, node.personalNotices(), dispatch)) {
             courier.createAndSend();

@@ -37,7 +37,7 @@ class MessageTextTest {
     private static final String HEAD = """
             # What people read in messages
 
-            Subject and advice of each kind, with example values. After a change of
+            Subject, advice and next step of each kind, with example values. After a change of
             `src/main/resources/dlsms/languages/*.json`, run `bin/test MessageTextTest`. It writes the new
             version of this file to `target/messages.md` and fails until you copy it here.
 
@@ -111,7 +111,7 @@ class MessageTextTest {
                 .isNotEqualTo(MessageText.formatterFor(letter)
                         .format("other", Map.of())
                         .orElseThrow());
-        return (text.subject() + "<br>" + text.advice()).replaceFirst("<br>$", "");
+        return (text.subject() + "<br>" + text.body()).replaceFirst("<br>$", "");
     }
 
     @Test
@@ -130,7 +130,7 @@ class MessageTextTest {
                 MessageText.of(SampleMessages.of(notice.withPeriod(SampleMessages.TIME), "en", SampleMessages.PLACE));
 
         assertThat(text.subject()).isEqualTo("Seat A5 is available: accept by 14:10");
-        assertThat(text.advice()).isEqualTo("Accept by 14:10. After that, it goes to the next person.");
+        assertThat(text.advice()).isEqualTo("Accept by 14:10, or the offer expires and your waitlist entry ends.");
         assertThat(text.details())
                 .containsExactly(
                         "Seat A5 · Reading room · Floor 2 · Main library", "Tuesday 8 December, 15:00 – 17:00");

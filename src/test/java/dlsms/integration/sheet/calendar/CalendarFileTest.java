@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import net.fortuna.ical4j.model.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,17 @@ class CalendarFileTest {
     void longTextsSurviveInEveryKindOfFile(String part) {
         String text = part.repeat(80) + ".";
         var event = new CalendarFile.Event(
-                "id", 1, NOW, NOW.plusSeconds(60), text, text, true, "https://a.example/#mine/1", "ar");
+                "id",
+                1,
+                NOW,
+                NOW.plusSeconds(60),
+                text,
+                text,
+                true,
+                "https://a.example/#mine/1",
+                "ar",
+                "",
+                Optional.empty());
 
         assertThat(List.of(
                         CalendarFile.write(text, NOW, List.of(event)),

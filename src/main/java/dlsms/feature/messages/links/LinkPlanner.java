@@ -1,6 +1,7 @@
-package dlsms.feature.messages;
+package dlsms.feature.messages.links;
 
 import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
 import dlsms.core.model.Guest;
 import dlsms.core.model.OfferResult;
 import dlsms.core.model.PartyRequest;
@@ -18,16 +19,16 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.LibraryRules;
-import dlsms.feature.messages.LinkedActions.LinkedAction;
-import dlsms.feature.messages.LinkedActions.LinkedSeat;
-import dlsms.feature.messages.LinkedActions.State;
+import dlsms.core.rules.context.Decision;
+import dlsms.feature.messages.links.LinkedActions.LinkedAction;
+import dlsms.feature.messages.links.LinkedActions.LinkedSeat;
+import dlsms.feature.messages.links.LinkedActions.State;
 import dlsms.feature.reservations.PresenceProofs;
 import dlsms.feature.reservations.SeatActions;
 import dlsms.integration.auth.ActionLink;
 import dlsms.net.gate.CallerAddress;
 import dlsms.service.DryRun;
 import dlsms.service.Failure;
-import dlsms.service.Gateway;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -37,20 +38,18 @@ import java.util.stream.Stream;
 /** Determines what a link in a message would do now. Reads the state, so it must run on the main loop. */
 final class LinkPlanner {
 
-    private final Gateway gateway;
     private final LibraryState state;
     private final ActionLink link;
     private final Actor actor;
     private final Instant now;
     private final CallerAddress callerAddress;
 
-    LinkPlanner(Gateway gateway, LibraryState state, ActionLink link, User user, CallerAddress callerAddress) {
+    LinkPlanner(LibraryState state, ActionLink link, User user, Instant now, CallerAddress callerAddress) {
         this.callerAddress = callerAddress;
-        this.gateway = gateway;
         this.state = state;
         this.link = link;
         this.actor = new Actor(user.id(), Role.STUDENT, user.name());
-        this.now = gateway.now();
+        this.now = now;
     }
 
     /**
@@ -114,11 +113,9 @@ final class LinkPlanner {
         var party = new PartyRequest(entry.get().people(), List.of());
         return state.reservationsOf(link.user()).stream()
                 .filter(each -> each.seat().equals(id) && each.status().isOpen())
-                .map(Reservation::slot)
-                .filter(slots.getFirst()::overlaps)
+                .filter(each -> slots.getFirst().overlaps(each.slot()))
                 .findFirst()
-                .map(reservedSlot -> withoutCommand(
-                        possibleAction(seat, Optional.of(reservedSlot)).asDone()))
+                .map(reserved -> withoutCommand(possibleAction(reserved).asDone()))
                 .orElseGet(() -> planFirstPossible(
                         possibleAction(seat, Optional.of(slots.getFirst())),
                         slots.stream()
@@ -152,8 +149,7 @@ final class LinkPlanner {
     }
 
     private LinkPlan planAnswer(Reservation reservation, boolean isForWholeSeries) {
-        LinkedAction linkedAction = possibleAction(state.seat(reservation.seat()), Optional.of(reservation.slot()))
-                .withWholeSeries(isForWholeSeries);
+        LinkedAction linkedAction = possibleAction(reservation).withWholeSeries(isForWholeSeries);
         boolean isAccepting = link.action() == ActionLink.Action.ACCEPT_INVITATION;
         return reservation
                         .party()
@@ -177,7 +173,7 @@ final class LinkPlanner {
     }
 
     private LinkPlan planChange(Reservation reservation) {
-        LinkedAction linkedAction = possibleAction(state.seat(reservation.seat()), Optional.of(reservation.slot()));
+        LinkedAction linkedAction = possibleAction(reservation);
         boolean isOpen = reservation.status().isOpen();
         boolean isPresent = reservation.status() == Reservation.Status.CHECKED_IN && !reservation.isAway();
         Optional<Proof> proof =
@@ -213,6 +209,11 @@ final class LinkPlanner {
                 : new LibraryCommand.End(reservation.id());
     }
 
+    private LinkedAction possibleAction(Reservation reservation) {
+        return possibleAction(state.seat(reservation.seat()), Optional.of(reservation.slot()))
+                .withStepOf(state, reservation, link.user());
+    }
+
     private LinkedAction possibleAction(Optional<Seat> seat, Optional<Slot> slot) {
         return new LinkedAction(
                 link.action(),
@@ -220,6 +221,8 @@ final class LinkPlanner {
                 Optional.empty(),
                 seat.map(each -> LinkedSeat.of(state, each)),
                 slot,
+                false,
+                Optional.empty(),
                 false);
     }
 
@@ -228,12 +231,15 @@ final class LinkPlanner {
     }
 
     private LinkPlan planFirstPossible(LinkedAction linkedAction, List<? extends LibraryCommand> commands) {
-        DryRun dryRun = DryRun.firstAccepted(gateway, state, actor, now, commands);
+        DryRun dryRun = DryRun.firstAccepted(state, actor, now, commands);
         if (dryRun.refusal().isPresent()) {
             return withoutCommand(linkedAction.asRefused(dryRun.refusal().get()));
         }
+        Decision decision = dryRun.decision().orElseThrow();
+        LinkedAction planned = linkedAction.withPenalty(countsAsNoShow(decision));
         Optional<Slot> slot = linkedAction.slot();
         if (dryRun.command() instanceof LibraryCommand.Reserve reserve) {
+            planned = planned.withStepAfter(state, decision.outcome(), link.user());
             slot = switch (LibraryRules.resultOfAccepting(state, actor, now, reserve)) {
                 case OfferResult.NewReservation created -> Optional.of(created.period());
                 case OfferResult.Move move -> Optional.of(move.period());
@@ -242,6 +248,12 @@ final class LinkPlanner {
         } else if (dryRun.command() instanceof LibraryCommand.ChangeEnd change) {
             slot = slot.map(before -> new Slot(before.start(), change.end()));
         }
-        return new LinkPlan(linkedAction.withSlot(slot), actor, Optional.of(dryRun.command()));
+        return new LinkPlan(planned.withSlot(slot), actor, Optional.of(dryRun.command()));
+    }
+
+    private static boolean countsAsNoShow(Decision decision) {
+        return decision.events().stream()
+                .flatMap(event -> event.recordChange().stream())
+                .anyMatch(changed -> changed.cause() == Cause.NO_SHOW_COUNTED);
     }
 }

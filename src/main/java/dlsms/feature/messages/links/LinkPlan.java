@@ -1,4 +1,4 @@
-package dlsms.feature.messages;
+package dlsms.feature.messages.links;
 
 import dlsms.core.model.Actor;
 import dlsms.core.model.Outcome;
@@ -24,7 +24,14 @@ record LinkPlan(LinkedActions.LinkedAction linkedAction, Actor actor, Optional<L
      */
     static LinkPlan forPastReservation(ActionLink link, Optional<Reservation> pastReservation) {
         var linkedAction = new LinkedActions.LinkedAction(
-                link.action(), LinkedActions.State.DONE, Optional.empty(), Optional.empty(), Optional.empty(), false);
+                link.action(),
+                LinkedActions.State.DONE,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                Optional.empty(),
+                false);
         Outcome.Rejected rejection = switch (link.action()) {
             case ACCEPT_INVITATION, DECLINE_INVITATION -> Refusal.NOT_INVITED.rejected();
             case CHECK_IN -> toRejection(Refusal.CANNOT_CHECK_IN, pastReservation);

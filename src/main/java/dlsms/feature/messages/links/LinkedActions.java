@@ -1,21 +1,29 @@
-package dlsms.feature.messages;
+package dlsms.feature.messages.links;
 
+import dlsms.core.model.NextStep;
+import dlsms.core.model.Outcome;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.LibraryRules;
+import dlsms.core.statemachine.CommandAnswer;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
+import dlsms.net.gate.CallerAddress;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Problem;
 import dlsms.service.Result;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -40,8 +48,9 @@ public final class LinkedActions {
         REFUSED
     }
 
-    /** The display names of a seat, its area and its branch, and their time zone. */
-    public record LinkedSeat(String seat, PlaceDetails area, PlaceDetails branch, boolean isRoom, String timeZone) {
+    /** The display names of a seat, its area and its branch, their time zone, and the seat's note. */
+    public record LinkedSeat(
+            String seat, PlaceDetails area, PlaceDetails branch, boolean isRoom, String timeZone, String note) {
 
         static LinkedSeat of(LibraryState state, Seat seat) {
             return new LinkedSeat(
@@ -49,7 +58,8 @@ public final class LinkedActions {
                     state.places().detailsOf(Scope.of(seat)),
                     state.places().detailsOf(new Scope(seat.branch(), "")),
                     seat.isRoom(),
-                    state.calendars().at(Scope.of(seat)).zone().zone());
+                    state.calendars().at(Scope.of(seat)).zone().zone(),
+                    seat.note());
         }
     }
 
@@ -60,6 +70,8 @@ public final class LinkedActions {
      * @param place empty if the link is not about a seat, or if its reservation ended long ago
      * @param slot the reservation's slot after the action
      * @param isForWholeSeries whether an answer also applies to the other unanswered dates of the series
+     * @param nextStep the user's step for the link's reservation, or for the one that accepting an offer would make
+     * @param countsAsNoShow whether the action counts towards a suspension
      */
     public record LinkedAction(
             ActionLink.Action action,
@@ -67,23 +79,62 @@ public final class LinkedActions {
             Optional<Problem> refused,
             Optional<LinkedSeat> place,
             Optional<Slot> slot,
-            boolean isForWholeSeries) {
+            boolean isForWholeSeries,
+            Optional<NextStep> nextStep,
+            boolean countsAsNoShow) {
 
         LinkedAction withSlot(Optional<Slot> other) {
-            return new LinkedAction(action, state, refused, place, other, isForWholeSeries);
+            return new LinkedAction(action, state, refused, place, other, isForWholeSeries, nextStep, countsAsNoShow);
         }
 
         LinkedAction withWholeSeries(boolean isWhole) {
-            return new LinkedAction(action, state, refused, place, slot, isWhole);
+            return new LinkedAction(action, state, refused, place, slot, isWhole, nextStep, countsAsNoShow);
+        }
+
+        LinkedAction withPenalty(boolean isNoShow) {
+            return new LinkedAction(action, state, refused, place, slot, isForWholeSeries, nextStep, isNoShow);
+        }
+
+        LinkedAction withStepOf(LibraryState library, Reservation reservation, UserId user) {
+            NextStep step = LibraryRules.nextStep(library, reservation).seenBy(user, reservation);
+            return new LinkedAction(
+                    action, state, refused, place, slot, isForWholeSeries, Optional.of(step), countsAsNoShow);
+        }
+
+        LinkedAction withStepAfter(LibraryState library, Outcome outcome, UserId user) {
+            return switch (outcome) {
+                case Outcome.Reserved(Reservation made) -> withStepOf(library, made, user);
+                case Outcome.CheckedIn(Reservation present) -> withStepOf(library, present, user);
+                case Outcome.Cancelled(Reservation cancelled) -> withStepOf(library, cancelled, user);
+                case Outcome.Changed(Reservation changed) -> withStepOf(library, changed, user);
+                default -> this;
+            };
         }
 
         LinkedAction asDone() {
-            return new LinkedAction(action, State.DONE, Optional.empty(), place, slot, isForWholeSeries);
+            return new LinkedAction(
+                    action, State.DONE, Optional.empty(), place, slot, isForWholeSeries, nextStep, countsAsNoShow);
         }
 
+        /** An offer that is refused makes no reservation, so it has no next step. */
         LinkedAction asRefused(Failure why) {
-            return new LinkedAction(action, State.REFUSED, Optional.of(Problem.of(why)), place, slot, isForWholeSeries);
+            Optional<NextStep> step = action == ActionLink.Action.TAKE_SEAT ? Optional.empty() : nextStep;
+            return new LinkedAction(
+                    action, State.REFUSED, Optional.of(Problem.of(why)), place, slot, isForWholeSeries, step, false);
         }
+    }
+
+    /**
+     * Returns whether a link's action would succeed now. Where a check-in needs the library's network, the user is
+     * assumed to be there. Must be called on the main loop.
+     */
+    public static boolean wouldWork(LibraryState state, ActionLink link, User user, Instant now) {
+        return new LinkPlanner(state, link, user, now, CallerAddress.UNKNOWN)
+                .plan(Optional.empty())
+                .map(LinkPlan::linkedAction)
+                .filter(action -> action.state() == State.POSSIBLE
+                        || action.refused().map(Problem::reason).equals(Optional.of(Refusal.NETWORK_NEEDED.name())))
+                .isPresent();
     }
 
     /** Returns what the link would do now. */
@@ -95,12 +146,19 @@ public final class LinkedActions {
     public CompletableFuture<Result<LinkedAction>> perform(Call call, String link) {
         return plan(call, link)
                 .thenCompose(result -> result.then(plan -> plan.command()
-                        .map(command -> gateway.propose(
-                                        call.withActor(plan.actor()),
-                                        command,
-                                        answer -> plan.linkedAction().asDone())
-                                .thenApply(done -> refusalAsState(plan.linkedAction(), done)))
+                        .map(command -> perform(call, plan, command))
                         .orElseGet(() -> CompletableFuture.completedFuture(result.map(LinkPlan::linkedAction)))));
+    }
+
+    private CompletableFuture<Result<LinkedAction>> perform(Call call, LinkPlan plan, LibraryCommand command) {
+        return gateway.propose(call.withActor(plan.actor()), command, CommandAnswer::outcome)
+                .thenCompose(written -> gateway.readAfterWrite(
+                        call,
+                        written,
+                        (state, outcome) -> plan.linkedAction()
+                                .withStepAfter(state, outcome, plan.actor().user())
+                                .asDone()))
+                .thenApply(done -> refusalAsState(plan.linkedAction(), done));
     }
 
     /**
@@ -146,7 +204,7 @@ public final class LinkedActions {
                         state -> ActionLinks.parse(text)
                                 .flatMap(link -> state.user(link.user())
                                         .filter(user -> isValid(text, user))
-                                        .map(user -> new LinkPlanner(gateway, state, link, user, call.address()))
+                                        .map(user -> new LinkPlanner(state, link, user, gateway.now(), call.address()))
                                         .map(planner -> new ResolvedLink(link, planner.plan(pastReservation)))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.LINK_OVER)));
     }

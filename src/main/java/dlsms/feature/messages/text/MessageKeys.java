@@ -1,0 +1,90 @@
+package dlsms.feature.messages.text;
+
+import dlsms.core.model.NextStep;
+import dlsms.core.model.Party;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.integration.auth.ActionLink.Action;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Chooses the texts that are true for a message. A key that the language files lack stands for no text. */
+final class MessageKeys {
+
+    private MessageKeys() {}
+
+    /** Returns the keys for the subject. The first one that exists applies. */
+    static List<String> subjects(MessageContent content) {
+        PersonalNotice notice = content.notice();
+        String kind = notice.kind().name();
+        Optional<String> variant = switch (notice.kind()) {
+            case MEETING_CANCELLED ->
+                notice.reservation().filter(room -> room.status().isOpen()).map(room -> "uninvited");
+            case NEXT_STEP_CHANGED ->
+                content.nextStep().kind() == NextStep.Kind.RETURN ? Optional.of("return") : Optional.empty();
+            default -> notice.reservation().filter(Reservation::isPending).map(room -> "pending");
+        };
+        return Stream.concat(
+                        variant.stream().map(name -> kind + ".subject-" + name), Stream.of(name(notice) + ".subject"))
+                .toList();
+    }
+
+    /** Returns the keys of the sentences that precede the next step. */
+    static List<String> advice(MessageContent content) {
+        return Stream.concat(adviceForKind(content).stream(), awaited(content).stream())
+                .toList();
+    }
+
+    private static Optional<String> adviceForKind(MessageContent content) {
+        PersonalNotice notice = content.notice();
+        String key = switch (notice.kind()) {
+            case SEAT_FREE -> notice.until().isPresent() ? "advice-until" : "advice-short";
+            case OFFER_OVER -> "advice-entry-ended";
+            case CANCELLED -> stillCounts(notice) ? "advice-counted" : "advice";
+            default -> "advice";
+        };
+        return hasAdvice(content) ? Optional.of(name(notice) + "." + key) : Optional.empty();
+    }
+
+    /** Returns false if the kind's advice is part of the next step, or suggests something that wouldn't work. */
+    private static boolean hasAdvice(MessageContent content) {
+        PersonalNotice notice = content.notice();
+        return switch (notice.kind()) {
+            case CHECK_IN_SOON, REPORTED_EMPTY -> false;
+            case INVITED -> notice.isForSeries();
+            case MEETING_SOON -> content.nextStep().kind() == NextStep.Kind.CHECK_IN;
+            case EARLY_REMINDER, DRAW_WON -> content.possibleActions().contains(Action.GIVE_BACK);
+            case ENDS_SOON -> content.possibleActions().contains(Action.STAY_LONGER);
+            case CANCELLED -> !content.recipient().details().isBlocked();
+            default -> true;
+        };
+    }
+
+    private static boolean stillCounts(PersonalNotice cancellation) {
+        return cancellation
+                .reservation()
+                .filter(stay -> stay.checkedIn().isPresent() && !stay.details().interrupted())
+                .isPresent();
+    }
+
+    /** Returns the text on what a pending room awaits, for those who can expect to use the room. */
+    private static Optional<String> awaited(MessageContent content) {
+        return content.notice()
+                .reservation()
+                .filter(room -> room.isPending() && content.nextStep().kind() != NextStep.Kind.NOTHING)
+                .map(Reservation::party)
+                .map(MessageKeys::awaited);
+    }
+
+    private static String awaited(Party party) {
+        if (party.approveBy().isEmpty()) {
+            return "awaits.guests";
+        }
+        return party.confirmBy().isEmpty() ? "awaits.approval" : "awaits.both";
+    }
+
+    private static String name(PersonalNotice notice) {
+        return notice.kind().name() + (notice.isForSeries() ? "-series" : "");
+    }
+}

@@ -1,0 +1,62 @@
+package dlsms.integration.language;
+
+import com.ibm.icu.text.DateFormat;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Map;
+
+/** Formats times for messages and calendars. Formats come from ICU, because the packaged JDK has only English. */
+public record TimeFormatter(Language language, ZoneId zone) {
+
+    /** Returns the zone with this id, or UTC if it is newer than this JDK's time zone data. */
+    public static ZoneId zoneOrUtc(String id) {
+        try {
+            return ZoneId.of(id);
+        } catch (DateTimeException e) {
+            return ZoneOffset.UTC;
+        }
+    }
+
+    public String day(Instant moment) {
+        return DateFormat.getInstanceForSkeleton(DateFormat.MONTH_WEEKDAY_DAY, language.formatLocale())
+                .format(LocalDate.ofInstant(moment, zone));
+    }
+
+    /** Formats a date with its year, because loans last for months. */
+    public String date(LocalDate date) {
+        return DateFormat.getDateInstance(DateFormat.LONG, language.formatLocale())
+                .format(date);
+    }
+
+    public String time(Instant moment) {
+        // Pass ICU the already converted local time, labelled as UTC, so that ICU does no time zone conversion. Its
+        // time zone data may differ from the JDK's.
+        return DateFormat.getTimeInstance(DateFormat.SHORT, language.formatLocale())
+                .format(moment.atZone(zone).toLocalDateTime().atZone(ZoneId.of("UTC")));
+    }
+
+    public String dayAndTime(Instant moment) {
+        return language.format("email", "moment", Map.of("day", day(moment), "time", time(moment)))
+                .orElseThrow();
+    }
+
+    /** Formats a time, and leaves out its date if that is the date of {@code known}. */
+    public String relativeTo(Instant known, Instant moment) {
+        boolean isSameDay = LocalDate.ofInstant(moment, zone).equals(LocalDate.ofInstant(known, zone));
+        return isSameDay ? time(moment) : dayAndTime(moment);
+    }
+
+    /**
+     * Returns a midnight deadline as 23:59 of the previous day, because readers could take "Tuesday 00:00" to mean the
+     * end of Tuesday.
+     */
+    public Instant shownDeadline(Instant deadline) {
+        Instant midnight =
+                LocalDate.ofInstant(deadline, zone).atStartOfDay(zone).toInstant();
+        return Duration.between(midnight, deadline).toMinutes() == 0 ? midnight.minusSeconds(60) : deadline;
+    }
+}

@@ -1,0 +1,148 @@
+package dlsms.feature.messages.delivery;
+
+import static dlsms.core.rules.Campus.ANNEX_DESK;
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.ROOM;
+import static dlsms.core.rules.Campus.accepted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.MessageDefaults;
+import dlsms.core.model.MessagePreferences;
+import dlsms.core.model.PersonalNotice.Kind;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.MessagePriority;
+import dlsms.core.rules.Campus;
+import dlsms.core.rules.Student;
+import dlsms.feature.messages.SampleMessages;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks who is told again when their next step changes. The clock starts at 08:00. */
+class ChangedStepsTest {
+
+    private static final Kind CHANGED = Kind.NEXT_STEP_CHANGED;
+
+    private final Campus campus = new Campus();
+    private final Mailbox mailbox = new Mailbox(campus);
+    private final Student ann = campus.ann;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {no_check_in: true}          | You don’t need to check in.
+            {no_shows_max: 3}            | Missing this deadline counts as a no-show.
+            {check_in_early_minutes: 30} | You can check in from 13:30.
+            {presence: 'desk'}           | Check in at the library desk or the gate.
+            """)
+    void newRulesAreToldToThoseWhoHaveReserved(String rules, String sentence) {
+        ann.reserves(DESK, campus.from("14:00", "16:00"));
+
+        campus.sets(rules);
+
+        assertThat(mailbox.of(ann, CHANGED)).hasSize(1);
+        assertThat(mailbox.text(ann, CHANGED)).contains("Monday 2 March, 14:00 – 16:00", sentence);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{no_shows_max: 5}",
+                "{no_shows_max: 3, check_in_late_minutes: 5}",
+                "{no_shows_max: 3, minutes_max: 60}",
+                "{branch: 'Annex', no_check_in: true}",
+                "{group: 'Staff', no_check_in: true}"
+            })
+    void rulesThatLeaveTheStepAloneAreNotTold(String rules) {
+        campus.sets("{no_shows_max: 3}");
+        ann.reserves(DESK, campus.from("14:00", "16:00"));
+
+        campus.sets(rules);
+
+        assertThat(mailbox.of(ann, CHANGED)).isEmpty();
+    }
+
+    @Test
+    void checkInThatIsNeededAgainIsToldOnlyToThoseWhoNeedIt() {
+        ann.reserves(DESK, campus.from("14:00", "16:00"));
+        campus.sets("{no_check_in: true}");
+        campus.ben.reserves(ANNEX_DESK, campus.from("14:00", "16:00")); // keeps the rule under which it was made
+
+        campus.sets("{}");
+
+        assertThat(mailbox.text(ann, CHANGED)).contains("Check in by 14:15");
+        assertThat(mailbox.of(campus.ben, CHANGED)).isEmpty();
+    }
+
+    @Test
+    void seriesGetsOneMessageAndGuestsGetTheirOwn() {
+        ann.reservesSeveral(DESK, campus.from("2026-03-03 10:00", "12:00"), campus.from("2026-03-10 10:00", "12:00"));
+        campus.cem.confirms(accepted(campus.ben.reserves(ROOM, campus.from("08:30", "10:00"), campus.cem)));
+
+        campus.sets("{no_check_in: true}");
+
+        assertThat(mailbox.of(ann, CHANGED)).hasSize(1);
+        assertThat(mailbox.text(ann, CHANGED)).contains("Tuesday 10 March, 10:00 – 12:00 · no check-in needed");
+        assertThat(mailbox.of(ann, CHANGED).getFirst().notice().priority()).isEqualTo(MessagePriority.BULK);
+        assertThat(mailbox.of(campus.cem, CHANGED).getFirst().notice().priority())
+                .isEqualTo(MessagePriority.REMINDER);
+    }
+
+    @Test
+    void breakThatAGateStartsIsToldButAnOwnBreakIsNot() {
+        campus.sets("{away_minutes: 30}");
+        ann.sitsDown(DESK, campus.at("12:00"));
+        campus.ben.stepsAway(accepted(campus.ben.sitsDown(ANNEX_DESK, campus.at("12:00"))));
+        campus.waitsUntil("08:20");
+
+        campus.passes(ann, false, "08:20");
+
+        assertThat(mailbox.text(ann, CHANGED)).startsWith("Be back at seat 1 by 08:50");
+        assertThat(mailbox.of(campus.ben, CHANGED)).isEmpty();
+    }
+
+    @Test
+    void deadlineThatAnOutagePostponesIsTold() {
+        ann.reserves(DESK, campus.from("08:30", "12:00"));
+
+        campus.library.outage(Duration.ofHours(1));
+        campus.library.tick();
+
+        assertThat(mailbox.text(ann, CHANGED)).contains("Check in by 09:15");
+    }
+
+    @Test
+    void checkInThatDidNotCarryOverIsToldAsAChange() {
+        Reservation first = accepted(ann.sitsDown(DESK, campus.at("10:00")));
+        ann.reserves(DESK, campus.from("10:00", "12:00"));
+        campus.waitsUntil("09:50");
+        ann.checksOut(first);
+
+        campus.waitsUntil("10:00");
+
+        assertThat(mailbox.text(ann, Kind.OWN_RESERVED)).contains("you don’t need to check in again");
+        assertThat(mailbox.text(ann, CHANGED)).contains("Check in by 10:15");
+        assertThat(mailbox.buttons(ann, CHANGED)).containsExactly("Check in");
+    }
+
+    @Test
+    void changesUseTheChannelsOfChangesByStaffAndWebhooksMustAskForThem() {
+        assertThat(MessagePreferences.channelsFor(SampleMessages.reader("en"), CHANGED, MessageDefaults.BUILT_IN))
+                .containsExactly(MessageChannel.MAIL, MessageChannel.PHONE);
+        assertThat(CHANGED.isOptIn()).isTrue();
+    }
+
+    @Test
+    void nothingNewIsQueuedBelowLevelSix() {
+        var old = new Campus(Level.FIVE);
+        var letters = new Mailbox(old);
+        old.ann.reserves(DESK, old.from("14:00", "16:00"));
+
+        old.sets("{no_check_in: true}");
+
+        assertThat(letters.all).extracting(each -> each.notice().kind()).containsExactly(Kind.OWN_RESERVED);
+    }
+}

@@ -1,0 +1,91 @@
+package dlsms.feature.messages.delivery;
+
+import dlsms.core.codec.OutboxEntry;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.statemachine.PersonalNotices;
+import dlsms.core.statemachine.RuleChange;
+import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.messages.text.MessageLinks;
+import dlsms.integration.auth.ActionLinks;
+import dlsms.integration.language.Translations;
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Creates emails and push notifications as a leader does, for tests that have only a state. Everything but the queue,
+ * the threads and the senders is production code.
+ */
+public final class Mailroom {
+
+    private static final URI SITE = URI.create("https://seats.uni.example");
+    private static final Set<MessageChannel> CHANNELS = Set.of(MessageChannel.MAIL, MessageChannel.PHONE);
+
+    private final LibraryState state;
+    private final Translations translations;
+    private final MessageLinks links;
+    private final List<OutboxEntry> unread = new ArrayList<>();
+    private Instant remindedUntil;
+
+    /** A message as its sender gets it. */
+    public record Letter(MessageChannel channel, MessageContent content) {}
+
+    public Mailroom(LibraryState state, Translations translations, Instant start) {
+        this.state = state;
+        this.translations = translations;
+        this.links = new MessageLinks(SITE, new ActionLinks(() -> new byte[32]), () -> translations);
+        this.remindedUntil = start;
+    }
+
+    /** Must be called after the state has applied the entry. */
+    public void record(OutboxEntry entry) {
+        unread.add(entry);
+    }
+
+    /** Returns the messages for the entries and reminders since the last call. */
+    public List<Letter> send(Instant now) {
+        var factory = new MessageFactory(state, CHANNELS);
+        var loader = new MessageContentLoader(state, now, translations, Optional.of(SITE), links);
+        List<QueuedMessage> messages = Stream.concat(unread.stream().flatMap(this::notices), reminders(now))
+                .flatMap(each -> factory.create(each.notice(), each.id()))
+                .toList();
+        unread.clear();
+        return messages.stream()
+                .filter(message -> message.usefulUntil().isAfter(now))
+                .flatMap(message -> loader.load(message).stream())
+                .map(loaded -> new Letter(loaded.message().channel(), loaded.content()))
+                .toList();
+    }
+
+    private Stream<IdentifiedNotice> notices(OutboxEntry entry) {
+        List<PersonalNotice> ofEvents = PersonalNotices.of(entry, Optional.of(user -> true));
+        Stream<IdentifiedNotice> ofRules = RuleChange.of(entry).stream()
+                .flatMap(change -> ChangedSteps.notices(
+                        change,
+                        ChangedSteps.keepAffected(state, change, ChangedSteps.candidates(state.timetable(), change)))
+                        .stream());
+        return Stream.concat(
+                ofEvents.stream()
+                        .map(notice -> new IdentifiedNotice(notice, notice.id().toString())),
+                ofRules);
+    }
+
+    private Stream<IdentifiedNotice> reminders(Instant now) {
+        if (!now.isAfter(remindedUntil)) {
+            return Stream.empty();
+        }
+        Instant earliest = now.minus(Reminders.LEAD_TIME);
+        var period = new Slot(earliest.isAfter(remindedUntil) ? earliest : remindedUntil, now);
+        remindedUntil = now;
+        return Reminders.findAllDue(state.timetable(), period, NoticeId.after(0), state.messageDefaults());
+    }
+}

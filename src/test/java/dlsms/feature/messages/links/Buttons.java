@@ -1,0 +1,39 @@
+package dlsms.feature.messages.links;
+
+import dlsms.core.model.User;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
+import dlsms.feature.messages.text.MessageContent;
+import dlsms.integration.auth.ActionLink;
+import dlsms.integration.auth.ActionLinks;
+import dlsms.net.gate.CallerAddress;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Opens the links of messages as a node would, for tests that have only a state. */
+public final class Buttons {
+
+    private Buttons() {}
+
+    /** @param command what pressing the page's button proposes; empty if the page has no button */
+    public record LinkPage(LinkedActions.LinkedAction shown, Optional<LibraryCommand> command) {}
+
+    /** Returns the actions for which the message has links, in order. */
+    public static List<ActionLink> of(MessageContent message) {
+        return message.links().stream()
+                .map(link -> link.url().getPath())
+                .filter(path -> path.startsWith(ActionLinks.PATH_PREFIX))
+                .map(path -> ActionLinks.parse(path.substring(ActionLinks.PATH_PREFIX.length()))
+                        .orElseThrow())
+                .toList();
+    }
+
+    /** Returns the link's page, or empty if its reservation is no longer in the state. */
+    public static Optional<LinkPage> open(LibraryState state, ActionLink link, Instant now) {
+        User user = state.user(link.user()).orElseThrow();
+        return new LinkPlanner(state, link, user, now, CallerAddress.UNKNOWN)
+                .plan(Optional.empty())
+                .map(plan -> new LinkPage(plan.linkedAction(), plan.command()));
+    }
+}
