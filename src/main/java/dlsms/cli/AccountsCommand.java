@@ -41,8 +41,8 @@ final class AccountsCommand {
 
     @Command(
             name = "unused",
-            description = "Sets the months of inactivity after which users are notified that their"
-                    + " account expires in 30 days.")
+            description = "Sets the months of inactivity after which an account is set to expire in 30 days."
+                    + " Its user gets an email if the nodes have a mail server and know an address.")
     int setUnusedMonths(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,

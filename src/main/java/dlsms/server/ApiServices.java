@@ -1,5 +1,6 @@
 package dlsms.server;
 
+import dlsms.core.model.value.MessageChannel;
 import dlsms.feature.account.Access;
 import dlsms.feature.account.AccountApi;
 import dlsms.feature.account.AccountEndApi;
@@ -52,6 +53,7 @@ import dlsms.service.grpc.GrpcApi;
 import io.grpc.BindableService;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Creates each feature's gRPC service and injects the use cases it needs. */
 public record ApiServices(
@@ -80,6 +82,7 @@ public record ApiServices(
 
     private List<BindableService> createV1Services(Gateway gateway, Gate gate, ServerConfig config) {
         var imports = new ImportQueue(gateway, gate.permits());
+        Set<MessageChannel> channels = useCases.messageChannels();
         return List.of(
                 new AccountApi(
                         access,
@@ -91,7 +94,12 @@ public record ApiServices(
                 new PictureApi(new Pictures(gateway), gate.permits()),
                 new TextApi(new LibraryTexts(gateway)),
                 new SeatApi(
-                        useCases.seats(), useCases.places(), feed, useCases.notices(), new PublicRoomTimes(gateway)),
+                        useCases.seats(),
+                        useCases.places(),
+                        feed,
+                        useCases.notices(),
+                        new PublicRoomTimes(gateway),
+                        channels),
                 new ReservationApi(
                         gateway,
                         useCases.reservations(),
@@ -101,8 +109,8 @@ public record ApiServices(
                         access.accounts()),
                 new RoomApi(useCases.rooms(), useCases.reservations(), access.accounts()),
                 new DailyDrawApi(new DailyDraws(gateway), useCases.rooms(), access.accounts()),
-                new LoanApi(useCases.loans(), access.accounts()),
-                new AllocationApi(useCases.allocations(), access.accounts()),
+                new LoanApi(useCases.loans(), access.accounts(), channels),
+                new AllocationApi(useCases.allocations(), access.accounts(), channels),
                 new PresenceApi(gateway, useCases.screens(), useCases.gates(), useCases.reservations(), access),
                 new WaitlistApi(useCases.waitlist(), access.accounts()),
                 new NoticeApi(useCases.noticeList(), access.accounts()),
@@ -112,8 +120,8 @@ public record ApiServices(
                         useCases.messageSettings(), useCases.pushSubscriptions(), useCases.linkedActions(), access),
                 new MessageQueueApi(queues),
                 new BookingRulesApi(useCases.bookingSettings(), useCases.ruleTrials()),
-                new OpeningHoursApi(useCases.openingSettings()),
-                new ImportApi(gateway, imports, access.logIns().signInMethods().isStrict()),
+                new OpeningHoursApi(useCases.openingSettings(), channels),
+                new ImportApi(gateway, imports, access.logIns().signInMethods().isStrict(), channels),
                 new ReportApi(useCases.reports()),
                 new PrivacyApi(gateway, useCases.noticeList(), audit, access.accounts(), Installations.of(config)),
                 new AuditApi(audit, new SeatStays(new SeatVisitors(gateway), audit), access.accounts(), gateway::now),

@@ -1,5 +1,6 @@
 package dlsms.server;
 
+import dlsms.core.model.value.MessageChannel;
 import dlsms.feature.loans.Allocations;
 import dlsms.feature.loans.Loans;
 import dlsms.feature.messages.LinkedActions;
@@ -26,7 +27,9 @@ import dlsms.feature.settings.RuleTrials;
 import dlsms.integration.cache.AnswerCache;
 import dlsms.service.Gateway;
 import java.net.URI;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The student and staff use cases. Each method's {@code MethodRule} decides who may call it; ownership checks are left
@@ -103,5 +106,17 @@ public record UseCases(
                 new Allocations(gateway),
                 new Screens(gateway),
                 new Gates(gateway));
+    }
+
+    /** Returns the channels through which this node sends messages to people. */
+    Set<MessageChannel> messageChannels() {
+        Set<MessageChannel> channels = EnumSet.noneOf(MessageChannel.class);
+        if (messageSettings.sendsMail()) {
+            channels.add(MessageChannel.MAIL);
+        }
+        if (pushSubscriptions.isEnabled()) {
+            channels.add(MessageChannel.PHONE);
+        }
+        return channels;
     }
 }

@@ -105,6 +105,17 @@ public final class MessagePreferences {
                 .orElseGet(() -> defaults.channelsFor(group));
     }
 
+    /** Returns whether the user has an address in the channel. An email address that has bounced doesn't count. */
+    public static boolean canReceive(User user, MessageChannel channel) {
+        return switch (channel) {
+            case MAIL ->
+                !user.details().profile().get(ProfileField.EMAIL).isEmpty()
+                        && user.details().profile().bouncedAt().isEmpty();
+            case PHONE -> !user.details().subscriptions().isEmpty();
+            case WEBHOOK -> false;
+        };
+    }
+
     static Optional<Set<MessageChannel>> findChoice(String preferences, Group group) {
         return Stream.of(preferences.split(" "))
                 .filter(choice -> choice.startsWith(group.prefix()))

@@ -2,6 +2,7 @@ package dlsms.core.statemachine;
 
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.AccountDetails;
+import dlsms.core.model.Actor;
 import dlsms.core.model.Cause;
 import dlsms.core.model.DrawEntry;
 import dlsms.core.model.LibraryEvent;
@@ -15,6 +16,7 @@ import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.storage.Outbox;
+import dlsms.engine.raft.LogPosition;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -96,6 +98,11 @@ public final class PersonalNotices {
             notices.replaceAll(new ReplacedReservations(entry)::addReplacedId);
         }
         return notices;
+    }
+
+    /** Returns the notices for the website that these events would cause. Their ids have no meaning. */
+    public static List<PersonalNotice> preview(Actor actor, Instant now, List<LibraryEvent> events) {
+        return of(new OutboxEntry(new LogPosition(0, 0), now, actor, events), Optional.empty());
     }
 
     private static Optional<PersonalNotice> toNotice(

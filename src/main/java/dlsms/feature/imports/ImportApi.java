@@ -2,6 +2,7 @@ package dlsms.feature.imports;
 
 import com.google.api.HttpBody;
 import com.google.protobuf.UnsafeByteOperations;
+import dlsms.core.model.value.MessageChannel;
 import dlsms.feature.imports.hours.HoursImports;
 import dlsms.feature.imports.loans.LoanImports;
 import dlsms.feature.imports.reservations.ReservationExport;
@@ -10,6 +11,7 @@ import dlsms.feature.imports.rules.RuleImports;
 import dlsms.feature.imports.table.ImportProgress;
 import dlsms.feature.imports.table.ImportQueue;
 import dlsms.feature.imports.table.Upload;
+import dlsms.feature.settings.RecipientProtos;
 import dlsms.integration.sheet.Mapping;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
@@ -33,6 +35,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
@@ -48,14 +51,16 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     private final HoursImports hours;
     private final ReservationImports reservations;
     private final ImportQueue queue;
+    private final Set<MessageChannel> messageChannels;
 
-    public ImportApi(Gateway gateway, ImportQueue queue, boolean isStrict) {
+    public ImportApi(Gateway gateway, ImportQueue queue, boolean isStrict, Set<MessageChannel> messageChannels) {
         this.rules = new RuleImports(gateway, queue);
         this.loans = new LoanImports(gateway, queue);
         this.imports = new Imports(gateway, queue, isStrict);
         this.hours = new HoursImports(gateway, queue);
         this.reservations = new ReservationImports(gateway, queue);
         this.queue = queue;
+        this.messageChannels = messageChannels;
     }
 
     @Override
@@ -73,7 +78,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
         Replies.send(
                 to,
                 incoming -> rules.importFile(incoming.call(""), toUpload(request), request.getValidateOnly()),
-                ImportApi::toReportMessage);
+                this::toReportMessage);
     }
 
     @Override
@@ -87,7 +92,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 to,
                 incoming -> loans.importFile(
                         incoming.call(""), toUpload(request), request.getValidateOnly(), request.getRemoveMissing()),
-                ImportApi::toReportMessage);
+                this::toReportMessage);
     }
 
     @Override
@@ -113,7 +118,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                         incoming.call(""),
                         toUpload(request),
                         new HoursImports.Options(request.getValidateOnly(), request.getCancelReservations())),
-                ImportApi::toReportMessage);
+                this::toReportMessage);
     }
 
     @Override
@@ -140,7 +145,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                         request.getValidateOnly(),
                         new ReservationImports.Options(
                                 request.getSkipConflicts(), request.getRemoveMissing(), request.getRemoveAllMissing())),
-                ImportApi::toReportMessage);
+                this::toReportMessage);
     }
 
     @Override
@@ -189,7 +194,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                                 : Inputs.check())
                         .then(recent -> imports.importFile(
                                 incoming.call(""), kind, toUpload(request), request.getValidateOnly())),
-                ImportApi::toReportMessage);
+                this::toReportMessage);
     }
 
     private void sendFile(
@@ -290,7 +295,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .toList();
     }
 
-    private static ImportReport toReportMessage(dlsms.feature.imports.table.ImportReport report) {
+    private ImportReport toReportMessage(dlsms.feature.imports.table.ImportReport report) {
         var message = ImportReport.newBuilder()
                 .setFormat(report.format())
                 .addAllIgnoredColumns(report.ignoredColumns())
@@ -309,6 +314,9 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .addAllProblems(toProblemMessages(report.problems()))
                 .setDone(report.done())
                 .addAllNewAccounts(toNewAccounts(report.codes()));
+        if (report.displaced().recipients().total() > 0) {
+            message.setRecipients(RecipientProtos.toProto(report.displaced().recipients(), messageChannels));
+        }
         addReview(message, report.review());
         report.changes().forEach(each -> message.addRows(toImportedRow(each)));
         report.columns()

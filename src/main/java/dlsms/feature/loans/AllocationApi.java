@@ -1,6 +1,7 @@
 package dlsms.feature.loans;
 
 import dlsms.core.model.command.AllocationCommand;
+import dlsms.core.model.value.MessageChannel;
 import dlsms.feature.account.Accounts;
 import dlsms.feature.settings.ChangePreviewProtos;
 import dlsms.service.Result;
@@ -33,6 +34,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -41,12 +43,14 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
 
     private final Allocations allocations;
     private final Accounts accounts;
+    private final Set<MessageChannel> messageChannels;
     private final IdentityCache<DrawRecords.Draw, Draw> drawMessageCache =
             new IdentityCache<>(DrawRecords.CACHED_DRAWS_MAX, AllocationProtos::of);
 
-    public AllocationApi(Allocations allocations, Accounts accounts) {
+    public AllocationApi(Allocations allocations, Accounts accounts, Set<MessageChannel> messageChannels) {
         this.allocations = allocations;
         this.accounts = accounts;
+        this.messageChannels = messageChannels;
     }
 
     @Override
@@ -64,7 +68,7 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
                 to,
                 incoming -> AllocationTermsProtos.read(request.getTerms(), request.getPlaceIdsList())
                         .then(terms -> allocations.preview(incoming.read(), terms)),
-                ChangePreviewProtos::toProto);
+                preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 
     private static void send(

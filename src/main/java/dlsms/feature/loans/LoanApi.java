@@ -3,9 +3,11 @@ package dlsms.feature.loans;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.SeatId;
 import dlsms.feature.account.Accounts;
 import dlsms.feature.settings.ChangePreviewProtos;
+import dlsms.feature.settings.RecipientProtos;
 import dlsms.service.Call;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
@@ -36,6 +38,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** Implements the gRPC service dlsms.v1.LoanService. */
@@ -46,10 +49,12 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
 
     private final Loans loans;
     private final Accounts accounts;
+    private final Set<MessageChannel> messageChannels;
 
-    public LoanApi(Loans loans, Accounts accounts) {
+    public LoanApi(Loans loans, Accounts accounts, Set<MessageChannel> messageChannels) {
         this.loans = loans;
         this.accounts = accounts;
+        this.messageChannels = messageChannels;
     }
 
     @Override
@@ -118,7 +123,7 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
                 to,
                 incoming -> command(incoming.read(), confirmed)
                         .thenCompose(result -> result.then(command -> loans.preview(incoming.read(), command))),
-                ChangePreviewProtos::toProto);
+                preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 
     private CompletableFuture<Result<LoanCommand.Lend>> command(Call call, CreateLoanRequest request) {
@@ -193,7 +198,12 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
 
     @Override
     public void remindOfKey(RemindOfKeyRequest request, StreamObserver<Loan> to) {
-        Replies.send(to, incoming -> loans.remind(incoming.call(""), request.getLoanId()), LoanProtos::of);
+        Replies.send(
+                to,
+                incoming -> loans.remind(incoming.call(""), request.getLoanId()),
+                reminder -> LoanProtos.of(reminder.loan()).toBuilder()
+                        .setReminderRecipients(RecipientProtos.toProto(reminder.recipients(), messageChannels))
+                        .build());
     }
 
     @Override

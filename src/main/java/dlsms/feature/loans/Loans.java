@@ -1,6 +1,8 @@
 package dlsms.feature.loans;
 
 import dlsms.core.model.Allocation;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Loan;
 import dlsms.core.model.LoanLimits;
 import dlsms.core.model.LoanPlace;
@@ -19,6 +21,8 @@ import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.LoanPeriods;
+import dlsms.service.RecipientCounter;
+import dlsms.service.Recipients;
 import dlsms.service.Result;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -180,8 +184,19 @@ public final class Loans {
         return write(call, new LoanCommand.TakeBack(loan, isLost));
     }
 
-    public CompletableFuture<Result<LoanView>> remind(Call call, int loan) {
-        return write(call, new LoanCommand.Remind(loan));
+    public record Reminder(LoanView loan, Recipients recipients) {}
+
+    public CompletableFuture<Result<Reminder>> remind(Call call, int number) {
+        return gateway.change(call, new LoanCommand.Remind(number), Loan.class)
+                .thenCompose(writeResult -> gateway.readAfterWrite(call, writeResult, (state, loan) -> {
+                    Instant now = gateway.now();
+                    List<LibraryEvent> events = List.of(LibraryEvent.Changed.updated(Cause.KEY_REMINDED, loan, loan));
+                    return new Reminder(
+                            LoanView.of(state, loan, now),
+                            new RecipientCounter()
+                                    .addEvents(state, call.actor(), now, events)
+                                    .counts());
+                }));
     }
 
     public CompletableFuture<Result<LoanView>> extend(Call call, int loan, Optional<LocalDate> lastDay) {

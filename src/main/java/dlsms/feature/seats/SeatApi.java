@@ -5,6 +5,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TypedText;
@@ -53,6 +54,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -71,6 +73,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     private final SeatFeed feed;
     private final NoticeFeed notices;
     private final PublicRoomTimes roomTimes;
+    private final Set<MessageChannel> messageChannels;
     private final IdentityCache<PublicRoomTimes.Library, RoomTimes> roomTimesCache =
             new IdentityCache<>(CACHED_RESPONSES_MAX, RoomTimesProtos::toProto);
     private final IdentityCache<List<Seats.SeatView>, ListSeatsResponse> listResponseCache =
@@ -80,12 +83,19 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     private final IdentityCache<SeatFeed.Change, SeatsChange> changeProtoCache =
             new IdentityCache<>(CACHED_RESPONSES_MAX, SeatApi::toProto);
 
-    public SeatApi(Seats seats, Places places, SeatFeed feed, NoticeFeed notices, PublicRoomTimes roomTimes) {
+    public SeatApi(
+            Seats seats,
+            Places places,
+            SeatFeed feed,
+            NoticeFeed notices,
+            PublicRoomTimes roomTimes,
+            Set<MessageChannel> messageChannels) {
         this.seats = seats;
         this.places = places;
         this.feed = feed;
         this.notices = notices;
         this.roomTimes = roomTimes;
+        this.messageChannels = messageChannels;
     }
 
     @Override
@@ -335,7 +345,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                 to,
                 incoming -> toCommand(request, LibraryCommand.WhenReserved.CANCEL)
                         .then(command -> seats.preview(incoming.read(), command)),
-                ChangePreviewProtos::toProto);
+                preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 
     /** @param unlessMoved what happens to the affected reservations if the request doesn't ask to move them */
@@ -372,7 +382,10 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     @Override
     public void previewEndSeatReport(EndSeatReportRequest request, StreamObserver<ChangePreview> to) {
         var command = new LibraryCommand.EndSeatReport(new SeatId(request.getSeatId()), request.getCloseForToday());
-        Replies.send(to, incoming -> seats.preview(incoming.read(), command), ChangePreviewProtos::toProto);
+        Replies.send(
+                to,
+                incoming -> seats.preview(incoming.read(), command),
+                preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 
     @Override

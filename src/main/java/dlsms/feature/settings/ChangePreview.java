@@ -1,5 +1,6 @@
 package dlsms.feature.settings;
 
+import dlsms.core.model.Actor;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
@@ -17,6 +18,8 @@ import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
+import dlsms.service.RecipientCounter;
+import dlsms.service.Recipients;
 import dlsms.service.Result;
 import java.time.Instant;
 import java.util.Comparator;
@@ -34,7 +37,11 @@ import java.util.concurrent.CompletableFuture;
  * @param timeZoneChangeCount the number of reservations whose local times would change only because of a new time zone
  */
 public record ChangePreview(
-        List<AffectedStay> reservations, int loans, int timeZoneChangeCount, DisplacedCounts displacedCounts) {
+        List<AffectedStay> reservations,
+        int loans,
+        int timeZoneChangeCount,
+        DisplacedCounts displacedCounts,
+        Recipients recipients) {
 
     /** The numbers of draw entries and waitlist entries that would be displaced, and of offers withdrawn. */
     public record DisplacedCounts(int drawEntryCount, int waitlistEntryCount, int offerCount) {}
@@ -69,6 +76,7 @@ public record ChangePreview(
                     return Result.mapAll(commands, command -> eventsOf(rules.decide(state, call.actor(), now, command)))
                             .map(events -> of(
                                     state,
+                                    call.actor(),
                                     now,
                                     events.stream().flatMap(List::stream).toList()));
                 }))
@@ -81,7 +89,7 @@ public record ChangePreview(
                 : Result.ok(decision.events());
     }
 
-    private static ChangePreview of(LibraryState state, Instant now, List<LibraryEvent> events) {
+    private static ChangePreview of(LibraryState state, Actor actor, Instant now, List<LibraryEvent> events) {
         Map<ReservationId, Reservation> before = new TreeMap<>(); // by stay
         Map<ReservationId, ReservationAtSeat> after = new TreeMap<>();
         for (LibraryEvent event : events) {
@@ -109,7 +117,11 @@ public record ChangePreview(
                 affected,
                 countEvents(events, Cause.LENT_SEAT_CLOSED),
                 countEvents(events, Cause.TIME_ZONE_CHANGED),
-                requests);
+                requests,
+                new RecipientCounter()
+                        .addEvents(state, actor, now, events)
+                        .addDisplaced(state, displaced)
+                        .counts());
     }
 
     private static int countEvents(List<LibraryEvent> events, Cause cause) {

@@ -1,11 +1,13 @@
 package dlsms.feature.settings;
 
 import dlsms.core.model.Reservation;
+import dlsms.core.model.value.MessageChannel;
 import dlsms.feature.settings.ChangePreview.AffectedStay;
 import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.AffectedReservation;
 import dlsms.wire.v1.AffectedReservation.Effect;
 import dlsms.wire.v1.ChangePreview;
+import java.util.Set;
 
 /** Converts the preview of a change of seats or opening hours to its API message. */
 public final class ChangePreviewProtos {
@@ -14,7 +16,8 @@ public final class ChangePreviewProtos {
 
     private ChangePreviewProtos() {}
 
-    public static ChangePreview toProto(dlsms.feature.settings.ChangePreview preview) {
+    /** @param channels the channels that this node sends messages through */
+    public static ChangePreview toProto(dlsms.feature.settings.ChangePreview preview, Set<MessageChannel> channels) {
         return ChangePreview.newBuilder()
                 .setShortenedCount(count(preview, Effect.SHORTENED))
                 .setMovedCount(count(preview, Effect.MOVED))
@@ -24,6 +27,7 @@ public final class ChangePreviewProtos {
                 .setDrawEntryCount(preview.displacedCounts().drawEntryCount())
                 .setWaitlistEntryCount(preview.displacedCounts().waitlistEntryCount())
                 .setOfferCount(preview.displacedCounts().offerCount())
+                .setRecipients(RecipientProtos.toProto(preview.recipients(), channels))
                 .addAllReservations(preview.reservations().stream()
                         .limit(LISTED_RESERVATIONS_MAX)
                         .map(ChangePreviewProtos::toProto)

@@ -4,6 +4,7 @@ import dlsms.core.hours.Calendar;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Scope;
+import dlsms.core.model.value.MessageChannel;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
@@ -24,6 +25,7 @@ import dlsms.wire.v1.SetSpecialDaysRequest;
 import io.grpc.stub.StreamObserver;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Implements the gRPC service dlsms.v1.OpeningHoursService. */
@@ -33,9 +35,11 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
     private static final int DAYS_MAX = 62;
 
     private final OpeningSettings settings;
+    private final Set<MessageChannel> messageChannels;
 
-    public OpeningHoursApi(OpeningSettings settings) {
+    public OpeningHoursApi(OpeningSettings settings, Set<MessageChannel> messageChannels) {
         this.settings = settings;
+        this.messageChannels = messageChannels;
     }
 
     @Override
@@ -123,7 +127,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                                         scope,
                                         new OpeningSettings.RegularHoursInput(request.getTimeZone(), week),
                                         specialDays))),
-                ChangePreviewProtos::toProto);
+                preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 
     @Override
@@ -135,7 +139,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                         .then(specialDays -> OpeningHoursProtos.parseDates("usual_dates", request.getUsualDatesList())
                                 .then(regularDates -> settings.previewSpecialDays(
                                         incoming.read(), scope, specialDays, regularDates))),
-                ChangePreviewProtos::toProto);
+                preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 
     @Override

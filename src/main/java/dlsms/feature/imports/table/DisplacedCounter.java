@@ -7,6 +7,7 @@ import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.administration.DisplacedRequests;
 import dlsms.core.rules.context.Decision;
+import dlsms.service.RecipientCounter;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -20,6 +21,7 @@ public final class DisplacedCounter {
     private final Set<WaitlistId> waitlistEntries = new HashSet<>();
     private final Set<WaitlistId> offers = new HashSet<>();
     private final Set<ReservationId> reservations = new HashSet<>();
+    private final RecipientCounter recipients = new RecipientCounter();
 
     public void add(ImportJob job, Decision decision) {
         DisplacedRequests displaced = job.read(state -> DisplacedRequests.of(state, job.now(), decision.events()));
@@ -35,10 +37,15 @@ public final class DisplacedCounter {
                         reservations.add(reservation.id());
                     }
                 });
+        if (!(drawEntries.isEmpty() && waitlistEntries.isEmpty() && offers.isEmpty() && reservations.isEmpty())) {
+            job.read(state -> recipients
+                    .addEvents(state, job.actor(), job.now(), decision.events())
+                    .addDisplaced(state, displaced));
+        }
     }
 
     public ImportReport.Displaced counts() {
         return new ImportReport.Displaced(
-                drawEntries.size(), waitlistEntries.size(), offers.size(), reservations.size());
+                drawEntries.size(), waitlistEntries.size(), offers.size(), reservations.size(), recipients.counts());
     }
 }

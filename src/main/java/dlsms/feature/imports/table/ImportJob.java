@@ -1,6 +1,7 @@
 package dlsms.feature.imports.table;
 
 import com.google.protobuf.ByteString;
+import dlsms.core.model.Actor;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Calendars;
@@ -131,6 +132,10 @@ public final class ImportJob {
 
     boolean isSmall() {
         return isSmall;
+    }
+
+    Actor actor() {
+        return call.actor();
     }
 
     public UserId user() {

@@ -3,6 +3,7 @@ package dlsms.feature.imports.table;
 import com.google.protobuf.ByteString;
 import dlsms.integration.sheet.Mapping;
 import dlsms.integration.sheet.SheetFile;
+import dlsms.service.Recipients;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -69,9 +70,9 @@ public record ImportReport(
     }
 
     /** The numbers of draw entries, waitlist entries, offers and reservations that the import displaces. */
-    public record Displaced(int drawEntries, int waitlistEntries, int offers, int reservations) {
+    public record Displaced(int drawEntries, int waitlistEntries, int offers, int reservations, Recipients recipients) {
 
-        static final Displaced NONE = new Displaced(0, 0, 0, 0);
+        static final Displaced NONE = new Displaced(0, 0, 0, 0, Recipients.NONE);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dlsms.feature.messages.delivery;
 
+import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.PushSubscription;
 import dlsms.core.model.QueuedMessage;
@@ -18,8 +19,7 @@ public final class RecipientAddresses {
      */
     static List<String> targets(User user, MessageChannel channel) {
         return switch (channel) {
-            case MAIL ->
-                email(user).isEmpty() || user.details().profile().bouncedAt().isPresent() ? List.of() : List.of("");
+            case MAIL -> MessagePreferences.canReceive(user, channel) ? List.of("") : List.of();
             case PHONE ->
                 user.details().subscriptions().stream()
                         .map(PushSubscription::id)

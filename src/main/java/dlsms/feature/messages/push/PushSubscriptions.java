@@ -35,6 +35,10 @@ public final class PushSubscriptions {
         this.sender = sender;
     }
 
+    public boolean isEnabled() {
+        return sender.isPresent();
+    }
+
     /** Returns the key with which browsers subscribe, or an empty string if push notifications are disabled. */
     public String publicKey() {
         return sender.map(NotificationSender::publicKey).orElse("");
