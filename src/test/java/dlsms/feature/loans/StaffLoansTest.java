@@ -256,7 +256,7 @@ class StaffLoansTest {
         checkLayout("overdue");
         browser.press(row(FOURTH) + " button.name");
         browser.press("dialog [data-does=remind]");
-        browser.await(".said", "Reminder sent to");
+        browser.await(".said", "gets no email or push notification");
         browser.press(row(FOURTH) + " [data-does=take-back]");
         browser.awaitNo(row(FOURTH));
         browser.press("[data-filter=ALL]");

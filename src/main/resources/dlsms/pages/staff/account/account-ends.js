@@ -10,6 +10,7 @@ import { capacity, formatNumber, usageTextValues } from '../cluster/capacity.js'
 import { submittedValues, form, saveTable, select } from '../common/components.js';
 import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
+import { isMailOff, loadChannels } from '../common/recipients.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 import { progressBar, readTable, upload } from '../imports/upload.js';
 
@@ -26,7 +27,11 @@ const state = {
 };
 
 async function read() {
-  const [accountSummary, endingResponse] = await Promise.all([ask('/v1/accountEnds'), ask('/v1/users:ending')]);
+  const [accountSummary, endingResponse] = await Promise.all([
+    ask('/v1/accountEnds'),
+    ask('/v1/users:ending'),
+    loadChannels(),
+  ]);
   capacity.known = accountSummary;
   state.ending = endingResponse.users;
 }
@@ -38,10 +43,11 @@ export const accountExpiryPage = {
   enter: () => loadPageData(read),
   view: () => html`
     <div class="title"><h1>${say('ends.title')}</h1></div>
-    <p class="lead">${say('ends.how')}</p>
+    <p class="lead">${say('ends.expiry-how')}</p>
     ${withPageData(() =>
       capacity.known
         ? html`
+      <p class=${isMailOff() ? 'warning mail-off' : 'lead'}>${say(isMailOff() ? 'ends.mail-off' : 'ends.by-mail')}</p>
       <div class="ends">${unusedAccountsCard(
         capacity.known,
       )}${missingAccountsCard()}${capacityCard(capacity.known)}</div>
@@ -99,6 +105,9 @@ const saveButton = (users, name) =>
 const truncationNote = (total) =>
   total > visibleRowsMax ? html`<p class="small">${say('ends.first-shown', { count: visibleRowsMax })}</p>` : nothing;
 
+/** @param {User} user */
+const bounceNote = (user) => (user.email_bounce_time ? html`<br><small>${say('ends.bounced')}</small>` : nothing);
+
 /** @param {AccountEnds} known */
 const expiringAccountList = ({ ending_count: total = 0 }) =>
   state.ending.length
@@ -113,7 +122,8 @@ const expiringAccountList = ({ ending_count: total = 0 }) =>
     <tbody>${state.ending.slice(0, visibleRowsMax).map(
       (each) => html`<tr>
       <td>${each.name}</td><td>${each.student_id}</td><td>${each.group}</td>
-      <td>${each.email || say('ends.no-mail')}</td><td>${formatDay(parseTime(each.end_time))}</td>
+      <td>${each.email || say('ends.no-mail')}${bounceNote(each)}</td>
+      <td>${formatDay(parseTime(each.end_time))}</td>
       <td><button aria-label=${say('ends.keep-of', { name: each.name ?? '' })} @click=${() => keepAccounts([each])}>
         ${say('ends.keep')}</button></td></tr>`,
     )}</tbody></table></div>
@@ -187,7 +197,8 @@ function missingList({ users, total_count: total }, selectedUsers) {
     return html`<p role="status"><b>${say('ends.nobody-missing')}</b></p>`;
   }
   const groups = [...new Set(users.map((each) => each.group))].map((group) => users.filter((u) => u.group === group));
-  const withoutEmailCount = [...selectedUsers].filter((each) => !each.email).length;
+  const withoutEmailCount = [...selectedUsers].filter((each) => !each.email || each.email_bounce_time).length;
+  const mailNote = isMailOff() ? say('ends.mail-off') : withoutEmailCount && sayCount('ends.untold', withoutEmailCount);
   return html`
     <p role="status"><b>${sayCount('ends.missing-count', total)}</b> ${say('ends.untick')}</p>
     ${2 * total > (capacity.known?.user_count ?? 0) ? html`<p class="alert">${say('ends.most')}</p>` : nothing}
@@ -210,7 +221,7 @@ function missingList({ users, total_count: total }, selectedUsers) {
         <td>${each.student_id}</td><td>${each.group}</td></tr>`,
       )}</tbody></table></div>
     ${truncationNote(users.length)}
-    ${withoutEmailCount ? html`<p>${sayCount('ends.untold', withoutEmailCount)}</p>` : nothing}
+    ${mailNote ? html`<p>${mailNote}</p>` : nothing}
     ${select(
       say('ends.when'),
       'days',

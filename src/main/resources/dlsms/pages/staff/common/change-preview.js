@@ -4,6 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { formatDatedPeriod } from '../../shared/base/times.js';
 import { say, sayCount } from '../../shared/base/words.js';
 import { desk, sayOfSeat, seatName } from './desk.js';
+import { recipientsText, sendsMessages } from './recipients.js';
 
 /** @typedef {import('dlsms/api').components['schemas']} Schemas */
 /**
@@ -56,7 +57,7 @@ export function actionWithEffect(action, preview) {
   if (name) {
     return sayCount(`effect.do-${name}`, countOf(preview, name), { action });
   }
-  return effectsText(preview) ? say('effect.do-notify', { action }) : action;
+  return effectsText(preview) && sendsMessages(preview.recipients) ? say('effect.do-notify', { action }) : action;
 }
 
 /** @param {Preview} preview */
@@ -70,7 +71,7 @@ export function effectsView(preview) {
   return html`
     <div class="warning effects">
       <p>${count ? html`<b>${sayCount('staff.hits', count)}</b> · ` : nothing}${effectsText(preview)}</p>
-      <p>${say('effect.notified')}</p>
+      <p class="recipients">${recipientsText(preview.recipients)}</p>
       ${
         reservations.length
           ? html`

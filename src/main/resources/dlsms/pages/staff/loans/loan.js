@@ -6,6 +6,7 @@ import { say } from '../../shared/base/words.js';
 import { checkbox, field, form } from '../common/components.js';
 import { attempt, may, showDialog, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
+import { recipientText } from '../common/recipients.js';
 import {
   submitChange,
   daysAfter,
@@ -75,17 +76,23 @@ const takeBackAction = (loan) => ({
     ),
 });
 
+/** @param {Loan} loan */
+const remind = (loan) =>
+  attempt(async () => {
+    const { reminder_recipients: recipients } = await post(loan, 'remind');
+    feedback.confirm(`${say('lending.said-reminder')} ${recipientText(holderName(loan), recipients)}`);
+  });
+
 /** @param {Loan} loan @returns {Action[]} */
 function actions(loan) {
   const isOngoing = loan.state !== 'OVER';
   const mayExtend = (loan.state === 'ACTIVE' || loan.overdue) && Boolean(loan.extend_until_day);
   const isKeyOut = loan.key_state === 'OUT';
   const hasKey = isKeyOut && !loan.is_code;
-  const remind = () => attempt(() => post(loan, 'remind'), say('lending.said-reminded', textValues(loan)));
   return [
     isKeyOut ? takeBackAction(loan) : nextAction(loan),
     hasKey && { name: 'lost', text: say('lending.key-lost'), act: () => reportLostKey(loan) },
-    hasKey && loan.overdue && { name: 'remind', text: say('lending.remind'), act: remind },
+    hasKey && loan.overdue && { name: 'remind', text: say('lending.remind'), act: () => remind(loan) },
     mayExtend && { name: 'extend', text: say('lending.extend'), act: () => openExtendDialog(loan) },
     isOngoing && { name: 'give-back', text: say('lending.give-back'), act: () => openGiveBackDialog(loan) },
     isOngoing && { name: 'end', text: say('lending.end'), act: () => openEndDialog(loan) },
@@ -113,7 +120,7 @@ export function openLoan(loan) {
         ['lending.term', formatTerm(loan)],
         ['staff.standing', loan.extended ? `${loanState(loan)} · ${say('lending.is-extended')}` : loanState(loan)],
         ['lending.key', loan.key_time ? `${keyState(loan)} · ${formatDateTime(loan.key_time)}` : keyState(loan)],
-        ['lending.reminded', loan.remind_times.map(formatDateTime).join('; ')],
+        ['lending.reminders', loan.remind_times.map(formatDateTime).join('; ')],
         ['lending.given-by', loan.allocation_id ? allocationLink(loan.allocation_id) : say('lending.given-directly')],
       ]),
       undefined,

@@ -5,6 +5,7 @@ import { ask } from '../../shared/api/api.js';
 import { formatClock, formatShortDay, parseTime } from '../../shared/base/times.js';
 import { locale, say } from '../../shared/base/words.js';
 import { desk, refreshInBackground, show } from '../common/desk.js';
+import { channelsText, loadChannels } from '../common/recipients.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Announcement']} Announcement */
 
@@ -22,7 +23,7 @@ let timer;
 export function watchNotificationCounts() {
   const { page } = desk;
   refreshInBackground(async () => {
-    const answer = await ask(path).catch(() => undefined);
+    const [answer] = await Promise.all([ask(path).catch(() => undefined), loadChannels()]);
     announcements = answer?.announcements ?? [];
     if (!answer || answer.sends_messages) {
       schedulePoll(page);
@@ -52,7 +53,7 @@ export const notificationCounts = () =>
   announcements.length
     ? html`
   <section class="card announced" aria-live="polite"><h2>${say('staff.notified-title')}</h2>
-    <p class="small">${say('staff.notified-how')}</p>
+    <p class="small">${channelsText()}</p>
     ${announcements.slice(0, announcementsMax).map(announcementRow)}</section>`
     : nothing;
 

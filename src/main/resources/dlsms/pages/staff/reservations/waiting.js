@@ -16,6 +16,7 @@ import {
   seatNameOf,
   setWaitingCount,
 } from '../common/desk.js';
+import { channelsText, loadChannels } from '../common/recipients.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 import { openBookingForm } from './booking.js';
 import { dailyDrawsSection, loadDraws } from './daily-draws.js';
@@ -50,7 +51,10 @@ const refresh = () => refreshInBackground(read);
 
 /** @type {import('../common/desk.js').Page} */
 export const waitlistPage = {
-  enter: () => loadPageData(read),
+  enter: () =>
+    loadPageData(async () => {
+      await Promise.all([read(), loadChannels()]);
+    }),
   seatsChanged() {
     state.next ??= setTimeout(refresh, reloadDelayMillis);
   },
@@ -59,7 +63,7 @@ export const waitlistPage = {
     ${withPageData(
       () => html`
       ${state.draws.length ? dailyDrawsSection(state.draws) : nothing}
-      <p class="lead">${say('staff.waiting-how')}</p>
+      <p class="lead">${say('staff.waiting-offers')} ${channelsText()}</p>
       ${state.entries.length ? table() : html`<p>${say('staff.none-waiting')}</p>`}`,
     )}`,
 };
@@ -80,7 +84,7 @@ const statusText = (each) =>
   !each.notify_time
     ? say('staff.waits-since', { time: formatTime(each.create_time) })
     : each.offer_end_time
-      ? sayOfSeat(each.held ? 'staff.holds-until' : 'staff.told-until', each.offered_seat_id, {
+      ? sayOfSeat(each.held ? 'staff.holds-until' : 'staff.offered-until', each.offered_seat_id, {
           time: formatClock(shownDeadline(parseTime(each.offer_end_time))),
         })
       : hasOffer(each)
