@@ -2,6 +2,7 @@
 
 import { formatClock, formatDay, shownDeadline, formatEnd, parseTime } from '../base/times.js';
 import { say } from '../base/words.js';
+import { suspensionText } from './suspensions.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
 
@@ -33,7 +34,7 @@ export function noticeText(notice, seatValues) {
     case 'WAITS_ON':
       return say('news.waits-on', seatValues) + reasonSuffix;
     case 'WAIT_ENDED':
-      return (notice.seat_id ? say('news.wait-ended-seat', seatValues) : say('news.wait-ended')) + reasonSuffix;
+      return (notice.seat_id ? say('news.wait-ended-seat', seatValues) : say('news.wait-no-match')) + reasonSuffix;
     case 'CLOSED_THEN':
       return say('news.closed-then', { when }) + reasonSuffix;
     case 'TAKEN_OFF_WAITLIST':
@@ -43,23 +44,22 @@ export function noticeText(notice, seatValues) {
     case 'STAYED_AWAY':
       return say('news.stayed-away', seatValues);
     case 'PAUSED':
-      return say('news.paused', { day: formatDay(parseTime(notice.end_time)) });
     case 'PAUSED_HERE':
-      return say('me.paused-here', { place: notice.reason ?? '', day: formatDay(parseTime(notice.end_time)) });
+      return suspensionText(notice.end_time, notice.reason);
     case 'SEAT_RESTORED':
       return say('news.seat-restored', { ...seatValues, when });
     case 'NO_SHOW_WITHDRAWN':
       return say('news.no-show-withdrawn', { ...seatValues, when });
     case 'PAUSE_LIFTED':
-      return say('news.pause-lifted') + reasonSuffix;
+      return say('news.suspension-lifted') + reasonSuffix;
     case 'BLOCKED':
       return say('news.blocked') + reasonSuffix;
     case 'UNBLOCKED':
-      return say('news.unblocked') + reasonSuffix;
+      return say('news.block-lifted') + reasonSuffix;
     case 'PASSWORD_SET':
       return say('news.password-set') + reasonSuffix;
     case 'ACCOUNT_ENDS':
-      return say('news.account-kept');
+      return say('news.account-stays');
     case 'INVITED':
       return say(notice.reason ? 'news.invited' : 'news.invited-short', {
         name: notice.reason ?? '',
@@ -88,10 +88,12 @@ export function noticeText(notice, seatValues) {
       return say('news.approval-refused', { ...seatValues, when }) + reasonSuffix;
     case 'NOT_APPROVED':
       return say('news.not-approved', { ...seatValues, when });
+    case 'DRAW_REFUSED':
+      return say('news.draw-refused', { when });
+    case 'DRAW_STOPPED':
+      return say('news.draw-stopped');
     case 'DRAW_WON':
     case 'DRAW_LOST':
-    case 'DRAW_REFUSED':
-    case 'DRAW_STOPPED':
     case 'DRAW_PARTY_WON':
       return say(`news.${notice.kind}`, { ...seatValues, when });
     case 'DRAW_CHANGED':

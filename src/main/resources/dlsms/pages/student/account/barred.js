@@ -1,8 +1,7 @@
 /** Explains why the user can't reserve, from what the server says about their account and their group. */
 
-import { formatClock, formatDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { currentSuspensions } from '../../shared/domain/suspensions.js';
+import { currentSuspensions, suspensionText } from '../../shared/domain/suspensions.js';
 import * as place from '../state/place.js';
 import * as session from '../state/session.js';
 
@@ -13,11 +12,7 @@ import * as session from '../state/session.js';
 export function suspensionTexts(isRelevant = () => true) {
   const sentences = currentSuspensions(session.user ?? {})
     .filter((each) => !each.branch || isRelevant(each))
-    .map(({ branch, area, end_time: end }) =>
-      branch
-        ? say('me.paused-here', { place: area || branch, day: formatDay(parseTime(end)) })
-        : say('me.paused', { day: formatDay(parseTime(end)), time: formatClock(parseTime(end)) }),
-    );
+    .map(({ branch, area, end_time: end }) => suspensionText(end, area || branch));
   return session.user?.blocked ? [say('me.blocked'), ...sentences] : sentences;
 }
 

@@ -1,0 +1,19 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { useZone } from '/shared/base/times.js';
+import { noticeText } from '/shared/domain/notice-texts.js';
+
+const textOf = (kind, reason = '') =>
+  noticeText({ kind, reason, start_time: '2027-01-11T12:00:00Z', end_time: '2027-01-11T14:30:00Z' }, {});
+
+test('a suspension is told with the time at which it ends, and with its place', () => {
+  useZone('UTC');
+  assert.match(textOf('PAUSED'), /can’t reserve until .*11.*(14|2):30/);
+  assert.match(textOf('PAUSED_HERE', 'Loft'), /can’t reserve in Loft until .*11.*(14|2):30/);
+});
+
+test('no notice promises what a block or another suspension can prevent', () => {
+  for (const kind of ['PAUSED', 'PAUSED_HERE', 'PAUSE_LIFTED', 'UNBLOCKED', 'DRAW_STOPPED']) {
+    assert.doesNotMatch(textOf(kind), /you can /i, kind);
+  }
+});
