@@ -68,22 +68,30 @@ const periods = (list) => ({ periods: formatTimesOfDay(list).replace(/-/g, '–'
 const peopleSentences = (rules, group) => ({
   groups_only: rules.groups_only && say('rule.groups-only', { groups: rules.groups_only }),
   groups_excluded: splitList(rules.groups_excluded).includes(group) && say('rule.group-excluded', { group }),
-  people_min: rules.people_min && say('rule.people', { count: rules.people_min }),
+  people_min: !(rules.people_min === 1 && rules.confirmations_min) && countSentence('rule.people', rules.people_min),
   confirmations_min: countSentence('rule.confirm', rules.confirmations_min),
   confirm_minutes: rules.confirmations_min && durationSentence('rule.confirm-within', rules.confirm_minutes),
   approval_hours: durationSentence('rule.approval', (rules.approval_hours ?? 0) * 60),
 });
 
+/** A reservation that staff have approved can't be extended. @param {BookingRules} rules */
+const allowsExtensions = (rules) => rules.extensions_max !== 0 && !rules.approval_hours;
+
+/** Users who sit down always check in themselves. @param {BookingRules} rules */
+const isCheckInAutomatic = (rules) => rules.no_check_in && !isWalkInOnly(rules);
+
 /** @param {BookingRules} rules @returns {Sentences} */
 const lengthSentences = (rules) => ({
   slots: rules.slots && say('rule.slots', periods(rules.slots)),
   minutes_max: durationSentence('rule.longest', rules.minutes_max),
-  extra_minutes: rules.minutes_max && durationSentence('rule.extra', rules.extra_minutes),
+  extra_minutes: allowsExtensions(rules) && rules.minutes_max && durationSentence('rule.extra', rules.extra_minutes),
   minutes_min: durationSentence('rule.shortest', rules.minutes_min),
   length_step_minutes: durationSentence('rule.length-step', rules.length_step_minutes),
-  extend_within_minutes: durationSentence('rule.extend-within', rules.extend_within_minutes),
+  extend_within_minutes: allowsExtensions(rules) && durationSentence('rule.extend-within', rules.extend_within_minutes),
   extensions_max:
-    rules.extensions_max === 0 ? say('rule.no-extension') : countSentence('rule.extensions', rules.extensions_max),
+    rules.extensions_max === 0
+      ? say('rule.no-extension')
+      : allowsExtensions(rules) && countSentence('rule.extensions', rules.extensions_max),
   reservation_needed: rules.reservation_needed && say('rule.reservation-needed'),
   turnover_minutes: durationSentence('rule.turnover', rules.turnover_minutes),
 });
@@ -95,7 +103,7 @@ const startSentences = ({ ahead_days_max: days, ...rules }) =>
     : {
         start_step_minutes:
           rules.start_step_minutes
-          && say('rule.step', { minutes: rules.start_step_minutes, count: rules.start_step_minutes }),
+          && say('rule.start-step', { minutes: rules.start_step_minutes, count: rules.start_step_minutes }),
         ahead_days_max:
           days === 0
             ? say('rule.same-day')
@@ -137,7 +145,7 @@ function limitSentences(rules) {
       && say('rule.week-start', { day: formatWeekday(rules.week_start) }),
     term_starts:
       (rules.term_minutes_max || rules.term_reservations_max) && say('rule.term-starts', { days: terms.join(', ') }),
-    sitting_down_is_free: rules.sitting_down_is_free && hasQuota && say('rule.sitting-is-free'),
+    sitting_down_is_free: rules.sitting_down_is_free && hasQuota && say('rule.walk-ins-free'),
     no_shows_use_quota: rules.no_shows_use_quota && hasQuota && say('rule.missed-counts'),
     limits_for_guests: rules.limits_for_guests && hasQuota && say('rule.guests-count'),
     limits_for_desk_staff: rules.limits_for_desk_staff && say('rule.desk-staff'),
@@ -153,14 +161,14 @@ function presenceSentences(rules) {
   const hasBreaks = rules.away_minutes || mealMinutes;
   const needsCheckIn = !rules.no_check_in && !isWalkInOnly(rules); // sitting down includes the check-in
   return {
-    no_check_in: rules.no_check_in && say('rule.no-check-in'),
+    no_check_in: isCheckInAutomatic(rules) && say('rule.no-check-in'),
     check_in_early_minutes:
       needsCheckIn && rules.check_in_early_minutes && inMinutes('rule.early', rules.check_in_early_minutes),
     check_in_late_minutes:
       needsCheckIn
       && rules.check_in_late_minutes !== noDeadlineMinutes
       && inMinutes('rule.late', rules.check_in_late_minutes || 15),
-    presence: proof && say(proof),
+    presence: !isCheckInAutomatic(rules) && proof && say(proof),
     away_minutes: durationSentence('rule.away', rules.away_minutes),
     meal_away_minutes:
       mealMinutes
@@ -179,7 +187,7 @@ function presenceSentences(rules) {
 const noShowSentences = (rules) =>
   rules.no_shows_max
     ? {
-        no_shows_max: sayCount('rule.no-shows', rules.no_shows_max, {
+        no_shows_max: sayCount('rule.suspension', rules.no_shows_max, {
           period: sayCount('span.days', rules.no_show_days ?? 30),
           span: sayCount('span.days', rules.pause_days ?? 7),
         }),
@@ -188,9 +196,11 @@ const noShowSentences = (rules) =>
           && sayCount('rule.further-pauses', Number(splitList(rules.further_pause_days).pop()), {
             days: splitList(rules.further_pause_days).join(say('rule.then')),
           }),
-        late_return_counts: rules.late_return_counts && say('rule.late-return'),
-        late_cancel_counts: rules.late_cancel_counts && say('rule.late-cancel'),
-        leaving_counts: rules.leaving_counts && say('rule.leaving'),
+        ...(!isCheckInAutomatic(rules) && {
+          late_return_counts: rules.late_return_counts && say('rule.late-return'),
+          late_cancel_counts: rules.late_cancel_counts && say('rule.late-cancel'),
+          leaving_counts: rules.leaving_counts && say('rule.not-back'),
+        }),
         pause_only_here: rules.pause_only_here && say('rule.only-here'),
       }
     : {};
@@ -200,7 +210,9 @@ const waitlistSentences = (rules) => ({
   hold_minutes: durationSentence('rule.held', rules.hold_minutes),
   offer_minutes:
     !rules.hold_minutes
-    && (rules.offer_minutes === 0 ? say('rule.offered-once') : durationSentence('rule.offered', rules.offer_minutes)),
+    && (rules.offer_minutes === 0
+      ? say('rule.offered-once')
+      : durationSentence('rule.offer-expires', rules.offer_minutes)),
 });
 
 /**

@@ -103,7 +103,7 @@ function editor() {
         <section class="card effect" id="rule-status" tabindex="-1"><h2>${status}</h2>
           ${changedScopes()}
           <div aria-live="polite">${changeCount ? trialView() : nothing}</div>
-          <p class="small">${say('rules.who-is-exempt')}</p>
+          <p class="small">${say('rules.who-is-affected')}</p>
           ${
             changeCount
               ? html`
