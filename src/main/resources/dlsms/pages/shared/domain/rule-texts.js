@@ -196,7 +196,7 @@ const noShowSentences = (rules) =>
           && sayCount('rule.further-pauses', Number(splitList(rules.further_pause_days).pop()), {
             days: splitList(rules.further_pause_days).join(say('rule.then')),
           }),
-        ...(!isCheckInAutomatic(rules) && {
+        ...(!rules.no_check_in && {
           late_return_counts: rules.late_return_counts && say('rule.late-return'),
           late_cancel_counts: rules.late_cancel_counts && say('rule.late-cancel'),
           leaving_counts: rules.leaving_counts && say('rule.not-back'),
