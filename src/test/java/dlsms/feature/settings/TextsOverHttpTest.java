@@ -91,6 +91,17 @@ class TextsOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void retiredTextsAreAcceptedButNotUsed() {
+        String file = "{\"student\":{\"news.unblocked\":\"Alles frei\",\"news.title\":\"Neues hier\"}}";
+
+        assertThat(upload("de", file)).doesNotContain("BAD_VALUE");
+
+        assertThat(node.testNode.gateway.translations().choose("de").section("student"))
+                .containsValue("Neues hier")
+                .doesNotContainValue("Alles frei");
+    }
+
+    @Test
     void manyUnknownKeysAreInvalidInput() {
         for (String text : List.of("", "x")) {
             var response = staff().send("PATCH /v1/texts/en", "{'texts':{" + entries(50_000, "a:", text) + "}}");
