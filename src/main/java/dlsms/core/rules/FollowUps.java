@@ -13,6 +13,7 @@ import dlsms.core.rules.eligibility.Parties;
 import dlsms.core.rules.eligibility.PartyChecks;
 import dlsms.core.rules.penalties.Consequence;
 import dlsms.core.rules.penalties.Excuses;
+import dlsms.core.rules.presence.CarriedBreaks;
 import dlsms.core.rules.presence.CarriedCheckIns;
 import dlsms.core.rules.presence.PartyPresence;
 import dlsms.core.rules.presence.RemovedGuests;
@@ -90,6 +91,7 @@ final class FollowUps {
             PartyPresence.checkInNextReservation(context, before)
                     .or(() -> CarriedCheckIns.checkInNext(context, before))
                     .ifPresent(this::apply);
+            CarriedBreaks.afterEndOf(context, before).forEach(this::apply);
         } else if (cause == Cause.NO_SHOW) {
             after.party().confirmedGuests().forEach(guest -> recordMissedMeeting(after, guest));
         } else if (cause == Cause.REPORTED_EMPTY && !before.isAway()) {

@@ -52,6 +52,7 @@ import dlsms.core.rules.eligibility.PeriodQuotaRules;
 import dlsms.core.rules.eligibility.QuotaChargeRules;
 import dlsms.core.rules.loans.AllocationRules;
 import dlsms.core.rules.loans.LoanRules;
+import dlsms.core.rules.presence.CarriedBreaks;
 import dlsms.core.rules.presence.CarriedCheckIns;
 import dlsms.core.rules.presence.DeadlineExtensions;
 import dlsms.core.rules.reservations.AnySeatRules;
@@ -167,6 +168,14 @@ public final class LibraryRules {
     /** Returns whether the reservation needs no check-in if its user stays at the desk until it starts. */
     public static boolean willCarryCheckInOver(LibraryState state, Reservation reservation, Instant now) {
         return CarriedCheckIns.isExpected(new RuleContext(state, Actor.SYSTEM, now), reservation);
+    }
+
+    /**
+     * Returns the reservation as it will be at its start if its user is still on their current break then. Returns
+     * empty if no break will carry over to it.
+     */
+    public static Optional<Reservation> withCarriedBreak(LibraryState state, Reservation reservation, Instant now) {
+        return CarriedBreaks.expected(new RuleContext(state, Actor.SYSTEM, now), reservation);
     }
 
     /**

@@ -413,7 +413,12 @@ public enum Behaviour {
     /** A reported room that is given up and taken back counts towards its guests' quotas again. */
     UNDO_RECOUNTS_GUESTS(Level.FIVE),
     /** A branch can show the free times of its rooms without sign-in. */
-    PUBLIC_ROOM_TIMES(Level.FIVE);
+    PUBLIC_ROOM_TIMES(Level.FIVE),
+
+    // --- Level 6
+
+    /** A break that outlasts a reservation carries over to the user's next reservation of the same seat. */
+    BREAK_CARRIES_OVER(Level.SIX);
 
     private final Level level;
 

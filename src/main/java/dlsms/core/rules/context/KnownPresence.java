@@ -40,6 +40,14 @@ public final class KnownPresence {
                 : reservation.checkedIn().orElseThrow();
     }
 
+    /** Returns the check-in time, or an earlier arrival if the user's break began in their previous reservation. */
+    public static Instant arrivalBeforeBreak(RuleContext context, Reservation away) {
+        Instant checkedIn = away.checkedIn().orElseThrow();
+        return context.has(Behaviour.BREAK_CARRIES_OVER)
+                ? away.details().stay().lastArrival().filter(checkedIn::isAfter).orElse(checkedIn)
+                : checkedIn;
+    }
+
     public static boolean isTracked(RuleContext context, Reservation room) {
         return context.has(Behaviour.PARTY_PRESENCE)
                 && !room.party().guests().isEmpty()

@@ -14,6 +14,7 @@ import dlsms.core.model.User;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.rules.context.KnownPresence;
 import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
 import java.time.Duration;
@@ -55,8 +56,7 @@ public final class NoShowRules {
                         .filter(passage -> !passage.entered()
                                 && passage.branch()
                                         .equals(context.seatOf(reservation).branch())
-                                && !passage.time()
-                                        .isBefore(reservation.checkedIn().orElseThrow()))
+                                && !passage.time().isBefore(KnownPresence.arrivalBeforeBreak(context, reservation)))
                         .isPresent();
     }
 

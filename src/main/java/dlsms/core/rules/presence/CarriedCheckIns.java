@@ -59,7 +59,7 @@ public final class CarriedCheckIns {
         return needsCheckIn ? present.with(present.details().withNoCheckIn(false)) : present;
     }
 
-    private static Optional<Reservation> reservationAt(RuleContext context, SeatId seat, Instant moment) {
+    static Optional<Reservation> reservationAt(RuleContext context, SeatId seat, Instant moment) {
         return context.state().findOverlapping(seat, new Slot(moment, moment.plus(1, ChronoUnit.MICROS)));
     }
 

@@ -405,6 +405,7 @@ public final class ArrivalRules {
                         ? Instant.EPOCH
                         : Collections.min(List.of(
                                 KnownPresence.presentSince(context, arrival.proof(), away),
+                                KnownPresence.arrivalBeforeBreak(context, away),
                                 KnownPresence.stayCheckInTime(context, away).orElseThrow())));
         boolean isInTime = deadlineExtensions
                 .extendDeadlines(context, away)

@@ -12,6 +12,7 @@ import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.Stays;
 import dlsms.core.rules.penalties.NoShowRules;
+import dlsms.core.rules.presence.CarriedBreaks;
 import dlsms.core.rules.presence.CarriedCheckIns;
 import dlsms.core.rules.presence.DeadlineExtensions;
 import dlsms.core.rules.presence.ProofRules;
@@ -50,14 +51,7 @@ public final class DueDeadlines {
 
     public UpToDateReservation applyDueDeadlines(RuleContext context, Reservation before, PartialDecision partial) {
         List<LibraryEvent> events = new ArrayList<>();
-        Optional<Reservation> autoCheckedIn = ProofRules.tryCheckInByGate(context, before, context.now())
-                .or(() -> checkInAutomatically(context, before))
-                .or(() -> CarriedCheckIns.tryCheckIn(context, before));
-        Reservation current = autoCheckedIn.orElseGet(() -> deadlineExtensions.extendDeadlines(context, before));
-        if (!current.equals(before)) {
-            Cause changeCause = autoCheckedIn.isPresent() ? Cause.CHECKED_IN : Cause.DEADLINE_EXTENDED;
-            events.add(LibraryEvent.Changed.updated(changeCause, before, current));
-        }
+        Reservation current = checkInOrPostpone(context, before, events);
         if (policy.nextDeadline(current).stream().allMatch(context.now()::isBefore)) {
             return new UpToDateReservation(current, events);
         }
@@ -75,6 +69,24 @@ public final class DueDeadlines {
         }
         events.addAll(OfferRules.offerAtOnceBelowLevelFive(context, endEvent, partial));
         return new UpToDateReservation(ended, events);
+    }
+
+    /** Applies what can keep a deadline from passing, and adds the events for it to the list. */
+    private Reservation checkInOrPostpone(RuleContext context, Reservation before, List<LibraryEvent> events) {
+        Optional<Reservation> withCarriedBreak = CarriedBreaks.tryCarry(context, before);
+        if (withCarriedBreak.isPresent()) {
+            events.addAll(CarriedBreaks.events(before, withCarriedBreak.get()));
+            return withCarriedBreak.get();
+        }
+        Optional<Reservation> autoCheckedIn = ProofRules.tryCheckInByGate(context, before, context.now())
+                .or(() -> checkInAutomatically(context, before))
+                .or(() -> CarriedCheckIns.tryCheckIn(context, before));
+        Reservation current = autoCheckedIn.orElseGet(() -> deadlineExtensions.extendDeadlines(context, before));
+        if (!current.equals(before)) {
+            Cause changeCause = autoCheckedIn.isPresent() ? Cause.CHECKED_IN : Cause.DEADLINE_EXTENDED;
+            events.add(LibraryEvent.Changed.updated(changeCause, before, current));
+        }
+        return current;
     }
 
     /**

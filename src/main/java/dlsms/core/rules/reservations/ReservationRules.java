@@ -29,6 +29,7 @@ import dlsms.core.rules.eligibility.NewReservations;
 import dlsms.core.rules.eligibility.Parties;
 import dlsms.core.rules.eligibility.PartyChecks;
 import dlsms.core.rules.penalties.NoShowRules;
+import dlsms.core.rules.presence.CarriedBreaks;
 import dlsms.core.rules.presence.PartyPresence;
 import dlsms.core.rules.presence.ProofRules;
 import dlsms.core.rules.waitlist.OfferRules;
@@ -155,18 +156,22 @@ public final class ReservationRules {
 
     public Decision checkIn(RuleContext context, LibraryCommand.CheckIn command) {
         var statusCheck = new StatusCheck(Refusal.CANNOT_CHECK_IN, status -> !status.isOpen());
-        return checkAndChange(
-                context, command.reservation(), statusCheck, room -> PartyChecks.isByGuest(context, room), found -> {
-                    if (found.isAway()) {
-                        return endBreak(context, found, command.proof());
-                    }
-                    if (found.status() == Status.CHECKED_IN && acceptsRepeatedCheckIn(context, found)) {
-                        return checkInAgain(context, found, command.proof());
-                    }
-                    return found.status() == Status.CONFIRMED
-                            ? checkIn(context, found, command.proof())
-                            : Decision.of(Refusal.CANNOT_CHECK_IN.rejected(found.status()));
-                });
+        ReservationId id = context.state()
+                .reservation(command.reservation())
+                .flatMap(named -> CarriedBreaks.continuationOf(context, named))
+                .map(Reservation::id)
+                .orElse(command.reservation());
+        return checkAndChange(context, id, statusCheck, room -> PartyChecks.isByGuest(context, room), found -> {
+            if (found.isAway()) {
+                return endBreak(context, found, command.proof());
+            }
+            if (found.status() == Status.CHECKED_IN && acceptsRepeatedCheckIn(context, found)) {
+                return checkInAgain(context, found, command.proof());
+            }
+            return found.status() == Status.CONFIRMED
+                    ? checkIn(context, found, command.proof())
+                    : Decision.of(Refusal.CANNOT_CHECK_IN.rejected(found.status()));
+        });
     }
 
     private static Decision checkInAgain(RuleContext context, Reservation present, Optional<Proof> suppliedProof) {

@@ -65,8 +65,8 @@ class CarriedCheckInsTest {
     }
 
     @Test
-    void userOnABreakMustCheckIn() {
-        var campus = new Campus();
+    void userOnABreakMustCheckInAtLevelFive() {
+        var campus = new Campus(Level.FIVE);
         campus.sets("{away_minutes: 20, late_return_counts: true, no_shows_max: 1}");
         Reservation first = accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
         Reservation next = accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));
