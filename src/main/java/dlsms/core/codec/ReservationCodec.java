@@ -62,6 +62,7 @@ public final class ReservationCodec {
         details.stay().resumableUntil().map(Micros::of).ifPresent(record::setResumableUntil);
         details.stay().lastArrival().map(Micros::of).ifPresent(record::setLastArrival);
         details.stay().releasedUntil().map(Micros::of).ifPresent(record::setReleasedUntil);
+        details.stay().lostUntil().map(Micros::of).ifPresent(record::setLostUntil);
         record.setContinued(details.stay().continued()).setInterrupted(details.interrupted());
         record.setExtensions(details.extensions()).setNoCheckIn(details.noCheckIn());
         record.setRoomAnswer(details.roomAnswer());
@@ -112,7 +113,8 @@ public final class ReservationCodec {
                         ValueCodec.optionalInstant(record.hasResumableUntil(), record.getResumableUntil()),
                         record.getContinued(),
                         ValueCodec.optionalInstant(record.hasLastArrival(), record.getLastArrival()),
-                        ValueCodec.optionalInstant(record.hasReleasedUntil(), record.getReleasedUntil())),
+                        ValueCodec.optionalInstant(record.hasReleasedUntil(), record.getReleasedUntil()),
+                        ValueCodec.optionalInstant(record.hasLostUntil(), record.getLostUntil())),
                 record.getSeriesId() == 0 ? Optional.empty() : Optional.of(new ReservationId(record.getSeriesId())),
                 record.getInterrupted(),
                 record.getExtensions(),

@@ -20,6 +20,8 @@ import java.util.Optional;
  *     of the exit, so that any later entry counts as a return
  * @param releasedUntil the originally planned end; present if the seat was released because its user was away. Needs
  *     level 4
+ * @param lostUntil the originally planned end; present if the stay is interrupted only because the library has
+ *     shortened it. Needs level 6
  */
 public record Stay(
         Optional<Instant> start,
@@ -27,7 +29,8 @@ public record Stay(
         Optional<Instant> resumableUntil,
         boolean continued,
         Optional<Instant> lastArrival,
-        Optional<Instant> releasedUntil) {
+        Optional<Instant> releasedUntil,
+        Optional<Instant> lostUntil) {
 
     /** The value for a stay that consists of a single reservation. */
     public static final Stay SINGLE_RESERVATION = new Stay(Optional.empty(), Optional.empty(), Optional.empty(), false);
@@ -40,12 +43,26 @@ public record Stay(
         this(start, relinquishedAt, resumableUntil, continued, Optional.empty(), Optional.empty());
     }
 
+    public Stay(
+            Optional<Instant> start,
+            Optional<Instant> relinquishedAt,
+            Optional<Instant> resumableUntil,
+            boolean continued,
+            Optional<Instant> lastArrival,
+            Optional<Instant> releasedUntil) {
+        this(start, relinquishedAt, resumableUntil, continued, lastArrival, releasedUntil, Optional.empty());
+    }
+
     public Stay withLastArrival(Instant time) {
-        return new Stay(start, relinquishedAt, resumableUntil, continued, Optional.of(time), releasedUntil);
+        return new Stay(start, relinquishedAt, resumableUntil, continued, Optional.of(time), releasedUntil, lostUntil);
     }
 
     public Stay withReleasedUntil(Optional<Instant> end) {
-        return new Stay(start, relinquishedAt, resumableUntil, continued, lastArrival, end);
+        return new Stay(start, relinquishedAt, resumableUntil, continued, lastArrival, end, lostUntil);
+    }
+
+    public Stay withLostUntil(Optional<Instant> end) {
+        return new Stay(start, relinquishedAt, resumableUntil, continued, lastArrival, releasedUntil, end);
     }
 
     void hashInto(StableHash hash) {
@@ -55,5 +72,6 @@ public record Stay(
         hash.add(resumableUntil.map(Micros::of).orElse(0L)).add(continued);
         lastArrival.ifPresent(time -> hash.add("arrival").add(Micros.of(time)));
         releasedUntil.ifPresent(end -> hash.add("released").add(Micros.of(end)));
+        lostUntil.ifPresent(end -> hash.add("lost").add(Micros.of(end)));
     }
 }

@@ -14,6 +14,7 @@ public enum Exemption {
     ENDED_ON_REQUEST(2, "staff gave no reason, so they acted at the user's request"),
     GIVEN_BACK_LATE(2, "the user gave a reported seat back in the second half of the stay"),
     STAY_RESUMED(2, "the user took the seat back, or moved the stay to another time"),
+    TIME_REGAINED(2, "the stay was extended to the end that the library had cut off"),
     WIN_USED(2, "the winner had used the seat for 30 minutes"),
     WINNER_MAY_NOT_WAIT(2, "the lost time is closed, too short, or against the rules or the winner's limits"),
     WIN_ON_OTHER_DAY(2, "the win now ends on a day without a draw, after a change of its time or of the time zone"),

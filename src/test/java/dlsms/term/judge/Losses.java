@@ -5,6 +5,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -22,6 +23,9 @@ final class Losses {
 
     private final Observations observations;
     private final Map<ReservationId, Loss> byStay = new HashMap<>();
+    /** The end that gives each stay all its lost time back, or {@link Instant#MAX} if none does. */
+    private final Map<ReservationId, Instant> lostEnds = new HashMap<>();
+
     private final List<Loss> latest = new ArrayList<>();
 
     enum Kind {
@@ -53,10 +57,23 @@ final class Losses {
             } else if (before.status().isOpen() && !after.isContinued()) {
                 kindOf(step, change.cause(), before).ifPresent(kind -> {
                     latest.add(new Loss(kind, before, after));
+                    boolean lostOnlyItsEnd = after.status().isOpen()
+                            && after.slot().start().equals(before.slot().start());
+                    if (!lostOnlyItsEnd || !contains(after.stayId())) {
+                        lostEnds.put(
+                                after.stayId(), lostOnlyItsEnd ? before.slot().end() : Instant.MAX);
+                    }
                     byStay.put(after.stayId(), latest.getLast());
                 });
             }
+            if (contains(after.stayId()) && observations.excuses(Exemption.TIME_REGAINED, hasRegainedItsEnd(after))) {
+                byStay.remove(after.stayId());
+            }
         }
+    }
+
+    private boolean hasRegainedItsEnd(Reservation stay) {
+        return stay.status().isOpen() && !stay.slot().end().isBefore(lostEnds.get(stay.stayId()));
     }
 
     private boolean resumes(Step step, Reservation next) {

@@ -97,6 +97,9 @@ final class Observations {
             }
             if (reservation.details().interrupted() && !step.isBy(reservation.user())) {
                 interruptedByLibrary.add(reservation.stayId());
+            } else if (change.cause() == Cause.EXTENDED
+                    && !reservation.details().interrupted()) {
+                interruptedByLibrary.remove(reservation.stayId());
             }
             if (change.cause() == Cause.PROBLEM_REPORTED) {
                 reportedSeats.put(reservation.seat(), new Slot(now, endOfReport(reservation)));

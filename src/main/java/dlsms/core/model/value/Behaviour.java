@@ -418,7 +418,9 @@ public enum Behaviour {
     // --- Level 6
 
     /** A break that outlasts a reservation carries over to the user's next reservation of the same seat. */
-    BREAK_CARRIES_OVER(Level.SIX);
+    BREAK_CARRIES_OVER(Level.SIX),
+    /** A stay whose end the library has cut is no longer interrupted once it reaches that end again. */
+    REGAINED_TIME_ENDS_INTERRUPTION(Level.SIX);
 
     private final Level level;
 

@@ -2,9 +2,11 @@ package dlsms.core.rules.context;
 
 import dlsms.core.model.Actor;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * Marks a stay as interrupted when the library or a fault takes a part of it away. No other class changes the mark.
@@ -16,8 +18,8 @@ public final class Interruptions {
     private Interruptions() {}
 
     /** Marks a reservation that a closure or a loan has shortened or cancelled. */
-    public static Reservation afterDisplacement(RuleContext context, Reservation reservation) {
-        return withMark(reservation, context.has(Behaviour.PARTIAL_DISPLACEMENT));
+    public static Reservation afterDisplacement(RuleContext context, Reservation before, Reservation cut) {
+        return context.has(Behaviour.PARTIAL_DISPLACEMENT) ? markCut(context, before, cut) : withMark(cut, false);
     }
 
     /**
@@ -34,10 +36,37 @@ public final class Interruptions {
      * Marks somebody else's reservation that staff cancel, check out or shorten with a reason. Without a reason they
      * act at the user's request, or through the original API.
      */
-    public static Reservation afterCutByStaff(RuleContext context, Reservation cut) {
+    public static Reservation afterCutByStaff(RuleContext context, Reservation before, Reservation cut) {
         return context.has(Behaviour.STAFF_INTERRUPT_STAYS) && actsForLibrary(context.actor(), cut)
-                ? withMark(cut, true)
+                ? markCut(context, before, cut)
                 : cut;
+    }
+
+    /** Also records the lost end, unless the stay has lost something that an extension can't give back. */
+    private static Reservation markCut(RuleContext context, Reservation before, Reservation cut) {
+        Optional<Instant> lostEarlier = before.details().stay().lostUntil();
+        boolean canBeRegained = context.has(Behaviour.REGAINED_TIME_ENDS_INTERRUPTION)
+                && cut.status().isOpen()
+                && cut.slot().start().equals(before.slot().start())
+                && (!before.details().interrupted() || lostEarlier.isPresent());
+        Reservation marked = withMark(cut, true);
+        return canBeRegained
+                ? withLostUntil(
+                        marked, lostEarlier.or(() -> Optional.of(before.slot().end())))
+                : marked;
+    }
+
+    /** Clears the mark if the extension gives back all the time that the library has taken. */
+    public static Reservation afterExtension(Reservation extended) {
+        return regainsLostTime(extended, extended.slot()) ? withMark(extended, false) : extended;
+    }
+
+    private static boolean regainsLostTime(Reservation old, Slot slot) {
+        return old.details()
+                .stay()
+                .lostUntil()
+                .filter(end -> !slot.end().isBefore(end))
+                .isPresent();
     }
 
     private static boolean actsForLibrary(Actor actor, Reservation cut) {
@@ -102,17 +131,21 @@ public final class Interruptions {
 
     /** Returns the reservation that replaces {@code old}, with the mark if it {@linkplain #isInherited inherits} it. */
     static Reservation inherit(RuleContext context, Reservation old, Reservation continuation) {
-        return withMark(continuation, isInherited(context, old, continuation.slot()));
+        return isInherited(context, old, continuation.slot())
+                ? withLostUntil(
+                        withMark(continuation, true), old.details().stay().lostUntil())
+                : withMark(continuation, false);
     }
 
     /**
      * Returns whether the reservation that replaces {@code old} inherits the mark. It doesn't if {@code slot} moves the
-     * stay to a different start time.
+     * stay to a different start time, or gives back the time that was lost.
      */
     public static boolean isInherited(RuleContext context, Reservation old, Slot slot) {
         Instant start = old.slot().start();
         return old.details().interrupted()
                 && !wasGivenUpAfterSeatReport(context, old)
+                && !regainsLostTime(old, slot)
                 && !slot.start().isBefore(start)
                 && !slot.start().isAfter(context.notBeforeNow(start));
     }
@@ -135,6 +168,11 @@ public final class Interruptions {
     }
 
     private static Reservation withMark(Reservation reservation, boolean isInterrupted) {
-        return reservation.with(reservation.details().withInterrupted(isInterrupted));
+        return withLostUntil(reservation.with(reservation.details().withInterrupted(isInterrupted)), Optional.empty());
+    }
+
+    private static Reservation withLostUntil(Reservation reservation, Optional<Instant> end) {
+        ReservationDetails details = reservation.details();
+        return reservation.with(details.with(details.stay().withLostUntil(end)));
     }
 }

@@ -40,10 +40,8 @@ public final class Stays {
                 .withNoCheckIn(keepsCheckInExemption
                         || keepsAutomaticCheckIn(context, old)
                         || continuation.details().noCheckIn());
-        return withStay(
-                context,
-                Interruptions.inherit(context, old, continuation.with(details)),
-                new Stay(start, Optional.empty(), Optional.empty(), false, lastArrival, Optional.empty()));
+        var stay = new Stay(start, Optional.empty(), Optional.empty(), false, lastArrival, Optional.empty());
+        return Interruptions.inherit(context, old, withStay(context, continuation.with(details), stay));
     }
 
     /** An automatic check-in stays one when staff move the stay, because that doesn't show that the user is there. */
@@ -60,10 +58,10 @@ public final class Stays {
         Optional<Instant> resumableUntil = context.actor().user().equals(before.user())
                 ? Optional.of(before.slot().end())
                 : Optional.empty();
-        return withStay(
-                context,
-                Interruptions.afterRelinquishing(context, before, Interruptions.afterCutByStaff(context, ended)),
-                new Stay(before.details().stay().start(), Optional.of(context.now()), resumableUntil, false));
+        Stay stay = new Stay(before.details().stay().start(), Optional.of(context.now()), resumableUntil, false)
+                .withLostUntil(before.details().stay().lostUntil());
+        return Interruptions.afterRelinquishing(
+                context, before, Interruptions.afterCutByStaff(context, before, withStay(context, ended, stay)));
     }
 
     /** Records the latest known arrival, so that outdated gate reports can be recognized. */

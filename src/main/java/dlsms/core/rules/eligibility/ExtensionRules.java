@@ -12,6 +12,7 @@ import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.accounts.UserRules;
 import dlsms.core.rules.context.BookingAttempt;
+import dlsms.core.rules.context.Interruptions;
 import dlsms.core.rules.context.RuleContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,10 +85,10 @@ public final class ExtensionRules {
     /** Returns the reservation with a later end, and with the extension counted. */
     public static Reservation extend(RuleContext context, Reservation reservation, Instant end) {
         Reservation extendedReservation = reservation.withEnd(end);
-        return extendedReservation.with(
+        return Interruptions.afterExtension(extendedReservation.with(
                 QuotaExemptions.detailsAfterExtension(context, reservation, extendedReservation.slot())
                         .withExtensions(reservation.details().extensions()
-                                + (countsTowardsLimit(context, reservation) ? 1 : 0)));
+                                + (countsTowardsLimit(context, reservation) ? 1 : 0))));
     }
 
     /**

@@ -127,6 +127,8 @@ public final class QuotaChargeRules {
                             .filter(each -> each.asGuest() || !each.stay().equals(after.stayId()))
                             .toList());
             recountGuests(before, after);
+        } else if (cause == Cause.EXTENDED) {
+            recountGuests(before, after);
         } else if (before.status().isOpen() && after.status() == Reservation.Status.COMPLETED) {
             after.party()
                     .confirmedGuests()
@@ -145,7 +147,7 @@ public final class QuotaChargeRules {
         }
     }
 
-    /** If an undo has cleared a stay's interruption, clears it in the guests' charges too. */
+    /** If an undo or an extension has cleared a stay's interruption, clears it in the guests' charges too. */
     private void recountGuests(Reservation before, Reservation after) {
         if (context.has(Behaviour.UNDO_RECOUNTS_GUESTS) && Interruptions.isCleared(before, after)) {
             for (UserId guest : after.party().confirmedGuests()) {

@@ -17,9 +17,11 @@ import dlsms.core.rules.context.Versioned;
 import dlsms.core.rules.penalties.Consequence;
 import dlsms.core.rules.penalties.Excuses;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides what counts towards a quota, for every period and for both open and finished reservations. It adds up the
@@ -221,8 +223,13 @@ final class QuotaUsage {
     }
 
     private static boolean isStayExcused(BookingAttempt attempt, int stayNumber) {
-        return attempt.otherReservations().stream()
-                .anyMatch(part -> part.stayNumber() == stayNumber && isExcused(attempt.context(), part));
+        Stream<LiveReservation> parts =
+                attempt.otherReservations().stream().filter(part -> part.stayNumber() == stayNumber);
+        if (attempt.context().has(Behaviour.REGAINED_TIME_ENDS_INTERRUPTION)) {
+            // The latest part has inherited the excuse, unless it got the lost time back.
+            parts = parts.max(Comparator.comparing(part -> part.toReservation().id())).stream();
+        }
+        return parts.anyMatch(part -> isExcused(attempt.context(), part));
     }
 
     private static List<QuotaCharge> countedCharges(BookingAttempt attempt, BookingRule limit, QuotaWindow window) {

@@ -87,7 +87,8 @@ public final class ReservationChangeRules {
         if (!end.isAfter(context.now())) {
             return Decision.of(Refusal.ALREADY_OVER.rejected());
         }
-        Reservation shortenedReservation = Interruptions.afterCutByStaff(context, reservation.withEnd(end));
+        Reservation shortenedReservation =
+                Interruptions.afterCutByStaff(context, reservation, reservation.withEnd(end));
         Optional<Outcome.Rejected> tooShort = reservation.status() == Status.CONFIRMED
                 ? DeadlineRules.checkCancelDeadline(context, reservation)
                         .or(() -> SlotRules.check(

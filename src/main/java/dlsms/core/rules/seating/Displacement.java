@@ -164,7 +164,9 @@ public final class Displacement {
             } else {
                 Cause cause = shortenedReservation.isPresent() ? Cause.SHORTENED : Cause.CANCELLED;
                 events.add(LibraryEvent.Changed.updated(
-                        cause, from, Interruptions.afterDisplacement(context, shortenedReservation.orElse(vacated))));
+                        cause,
+                        from,
+                        Interruptions.afterDisplacement(context, from, shortenedReservation.orElse(vacated))));
             }
         }
         for (Reservation each : zoneChangedReservations) {

@@ -35,7 +35,7 @@ class PinnedHashTest {
             "f13f37c2a8bdab8e",
             "512b36992b1cf28e",
             "36c78fc2b00d4f67",
-            "a474403a48e83eff");
+            "ca0511b85e68e984");
 
     @ParameterizedTest
     @EnumSource

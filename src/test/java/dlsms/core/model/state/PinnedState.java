@@ -121,12 +121,20 @@ public final class PinnedState {
         if (level.compareTo(Level.FIVE) >= 0) {
             PinnedLevelFive.records().forEach(state::restore);
         }
+        if (level.compareTo(Level.SIX) >= 0) {
+            PinnedLevelSix.records().forEach(state::restore);
+        }
         return state;
     }
 
     /** Returns the records of all levels, in the order of the lines in the pinned files. */
     public static List<StateRecord> allRecords() {
-        return Stream.of(records(), levelThreeRecords(), PinnedLevelFour.records(), PinnedLevelFive.records())
+        return Stream.of(
+                        records(),
+                        levelThreeRecords(),
+                        PinnedLevelFour.records(),
+                        PinnedLevelFive.records(),
+                        PinnedLevelSix.records())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -53,7 +53,7 @@ class ExcusesTest {
         campus.sets("{cancel_before_minutes: 60}");
         Reservation madeLate = accepted(campus.ann.reserves(DESK, campus.from("08:30", "12:00")));
         var context = new RuleContext(campus.library.state, Actor.SYSTEM, campus.library.now());
-        Excuses excuses = Excuses.of(context, Interruptions.afterDisplacement(context, madeLate));
+        Excuses excuses = Excuses.of(context, Interruptions.afterDisplacement(context, madeLate, madeLate));
 
         assertThat(excuses.reasonsToWaive(Consequence.CANCELLATION_DEADLINE))
                 .containsExactly(Excuse.INTERRUPTED, Excuse.MADE_AFTER_CANCELLATION_DEADLINE);

@@ -1,0 +1,39 @@
+package dlsms.core.model.state;
+
+import static dlsms.core.model.state.PinnedState.BEN;
+import static dlsms.core.model.state.PinnedState.slot;
+import static dlsms.core.model.state.PinnedState.time;
+
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.StateRecord;
+import dlsms.core.model.Stay;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import java.util.List;
+import java.util.Optional;
+
+/** Records that set the stored fields of level 6. */
+final class PinnedLevelSix {
+
+    private PinnedLevelSix() {}
+
+    static List<StateRecord> records() {
+        return List.of(shortenedReservation());
+    }
+
+    private static Reservation shortenedReservation() {
+        return new Reservation(
+                new ReservationId(30),
+                BEN,
+                new SeatId(20),
+                slot(40),
+                Reservation.Status.CONFIRMED,
+                time(1),
+                Optional.empty(),
+                Optional.empty(),
+                ReservationDetails.DEFAULT
+                        .withInterrupted(true)
+                        .with(Stay.SINGLE_RESERVATION.withLostUntil(Optional.of(time(45)))));
+    }
+}
