@@ -2,6 +2,7 @@ package dlsms.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonElement;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.core.model.value.Level;
@@ -114,6 +115,41 @@ class DeskShiftTest {
         browser.find("nav a[href='#today'][aria-current]");
         browser.awaitResponses();
         assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void textOfAReportIsShownWithItsAuthorAndInHerData() {
+        Instant now = node.testNode.clock.now();
+        JsonElement seat = staff.ok("POST /v1/branches/Main Library/seats", "{'area':'Attic'}")
+                .get("id");
+        JsonCalls alma = JsonCalls.account(node, "Alma", "{'name':'Alma First'}");
+        JsonCalls bruno = JsonCalls.account(node, "Bruno", "{'name':'Bruno Second'}");
+        for (JsonCalls reporter : List.of(alma, bruno)) {
+            String stay = "POST /v1/reservations/"
+                    + reporter.ok(
+                                    "POST /v1/reservations",
+                                    "{'seat_id':%s,'start_time':'%s','end_time':'%s'}"
+                                            .formatted(seat, now, now.plusSeconds(3_600)))
+                            .get("id");
+            String text = reporter.equals(alma) ? "Loose socket" : "";
+            JsonElement latest = reporter.ok(
+                            stay + ":reportProblem", "{'kind':'BROKEN','description':'%s'}".formatted(text))
+                    .get("id");
+            staff.ok("POST /v1/reservations/" + latest + ":end", "{}");
+        }
+
+        signIn("DESK");
+        browser.await("li.report .author", "Written by Alma First");
+        assertThat(browser.find("li.report").getText()).containsSubsequence("Loose socket", "Alma First");
+        assertThat(browser.barriers()).isEmpty();
+
+        browser.open(URI.create("about:blank"));
+        node.setSessionCookie(browser, alma.id(), Role.STUDENT);
+        browser.open(node.uri("/#me"));
+        browser.press(".my-data summary");
+        browser.press("[data-list=report-texts] summary");
+        browser.await("[data-list=report-texts]", "Loose socket");
+        staff.ok("POST /v1/seats/" + seat + ":endReport", "{}");
     }
 
     /** Replaces the response to every search for people with the result of this script. */

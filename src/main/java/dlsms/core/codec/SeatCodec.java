@@ -13,6 +13,7 @@ import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.wire.command.AddSeat;
 import dlsms.wire.command.ChangeSeat;
 import dlsms.wire.command.EndSeatReport;
@@ -72,6 +73,9 @@ public final class SeatCodec {
                         .setKind(report.kind().name())
                         .setDescription(report.description())
                         .setPeriod(ValueCodec.encode(report.period())));
+        details.report()
+                .flatMap(SeatReport::author)
+                .ifPresent(author -> encoded.getReportBuilder().setAuthorId(author.value()));
         if (!details.picture().isEmpty()) {
             encoded.setPicture(PictureCodec.encode(details.picture()));
         }
@@ -131,7 +135,8 @@ public final class SeatCodec {
         return new SeatReport(
                 ReservationCodec.decodeProblemKind(report.getKind()),
                 ValueCodec.decode(report.getPeriod()),
-                report.getDescription());
+                report.getDescription(),
+                report.hasAuthorId() ? Optional.of(new UserId(report.getAuthorId())) : Optional.empty());
     }
 
     static SeatClosing encode(SeatDetails.Closure closure) {

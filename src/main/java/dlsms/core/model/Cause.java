@@ -292,7 +292,9 @@ public enum Cause {
     /** A closure of the seat has reached its end, and was removed. */
     CLOSURE_ENDED,
     /** A standing offer ends earlier or later, because the seat's free time has changed. */
-    OFFER_ADJUSTED;
+    OFFER_ADJUSTED,
+    /** The description of a seat's report was removed, because an account was erased. The report stays open. */
+    REPORT_TEXT_ERASED;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String auditName() {

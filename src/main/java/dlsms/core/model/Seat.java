@@ -173,9 +173,9 @@ public record Seat(
                 && details.people() >= other.details.people();
     }
 
-    /** Leaves out the description of the report, which must not reach the outbox. */
+    /** Leaves out the description of the report and its author, which must not reach the outbox. */
     @Override
     public Seat withoutSecrets() {
-        return details.report().isEmpty() ? this : with(details.report().map(report -> report.withDescription("")));
+        return details.report().isEmpty() ? this : with(details.report().map(SeatReport::withoutDescription));
     }
 }

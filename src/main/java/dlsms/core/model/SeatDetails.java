@@ -177,6 +177,8 @@ public record SeatDetails(
                 .add(Micros.of(open.period().start()))
                 .add(Micros.of(open.period().end())));
         report.map(SeatReport::description).filter(text -> !text.isEmpty()).ifPresent(hash::add);
+        report.flatMap(SeatReport::author)
+                .ifPresent(author -> hash.add("author").add(author.value()));
         picture.hashInto(hash);
         quantities.forEach((field, value) -> {
             if (field.behaviour() != Behaviour.SEAT_DETAILS) {

@@ -1,19 +1,31 @@
 package dlsms.core.model;
 
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import java.util.Optional;
 
 /**
  * An open report that a seat is occupied or broken. Needs level 4.
  *
  * @param period from the time of the report until it expires
- * @param description what is wrong, for staff only; may be empty. Needs level 5
+ * @param description what is wrong, for staff and its author only; may be empty. Needs level 5
+ * @param author who wrote the description, which need not be the latest reporter. Empty if there is no description, or
+ *     if it was written below level 6
  */
-public record SeatReport(SeatProblem.Kind kind, Slot period, String description) {
+public record SeatReport(SeatProblem.Kind kind, Slot period, String description, Optional<UserId> author) {
     public SeatReport(SeatProblem.Kind kind, Slot period) {
-        this(kind, period, "");
+        this(kind, period, "", Optional.empty());
     }
 
-    public SeatReport withDescription(String text) {
-        return new SeatReport(kind, period, text);
+    public SeatReport withDescription(String text, Optional<UserId> writer) {
+        return new SeatReport(kind, period, text, writer);
+    }
+
+    public SeatReport withoutDescription() {
+        return new SeatReport(kind, period);
+    }
+
+    public boolean isWrittenBy(UserId user) {
+        return author.equals(Optional.of(user));
     }
 }

@@ -8,6 +8,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.User;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.administration.ErasureRules;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.eligibility.Parties;
 import dlsms.core.rules.eligibility.PartyChecks;
@@ -67,6 +68,9 @@ final class FollowUps {
             } else {
                 handle(changed.cause(), (Reservation) changed.before().get(), after);
             }
+        } else if (changed.record() instanceof User user && changed.cause() == Cause.USER_ERASED) {
+            // Not part of the erasure's decision, in which the end of a loan may change the same seat.
+            ErasureRules.eraseReportDescriptions(context, user.id()).forEach(this::apply);
         } else if (changed.record() instanceof User user && user.details().isBlocked()) {
             withdrawIfBlocked(user.id());
         }

@@ -5,6 +5,7 @@ import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.Timetable;
@@ -67,7 +68,11 @@ public final class PersonalDataCollector {
      */
     public record ReservationListing(List<Reservations.Detail> details, boolean isComplete) {}
 
-    /** The records about one person. The {@code user} record still contains its secrets. */
+    /**
+     * The records about one person. The {@code user} record still contains its secrets.
+     *
+     * @param describedSeats the seats whose open report has a description by this person
+     */
     public record PersonalRecords(
             User user,
             ReservationListing reservations,
@@ -78,6 +83,7 @@ public final class PersonalDataCollector {
             List<QueuedMessage> messages,
             List<Announcement> announcements,
             LoanRecords lending,
+            List<Seat> describedSeats,
             RetentionPeriods retention) {}
 
     /**
@@ -167,6 +173,9 @@ public final class PersonalDataCollector {
                         .filter(announcement -> announcement.people().contains(user.id()))
                         .toList(),
                 lending,
+                state.seatIndex().reportedSeats().stream()
+                        .filter(seat -> seat.details().report().orElseThrow().isWrittenBy(user.id()))
+                        .toList(),
                 RetentionPeriods.of(state));
     }
 

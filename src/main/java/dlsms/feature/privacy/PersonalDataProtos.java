@@ -5,6 +5,8 @@ import dlsms.core.model.AccountHistory;
 import dlsms.core.model.DrawPriority;
 import dlsms.core.model.PeriodUsage;
 import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatReport;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.account.AccountApi;
 import dlsms.feature.audit.AuditLog;
@@ -50,6 +52,7 @@ final class PersonalDataProtos {
         addAccountDetails(data, records.user().details());
         addHistory(data, records.user().details().history());
         addReservations(data, records);
+        records.describedSeats().forEach(seat -> addReportDescription(data, seat));
         addLoans(data, records.lending());
         addMessages(data, records);
         addAudit(data, export.audit());
@@ -179,6 +182,14 @@ final class PersonalDataProtos {
         if (!records.invitations().isComplete()) {
             data.addIncomplete("invitations");
         }
+    }
+
+    private static void addReportDescription(PersonalData.Builder data, Seat seat) {
+        SeatReport report = seat.details().report().orElseThrow();
+        data.addReportDescriptionsBuilder()
+                .setSeatId(seat.number())
+                .setDescription(report.description())
+                .setEndTime(Convert.timestamp(report.period().end()));
     }
 
     private static void addLoans(PersonalData.Builder data, PersonalDataCollector.LoanRecords loanRecords) {

@@ -5,6 +5,7 @@ import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlaceNameField;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatDetails;
+import dlsms.core.model.User;
 import dlsms.service.grpc.Convert;
 import dlsms.wire.v1.Area;
 import dlsms.wire.v1.Availability;
@@ -151,8 +152,11 @@ public final class SeatProtos {
         return message.build();
     }
 
-    static SeatReport toStaffReport(dlsms.core.model.SeatReport report) {
-        return toPublicReport(report).setDescription(report.description()).build();
+    static SeatReport toStaffReport(Seats.ReportView view) {
+        return toPublicReport(view.report())
+                .setDescription(view.report().description())
+                .setAuthorName(view.author().map(User::name).orElse(""))
+                .build();
     }
 
     private static SeatReport.Builder toPublicReport(dlsms.core.model.SeatReport report) {

@@ -10,6 +10,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatReport;
+import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.state.Calendars;
@@ -392,10 +393,19 @@ public final class Seats {
                         result -> result.thenRead(changed -> get(call.withLocalRead(result.index()), command.seat())));
     }
 
+    /** @param author the account that wrote the report's description, if that is known */
+    public record ReportView(SeatReport report, Optional<User> author) {}
+
     /** Returns a seat's open report, for the staff of its branch. */
-    public CompletableFuture<Result<SeatReport>> getReport(Call call, SeatId id) {
+    public CompletableFuture<Result<ReportView>> getReport(Call call, SeatId id) {
         return gateway.readSeat(
-                        call, id, (state, schedule) -> schedule.seat().details().report())
+                        call,
+                        id,
+                        (state, schedule) -> schedule.seat()
+                                .details()
+                                .report()
+                                .map(report ->
+                                        new ReportView(report, report.author().flatMap(state::user))))
                 .thenApply(result -> result.flatMap(report -> Result.of(report, Refusal.NO_OPEN_REPORT)));
     }
 

@@ -13,6 +13,7 @@ import dlsms.core.model.SeatProblem;
 import dlsms.core.model.SeatReport;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import dlsms.engine.raft.NodeId;
 import dlsms.wire.command.Event;
 import dlsms.wire.command.EventsRecord;
@@ -80,7 +81,10 @@ class LibraryStoreTest implements LibraryRecordsContract {
     @Test
     void descriptionOfAReportIsStoredWithTheSeatButNotInItsEvents() {
         var report = new SeatReport(
-                SeatProblem.Kind.BROKEN, LibraryRecordsContract.reservation(1).slot(), "Loose socket");
+                SeatProblem.Kind.BROKEN,
+                LibraryRecordsContract.reservation(1).slot(),
+                "Loose socket",
+                Optional.of(new UserId(7)));
         records.write(LibraryRecordsContract.change(
                 5, List.of(LibraryEvent.Changed.updated(Cause.SEAT_REPORTED, SEAT, SEAT.with(Optional.of(report))))));
 
@@ -91,6 +95,8 @@ class LibraryStoreTest implements LibraryRecordsContract {
         assertThat(database.get(ColumnFamily.EVENTS, BigEndianKeys.ofIndex(5)).orElseThrow())
                 .asString()
                 .doesNotContain("Loose socket");
+        assertThat(SEAT.with(Optional.of(report)).withoutSecrets().details().report())
+                .contains(new SeatReport(report.kind(), report.period()));
     }
 
     @Test

@@ -22,6 +22,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatReport;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
@@ -138,6 +139,7 @@ class PersonalDataTest {
                 List.of(full(QueuedMessage.class)),
                 List.of(full(Announcement.class)),
                 lending(user),
+                List.of(seat.with(Optional.of(full(SeatReport.class)))),
                 new RetentionPeriods(0, 0, 0));
         var row = new PersonalAuditRow(NOW, "Cancelled", PersonalAuditRow.ActorKind.LIBRARY, "text", "reason");
         var audit = new AuditLog.PersonalRows(true, new PersonalAuditRow.Rows(List.of(row), true));

@@ -73,6 +73,30 @@ class SeatStatesOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void descriptionOfAReportBelongsToItsAuthor() {
+        String first = reserve(Duration.ZERO);
+        student.ok(first + ":reportProblem", "{'kind':'BROKEN','description':'Loose socket'}");
+        student.ok(first + ":cancel", "{}");
+        JsonCalls author = student;
+        student = JsonCalls.student(node, "bob");
+        student.ok(reserve(Duration.ZERO) + ":reportProblem", "{'kind':'BROKEN'}");
+
+        String path = "/v1/seats/" + seat + "/report";
+        JsonObject account = author.get("/v1/users/me");
+        assertThat(staff.get(path).get("author_name")).isEqualTo(account.get("name"));
+        assertThat(listed().getAsJsonObject("report").get("author_name").getAsString())
+                .isEmpty();
+        assertThat(author.get("/v1/users/me/personalData")
+                        .get("report_descriptions")
+                        .toString())
+                .contains("Loose socket");
+        assertThat(student.get("/v1/users/me/personalData").toString()).doesNotContain("Loose socket");
+
+        staff.ok("POST /v1/users/" + account.get("id") + ":erase", "{}");
+        assertThat(staff.get(path).toString()).contains("BROKEN").doesNotContain("Loose socket");
+    }
+
+    @Test
     void staffCloseAReportedSeatForToday() {
         student.ok(reserve(Duration.ZERO) + ":reportProblem", "{'kind':'BROKEN'}");
         JsonObject closed =

@@ -420,7 +420,9 @@ public enum Behaviour {
     /** A break that outlasts a reservation carries over to the user's next reservation of the same seat. */
     BREAK_CARRIES_OVER(Level.SIX),
     /** A stay whose end the library has cut is no longer interrupted once it reaches that end again. */
-    REGAINED_TIME_ENDS_INTERRUPTION(Level.SIX);
+    REGAINED_TIME_ENDS_INTERRUPTION(Level.SIX),
+    /** The description of a seat report is stored with its author, and erased with the author's account. */
+    REPORT_AUTHORS(Level.SIX);
 
     private final Level level;
 

@@ -6,9 +6,12 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatReport;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.PartialDecision;
@@ -96,6 +99,25 @@ public final class ErasureRules {
                 .<LibraryEvent>map(
                         room -> LibraryEvent.Changed.updated(Cause.PARTY_CHANGED, room, room.withoutRoomAnswer()))
                 .toList();
+    }
+
+    /**
+     * Returns the events that remove an erased user's descriptions from the open seat reports. Descriptions from before
+     * level 6 are removed too, because the user may have written them.
+     */
+    public static List<LibraryEvent> eraseReportDescriptions(RuleContext context, UserId user) {
+        if (!context.has(Behaviour.REPORT_AUTHORS)) {
+            return List.of();
+        }
+        List<LibraryEvent> events = new ArrayList<>();
+        for (Seat seat : context.state().seatIndex().reportedSeats()) {
+            SeatReport report = seat.details().report().orElseThrow();
+            if (!report.description().isEmpty() && (report.author().isEmpty() || report.isWrittenBy(user))) {
+                events.add(LibraryEvent.Changed.updated(
+                        Cause.REPORT_TEXT_ERASED, seat, seat.with(Optional.of(report.withoutDescription()))));
+            }
+        }
+        return events;
     }
 
     /** Returns the event that erases an account. The event itself contains no personal data. */

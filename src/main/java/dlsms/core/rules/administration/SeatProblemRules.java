@@ -134,14 +134,13 @@ public final class SeatProblemRules {
         Instant end = command.kind() == SeatProblem.Kind.BROKEN
                 ? endOfDay(context, seat)
                 : context.now().plus(OCCUPIED_DURATION);
-        String description = command.description().isEmpty()
-                ? seat.details().report().map(SeatReport::description).orElse("")
-                : command.description();
-        SeatReport report = seat.details()
-                .report()
-                .filter(open -> open.period().end().isAfter(end))
-                .orElse(new SeatReport(command.kind(), new Slot(context.now(), end)))
-                .withDescription(description);
+        Optional<SeatReport> earlier = seat.details().report();
+        SeatReport report = withDescription(
+                context,
+                earlier.filter(open -> open.period().end().isAfter(end))
+                        .orElse(new SeatReport(command.kind(), new Slot(context.now(), end))),
+                command.description(),
+                earlier);
         List<LibraryEvent> events = new ArrayList<>();
         events.add(LibraryEvent.Changed.updated(Cause.SEAT_REPORTED, seat, seat.with(Optional.of(report))));
         findNonStaffReporter(context).ifPresent(user -> {
@@ -151,6 +150,20 @@ public final class SeatProblemRules {
                     Cause.USE_COUNTED, user, user.with(user.details().history().withProblemReportTimes(times))));
         });
         return events;
+    }
+
+    /** A report without a description keeps the earlier one, which still belongs to its author. */
+    private static SeatReport withDescription(
+            RuleContext context, SeatReport report, String text, Optional<SeatReport> earlier) {
+        if (text.isEmpty()) {
+            return earlier.map(open -> report.withDescription(open.description(), open.author()))
+                    .orElse(report);
+        }
+        return report.withDescription(
+                text,
+                context.has(Behaviour.REPORT_AUTHORS)
+                        ? Optional.of(context.actor().user())
+                        : Optional.empty());
     }
 
     private static Instant endOfDay(RuleContext context, Seat seat) {

@@ -82,22 +82,28 @@ const reporterButton = (each) =>
 
 /**
  * The descriptions of the open reports. The seats' stream is public, so they are loaded separately.
- * @type {WeakMap<object, {text?: string, requestedAt: number}>}
+ * @type {WeakMap<object, {text?: string, author?: string, requestedAt: number}>}
  */
 const descriptions = new WeakMap();
 
 const retryMillis = 10_000;
 
-/** @param {number} seat @param {object} report */
+/**
+ * Shows a description with its author, who need not be the latest reporter.
+ * @param {number} seat
+ * @param {object} report
+ */
 function description(seat, report) {
   const entry = descriptions.get(report) ?? { requestedAt: 0 };
   if (entry.text === undefined && Date.now() - entry.requestedAt > retryMillis) {
     descriptions.set(report, Object.assign(entry, { requestedAt: Date.now() }));
     loadOptional(async () => {
-      entry.text = (await ask(`/v1/seats/${seat}/report`)).description ?? '';
+      const loaded = await ask(`/v1/seats/${seat}/report`);
+      Object.assign(entry, { text: loaded.description ?? '', author: loaded.author_name });
     });
   }
-  return entry.text ? html`<p><q dir="auto">${entry.text}</q></p>` : nothing;
+  const author = entry.author ? say('today.written-by', { name: entry.author }) : say('today.author-unknown');
+  return entry.text ? html`<p><q dir="auto">${entry.text}</q></p><p class="small author">${author}</p>` : nothing;
 }
 
 /** @param {Seat} seat @param {Reservation[]} reservations */
@@ -109,8 +115,8 @@ function reportItem({ id, report: openReport }, reservations) {
   ) => html`
     <button aria-label="${say(action)}: ${seatNameOf(id)}" @click=${() => act(id)}>
       ${say(action)}</button>`;
-  return html`<li class="report">${heading(id, openReport)}${openReport && description(id, openReport)}
-    ${reservation ? reporterButton(reservation) : nothing}
+  return html`<li class="report">${heading(id, openReport)}${reservation ? reporterButton(reservation) : nothing}
+    ${openReport && description(id, openReport)}
     <div class="row">${button('staff.end-report', endReport)}${button('staff.close-today', closeForToday)}</div></li>`;
 }
 

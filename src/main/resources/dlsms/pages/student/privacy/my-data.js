@@ -262,6 +262,10 @@ const conductLists = (data) => [
     each.came_back ? dataText('came-back') : '',
   ]),
   listOf('problem-reports', data.problem_report_times, (each) => [formatDateTime(each), '']),
+  listOf('report-texts', data.report_descriptions, (each) => [
+    each.description ?? '',
+    dataText('seat', seatTextValues(each.seat_id)),
+  ]),
   listOf('passage', data.passage && [data.passage], (each) => [
     formatDateTime(each.time),
     joinParts(branchName(each.branch), dataText(each.entered ? 'entered' : 'left')),

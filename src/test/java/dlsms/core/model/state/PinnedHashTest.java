@@ -35,7 +35,7 @@ class PinnedHashTest {
             "f13f37c2a8bdab8e",
             "512b36992b1cf28e",
             "36c78fc2b00d4f67",
-            "ca0511b85e68e984");
+            "ba08da2e6956b6c7");
 
     @ParameterizedTest
     @EnumSource

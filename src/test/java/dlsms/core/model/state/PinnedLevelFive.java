@@ -41,7 +41,7 @@ final class PinnedLevelFive {
 
     private static Seat reportedSeat() {
         return new Seat(new SeatId(20), "Main", "Silent", false, false, false, "S20", SeatDetails.DEFAULT)
-                .with(Optional.of(new SeatReport(SeatProblem.Kind.BROKEN, slot(1), "Loose socket")));
+                .with(Optional.of(new SeatReport(SeatProblem.Kind.BROKEN, slot(1), "Loose socket", Optional.empty())));
     }
 
     private static User dana() {

@@ -6,6 +6,10 @@ import static dlsms.core.model.state.PinnedState.time;
 
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatProblem;
+import dlsms.core.model.SeatReport;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.Stay;
 import dlsms.core.model.value.ReservationId;
@@ -19,7 +23,12 @@ final class PinnedLevelSix {
     private PinnedLevelSix() {}
 
     static List<StateRecord> records() {
-        return List.of(shortenedReservation());
+        return List.of(shortenedReservation(), describedSeat());
+    }
+
+    private static Seat describedSeat() {
+        return new Seat(new SeatId(30), "Main", "Silent", false, false, false, "S30", SeatDetails.DEFAULT)
+                .with(Optional.of(new SeatReport(SeatProblem.Kind.BROKEN, slot(1), "Loose socket", Optional.of(BEN))));
     }
 
     private static Reservation shortenedReservation() {

@@ -14,9 +14,11 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatProblem;
+import dlsms.core.model.SeatReport;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Assignment;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.StaffRole;
 import dlsms.core.rules.Campus;
@@ -203,6 +205,60 @@ class SeatReportTest {
         campus.changes(Campus.OTHER_ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 2));
 
         assertThat(reportsBroken(ann, Campus.ROOM).seat()).isEqualTo(Campus.ROOM);
+    }
+
+    @Test
+    void descriptionKeepsItsAuthorUntilAnotherReplacesIt() {
+        describes(ann, "Loose socket");
+        describes(ben, "");
+        assertThat(report().description()).isEqualTo("Loose socket");
+        assertThat(report().author()).contains(ann.id());
+
+        describes(cem, "No power");
+        assertThat(report().description()).isEqualTo("No power");
+        assertThat(report().author()).contains(cem.id());
+    }
+
+    @Test
+    void erasureRemovesOnlyTheAuthorsDescriptionAndLeavesTheReportOpen() {
+        describes(ann, "Loose socket");
+        describes(ben, "");
+        SeatReport described = report();
+
+        library.does(new LibraryCommand.EraseUser(ben.id()));
+        assertThat(report()).isEqualTo(described);
+        library.does(new LibraryCommand.EraseUser(ann.id()));
+        assertThat(report()).isEqualTo(new SeatReport(described.kind(), described.period()));
+    }
+
+    @Test
+    void descriptionFromLevelFiveGetsNoAuthorAndIsRemovedByAnyErasureAtLevelSix() {
+        library.state.restore(Level.FIVE);
+        describes(ann, "Loose socket");
+        library.does(new LibraryCommand.EraseUser(ann.id()));
+        library.upgrade();
+        describes(ben, "");
+        assertThat(report().description()).isEqualTo("Loose socket");
+        assertThat(report().author()).isEmpty();
+
+        library.does(new LibraryCommand.EraseUser(cem.id()));
+        assertThat(report().description()).isEmpty();
+    }
+
+    /** Reports the only seat of its area, and leaves it. */
+    private void describes(Student student, String text) {
+        Reservation own = accepted(student.reserves(DOCTORAL_DESK, campus.from("08:00", "12:00")));
+        accepted(student.checksOut(accepted(student.does(
+                new LibraryCommand.ReportProblem(own.id(), SeatProblem.Kind.BROKEN, text, Optional.empty())))));
+    }
+
+    private SeatReport report() {
+        return library.state
+                .seat(DOCTORAL_DESK)
+                .orElseThrow()
+                .details()
+                .report()
+                .orElseThrow();
     }
 
     private Reservation reportsBroken(Student student, SeatId seat) {
