@@ -39,6 +39,9 @@ final class Attendance {
     private Instant awayUntil = Instant.EPOCH;
     private boolean announcedBreak;
 
+    /** The reservation in which the latest break across an end began. */
+    private Optional<Reservation> leftBeforeItsEnd = Optional.empty();
+
     /** The reservation for which the student has simply stayed seated. */
     private ReservationId stayedSeatedFor = new ReservationId(0);
 
@@ -91,12 +94,27 @@ final class Attendance {
             return;
         }
         Reservation due = attended.get();
-        if (!isSameStay(before, due)) {
+        if (!isSameStay(before, due) && !continuesBreak(due)) {
             awayUntil = Instant.EPOCH;
         }
         if (!isAway(due) && !avoidsReportedSeat(due, dice)) {
             attend(due, before, dice);
         }
+    }
+
+    /** A student whose seats or times have changed during the break hears of it, and comes back. */
+    private boolean continuesBreak(Reservation due) {
+        return leftBeforeItsEnd
+                .map(service.reservations()::latest)
+                .filter(left -> left.status().occupiesSeat() && isFollowedBy(left, due))
+                .isPresent();
+    }
+
+    private boolean isFollowedBy(Reservation own, Reservation next) {
+        return isHost(next)
+                && !next.isPending()
+                && next.seat().equals(own.seat())
+                && next.slot().start().equals(own.slot().end());
     }
 
     /** Returns the stay to attend: the current one, or else the next. */
@@ -361,6 +379,8 @@ final class Attendance {
             }
         } else if (others > 0 && building.gateEntryTime(person.id()).isPresent() && dice.chance(1.5)) {
             walkAway(there, dice);
+        } else if (others == 0 && isAboutToGoOn(there) && dice.chance(30)) {
+            takeBreakAcrossEnd(there, dice);
         } else if (dice.chance(others > 0 ? 5 : 1.5)) {
             takeBreak(there, others > 0, dice);
         } else if (dice.chance(0.7)) {
@@ -384,6 +404,24 @@ final class Attendance {
                     && send(new LibraryCommand.StepAway(there.id())) instanceof Outcome.Changed;
             stepOut(there, Duration.ofMinutes(4), dice);
         }
+    }
+
+    /** Returns whether the reservation ends soon, and the student's next one of the seat follows at once. */
+    private boolean isAboutToGoOn(Reservation there) {
+        return !there.slot().end().isAfter(service.now().plus(SimulatedTerm.STEP.multipliedBy(2)))
+                && pages.agenda().stream().anyMatch(next -> isFollowedBy(there, next));
+    }
+
+    /** Takes a break, and stays away for as long as the page says. */
+    private void takeBreakAcrossEnd(Reservation there, SeededRandom dice) {
+        takeBreak(there, false, dice);
+        pages.current(there)
+                .filter(away -> !there.isAway() && away.isAway())
+                .flatMap(Reservation::checkInDeadline)
+                .ifPresent(backBy -> {
+                    leftBeforeItsEnd = Optional.of(there);
+                    awayUntil = backBy.minus(SimulatedTerm.STEP).minusSeconds(60);
+                });
     }
 
     private void stepOut(Reservation there, Duration time, SeededRandom dice) {

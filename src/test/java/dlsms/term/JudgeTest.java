@@ -37,6 +37,14 @@ class JudgeTest {
     }
 
     @Test
+    void findsTheFaultsOfLevelFive() {
+        assertFinds(
+                Level.FIVE,
+                Defect.NONE,
+                List.of("a seat is lost during a break that began in the previous reservation"));
+    }
+
+    @Test
     void findsLimitsThatAreNotEnforced() {
         List<String> summaries = List.of(
                 "too many open reservations",

@@ -31,6 +31,9 @@ final class PenaltyCheck {
     /** The deadline that the page showed after a move, which keeps that of the old seat. */
     private final Map<ReservationId, Instant> inheritedDeadlines = new HashMap<>();
 
+    /** For a reservation that began during a break in the previous one, the time by which its user had to be back. */
+    private final Map<ReservationId, Instant> earlierBreakEnds = new HashMap<>();
+
     PenaltyCheck(Observations seen) {
         this.observations = seen;
     }
@@ -39,6 +42,7 @@ final class PenaltyCheck {
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             Reservation released = change.record();
             checkDeadline(step, change);
+            checkEarlierBreak(step, change);
             if (change.cause() == Cause.CANCELLED || change.cause() == Cause.ENDED) {
                 checkCancellation(step, change.before().orElseThrow());
             }
@@ -81,6 +85,36 @@ final class PenaltyCheck {
                         after.checkedIn().isPresent() && !step.time().isBefore(regularDeadline(after)))) {
             report("a seat is lost before its check-in deadline", after);
         }
+    }
+
+    /** A user who was told when to be back must not lose their next reservation of the seat before that time. */
+    private void checkEarlierBreak(Step step, Step.Change<Reservation> change) {
+        Reservation after = change.record();
+        Reservation before = change.before().orElse(after);
+        if (change.cause() == Cause.COMPLETED && before.isAway()) {
+            observations.state.reservationsOf(after.user()).stream()
+                    .filter(next -> next.seat().equals(after.seat())
+                            && next.slot().start().equals(after.slot().end())
+                            && !next.isPending()
+                            && (next.status() != Reservation.Status.CHECKED_IN || next.isAway()))
+                    .forEach(next -> earlierBreakEnds.put(
+                            next.id(), before.checkInDeadline().orElseThrow()));
+        } else if (change.cause() == Cause.CAME_BACK || change.cause() == Cause.CHECKED_IN && !isStillAway(after)) {
+            earlierBreakEnds.remove(after.id());
+        } else if (!after.status().isOpen()
+                && earlierBreakEnds.remove(after.id()) instanceof Instant breakEnd
+                && (change.cause() == Cause.NO_SHOW || change.cause() == Cause.STAYED_AWAY)
+                && step.time().isBefore(breakEnd)) {
+            report("a seat is lost during a break that began in the previous reservation", after);
+        }
+    }
+
+    private boolean isStillAway(Reservation changed) {
+        return observations
+                .state
+                .reservation(changed.id())
+                .filter(Reservation::isAway)
+                .isPresent();
     }
 
     private Instant regularDeadline(Reservation reservation) {
