@@ -21,7 +21,7 @@ public record NextStep(
     /** The constants' names are part of the API. */
     public enum Kind {
         CHECK_IN,
-        /** The user is on a break, or the seat was reported empty. A check-in ends either. */
+        /** The user is on a break, which may have begun in the previous reservation, or the seat was reported empty. */
         RETURN,
         /** A guest has yet to answer the invitation. */
         CONFIRM,

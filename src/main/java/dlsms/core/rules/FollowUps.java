@@ -8,11 +8,13 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.User;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.administration.ErasureRules;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.eligibility.Parties;
 import dlsms.core.rules.eligibility.PartyChecks;
 import dlsms.core.rules.penalties.Consequence;
 import dlsms.core.rules.penalties.Excuses;
+import dlsms.core.rules.presence.CarriedBreaks;
 import dlsms.core.rules.presence.CarriedCheckIns;
 import dlsms.core.rules.presence.PartyPresence;
 import dlsms.core.rules.presence.RemovedGuests;
@@ -66,6 +68,9 @@ final class FollowUps {
             } else {
                 handle(changed.cause(), (Reservation) changed.before().get(), after);
             }
+        } else if (changed.record() instanceof User user && changed.cause() == Cause.USER_ERASED) {
+            // Not part of the erasure's decision, in which the end of a loan may change the same seat.
+            ErasureRules.eraseReportDescriptions(context, user.id()).forEach(this::apply);
         } else if (changed.record() instanceof User user && user.details().isBlocked()) {
             withdrawIfBlocked(user.id());
         }
@@ -90,6 +95,7 @@ final class FollowUps {
             PartyPresence.checkInNextReservation(context, before)
                     .or(() -> CarriedCheckIns.checkInNext(context, before))
                     .ifPresent(this::apply);
+            CarriedBreaks.afterEndOf(context, before).forEach(this::apply);
         } else if (cause == Cause.NO_SHOW) {
             after.party().confirmedGuests().forEach(guest -> recordMissedMeeting(after, guest));
         } else if (cause == Cause.REPORTED_EMPTY && !before.isAway()) {

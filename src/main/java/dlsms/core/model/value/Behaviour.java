@@ -415,6 +415,14 @@ public enum Behaviour {
     /** A branch can show the free times of its rooms without sign-in. */
     PUBLIC_ROOM_TIMES(Level.FIVE),
 
+    // --- Level 6
+
+    /** A break that outlasts a reservation carries over to the user's next reservation of the same seat. */
+    BREAK_CARRIES_OVER(Level.SIX),
+    /** A stay whose end the library has cut is no longer interrupted once it reaches that end again. */
+    REGAINED_TIME_ENDS_INTERRUPTION(Level.SIX),
+    /** The description of a seat report is stored with its author, and erased with the author's account. */
+    REPORT_AUTHORS(Level.SIX),
     /** A user gets a message, and their calendar an update, if rules or other people change their next step. */
     NEXT_STEP_NOTICES(Level.SIX);
 

@@ -1,5 +1,6 @@
 package dlsms.core.rules.reservations;
 
+import dlsms.core.rules.presence.CarriedBreaks;
 import dlsms.core.model.Actor;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
@@ -54,7 +55,10 @@ public final class NextSteps {
         if (DueDeadlines.needsNoCheckIn(atStart, stored)) {
             return NextStep.AUTOMATIC;
         }
-        Reservation reservation = extensions.extendDeadlines(atStart, stored);
+        Reservation reservation = CarriedBreaks.expected(atStart, stored).orElseGet(() -> extensions.extendDeadlines(atStart, stored));
+        if (reservation.isAway()) {
+            return returnFromBreak(reservation);
+        }
         if (reservation.isPending()) {
             return awaitOthers(reservation);
         }
