@@ -39,7 +39,7 @@ final class Attendance {
     private Instant awayUntil = Instant.EPOCH;
     private boolean announcedBreak;
 
-    /** The reservation in which the latest break across an end began. */
+    /** The reservation in which the current break began, if that break runs across its end. */
     private Optional<Reservation> leftBeforeItsEnd = Optional.empty();
 
     /** The reservation for which the student has simply stayed seated. */
@@ -235,9 +235,11 @@ final class Attendance {
 
     private boolean isAway(Reservation stay) {
         if (!awayUntil.isAfter(service.now())) {
+            leftBeforeItsEnd = Optional.empty();
             return false;
         }
-        boolean guestsHaveLeft = hasStarted(stay)
+        boolean guestsHaveLeft = leftBeforeItsEnd.isEmpty()
+                && hasStarted(stay)
                 && awayUntil.isAfter(service.now().plus(Duration.ofMinutes(10)))
                 && !building.isInUse(stay.id());
         if (stay.isReportedEmpty() || guestsHaveLeft) {
