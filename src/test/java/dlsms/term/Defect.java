@@ -33,6 +33,8 @@ public enum Defect {
     DEAF_GATES,
     /** A stay that the library or a fault has ended counts like any other. */
     INTERRUPTED_STAYS_COUNT,
+    /** A cancellation by staff is decided as if they had given no reason. */
+    IGNORED_REASONS,
     /** Extensions are decided as if staff had asked. */
     UNCHECKED_EXTENSIONS,
     /** Requests for any seat are decided as if staff had asked. */
@@ -69,6 +71,10 @@ public enum Defect {
                                     ? LibraryEvent.Changed.updated(
                                             changed.cause(), changed.before().get(), asRelinquished(one))
                                     : changed);
+                case IGNORED_REASONS ->
+                    command instanceof LibraryCommand.Cancel
+                            ? rules.decide(state, actor.withReason(""), now, command)
+                            : right;
                 case UNCHECKED_EXTENSIONS ->
                     command instanceof LibraryCommand.ChangeEnd
                             ? rules.decide(state, Library.STAFF, now, command)

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class JudgeTest {
 
     private static final int DAYS = 14;
-    private static final int SEEDS_MAX = 100;
+    private static final int SEEDS_MAX = 300;
 
     @Test
     void findsTheFaultsOfLevelFour() {
@@ -41,7 +41,17 @@ class JudgeTest {
         assertFinds(
                 Level.FIVE,
                 Defect.NONE,
-                List.of("a seat is lost during a break that began in the previous reservation"));
+                List.of(
+                        "a seat is lost during a break that began in the previous reservation",
+                        "a penalty for a no-show that did not happen"));
+    }
+
+    @Test
+    void findsWinnersWhomACancellationByStaffLeavesBehind() {
+        assertFinds(
+                Level.NEWEST,
+                Defect.IGNORED_REASONS,
+                List.of("a winner whose seat is taken away must queue behind the losers"));
     }
 
     @Test

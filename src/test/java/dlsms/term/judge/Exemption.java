@@ -49,7 +49,7 @@ public enum Exemption {
     LAST_NOTIFICATION(5, "the seat went to an entry of the original system's API, after which nobody is told"),
     SEAT_REPORTED(5, "the seat has an open report"),
     MAY_NOT_RESERVE(5, "the rules refuse the user this seat; a quota's refusal is checked against the judge's count"),
-    HAS_ANOTHER_OFFER(5, "the user's other offers count towards their limits"),
+    HAS_ANOTHER_OFFER(5, "the seat would exceed a limit if the user's other offers were reservations"),
     ALREADY_OFFERED(5, "the user has an open offer of this seat for the whole time, through another entry"),
     EXEMPT_DESK_STAFF(5, "the user may reserve beyond the rules as desk staff, but offers follow the rules"),
     GAVE_SEAT_UP(5, "the user has just left this seat or its offer, so others come first"),

@@ -8,7 +8,6 @@ import dlsms.core.model.Cause;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.PlaceDetails;
-import dlsms.core.model.QuotaPeriod;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
@@ -43,15 +42,6 @@ import java.util.stream.Stream;
 
 /** What the checks share: the library's settings and pages, the reservations so far, and the findings. */
 final class Observations {
-
-    private static final List<BookingRule> PERSONAL_LIMITS = Stream.concat(
-                    QuotaPeriod.quotaRules(),
-                    Stream.of(
-                            BookingRule.SEATS_AT_A_TIME_MAX,
-                            BookingRule.OPEN_RESERVATIONS_MAX,
-                            BookingRule.OPEN_MINUTES_MAX,
-                            BookingRule.GAP_MINUTES))
-            .toList();
 
     final LibraryState state;
     final GroundTruth groundTruth;
@@ -174,15 +164,6 @@ final class Observations {
     boolean hasSeatDuring(UserId user, Slot slot) {
         return state.reservationsOf(user).stream()
                 .anyMatch(own -> own.status().isOpen() && own.slot().overlaps(slot));
-    }
-
-    /** Returns whether the user has an offer, and the library has a limit towards which it may count. */
-    boolean hasOfferUnderLimits(UserId user) {
-        return PERSONAL_LIMITS.stream().anyMatch(state.rules()::isSet)
-                && state.waitlistOf(user).stream()
-                        .anyMatch(entry -> entry.offer()
-                                .filter(offer -> !offer.isPassedOn())
-                                .isPresent());
     }
 
     /** A draw can make an offer and then withdraw it, because a later entry of the same user has won. */

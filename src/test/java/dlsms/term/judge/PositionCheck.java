@@ -42,7 +42,8 @@ final class PositionCheck {
         step.changes(WaitlistEntry.class).forEach(change -> checkEnd(step, change));
         observations.notifications.withoutOffer().forEach(told -> checkTakenByAnother(step, told));
         for (Losses.Loss loss : observations.losses.latest()) {
-            if (loss.kind() == Losses.Kind.CLOSED && wins.contains(loss.after().stayId())) {
+            boolean isTakenAway = loss.kind() == Losses.Kind.CLOSED || loss.kind() == Losses.Kind.ENDED_BY_STAFF;
+            if (isTakenAway && wins.contains(loss.after().stayId())) {
                 checkDisplacedWinner(step, loss);
             }
         }
@@ -160,7 +161,8 @@ final class PositionCheck {
                             Exemption.WINNER_MAY_NOT_WAIT,
                             !observations.mayHaveSeatLike(winner.user(), seat.id(), wanted, Waiting.party(winner)))
                     && !observations.excuses(
-                            Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(winner.user()))
+                            Exemption.HAS_ANOTHER_OFFER,
+                            OfferLimits.areExceeded(observations, winner, seat.id(), wanted))
                     && !observations.excuses(Exemption.GAVE_SEAT_UP, hasGivenUp(step, winner.user(), seat.id()))
                     && !observations.isExemptFromRules(winner.user())) {
                 report("a loser of the draw is served before a displaced winner", winner);

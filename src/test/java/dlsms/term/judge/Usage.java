@@ -165,6 +165,17 @@ final class Usage {
         return uses;
     }
 
+    /**
+     * Returns what a reservation that doesn't exist yet would use.
+     *
+     * @param number tells it apart from other such reservations
+     */
+    Optional<Use> possibleUse(Window window, int number, SeatId seat, Slot slot) {
+        return window.includes(slot)
+                ? use(window, new ReservationId(Integer.MAX_VALUE - number), seat, slot, false)
+                : Optional.empty();
+    }
+
     private Optional<Use> ownUse(Window window, Reservation own) {
         Slot counted = countedPart(own);
         if (own.details().uncounted() && counted.lengthMicros() == 0) {

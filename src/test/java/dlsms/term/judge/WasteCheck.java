@@ -239,7 +239,8 @@ final class WasteCheck {
                         Exemption.MAY_NOT_RESERVE,
                         observations.dryRun(entry.user(), Waiting.reserve(entry, seat, wanted))
                                 instanceof Outcome.Rejected)
-                || observations.excuses(Exemption.HAS_ANOTHER_OFFER, observations.hasOfferUnderLimits(entry.user()))
+                || observations.excuses(
+                        Exemption.HAS_ANOTHER_OFFER, OfferLimits.areExceeded(observations, entry, seat, wanted))
                 || observations.excuses(Exemption.LAST_NOTIFICATION, observations.notifications.wentToOriginalApi(seat))
                 || observations.excuses(Exemption.LOAN_OVER, vacancy.occasion() == Occasion.END_OF_LOAN)
                 || observations.isExemptFromRules(entry.user())
