@@ -1,6 +1,5 @@
 package dlsms.core.rules.reservations;
 
-import dlsms.core.rules.presence.CarriedBreaks;
 import dlsms.core.model.Actor;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
@@ -15,6 +14,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.eligibility.BookingRuleChecks;
 import dlsms.core.rules.penalties.NoShowRules;
+import dlsms.core.rules.presence.CarriedBreaks;
 import dlsms.core.rules.presence.CarriedCheckIns;
 import dlsms.core.rules.presence.DeadlineExtensions;
 import dlsms.core.rules.presence.ProofRules;
@@ -55,7 +55,8 @@ public final class NextSteps {
         if (DueDeadlines.needsNoCheckIn(atStart, stored)) {
             return NextStep.AUTOMATIC;
         }
-        Reservation reservation = CarriedBreaks.expected(atStart, stored).orElseGet(() -> extensions.extendDeadlines(atStart, stored));
+        Reservation reservation =
+                CarriedBreaks.expected(atStart, stored).orElseGet(() -> extensions.extendDeadlines(atStart, stored));
         if (reservation.isAway()) {
             return returnFromBreak(reservation);
         }
