@@ -255,6 +255,32 @@ class MessagesOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void dryRunReservationLinkAndCalendarHaveTheSameNextStep() {
+        node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"no_shows_max\":3,\"check_in_late_minutes\":20}"));
+        Instant from = node.testNode.clock.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(48 + 10));
+        Instant until = from.plus(Duration.ofHours(2));
+        String dryRun = "{\"seat_id\":3,\"start_time\":\"%s\",\"end_time\":\"%s\",\"validate_only\":true}";
+
+        JsonObject step = json(node.send(post(node.by(BOB, "/v1/reservations"), dryRun.formatted(from, until))))
+                .getAsJsonObject("next_step");
+        JsonObject made = reserve(BOB, from, until);
+
+        assertThat(step.get("kind").getAsString()).isEqualTo("CHECK_IN");
+        assertThat(step.get("by_time").getAsString())
+                .isEqualTo(from.plus(Duration.ofMinutes(20)).toString());
+        assertThat(step.get("otherwise").getAsString()).isEqualTo("RELEASED_AND_NO_SHOW");
+        assertThat(made.get("next_step")).isEqualTo(step);
+        assertThat(preview(link(Action.GIVE_BACK, made.get("id").getAsInt(), until))
+                        .get("next_step"))
+                .isEqualTo(step);
+        String calendar = json(node.send(node.by(BOB, "/v1/users/me/calendarAddress")))
+                .get("path")
+                .getAsString();
+        assertThat(node.send(node.request(calendar)).body().replace("\r\n ", ""))
+                .containsPattern("DESCRIPTION:Check in by .*10:20.* counts as a no-show");
+    }
+
+    @Test
     void entryAndLinkNameThePeriodOfAReservationThatAnOfferMoves() {
         node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"hold_minutes\":10,\"seats_at_a_time_max\":1}"));
         Instant from = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);

@@ -7,6 +7,7 @@ import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Actor;
+import dlsms.core.model.NextStep;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
@@ -17,6 +18,7 @@ import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Proof;
 import dlsms.core.rules.Campus;
+import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.context.RuleContext;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +60,16 @@ class CarriedBreaksTest {
         assertThat(campus.status(first)).isEqualTo(Status.COMPLETED);
         assertThat(current(next).isAway()).isTrue();
         assertThat(current(next).checkInDeadline()).contains(campus.at("10:25"));
+    }
+
+    @Test
+    void nextStepOfTheNextReservationIsToComeBack() {
+        stepsAwayAt("09:55", RULES);
+
+        NextStep step = LibraryRules.nextStep(campus.library.state, next);
+
+        assertThat(step.kind()).isEqualTo(NextStep.Kind.RETURN);
+        assertThat(step.by()).contains(campus.at("10:25"));
     }
 
     @Test

@@ -129,6 +129,19 @@ class ChangedStepsTest {
     }
 
     @Test
+    void breakThatCarriesOverIsToldAtTheStart() {
+        campus.sets("{away_minutes: 30}");
+        Reservation first = accepted(ann.sitsDown(DESK, campus.at("10:00")));
+        ann.reserves(DESK, campus.from("10:00", "12:00"));
+        campus.waitsUntil("09:50");
+        accepted(ann.stepsAway(first));
+
+        campus.waitsUntil("10:00");
+
+        assertThat(mailbox.text(ann, CHANGED)).startsWith("Be back at seat 1 by 10:20");
+    }
+
+    @Test
     void changesUseTheChannelsOfChangesByStaffAndWebhooksMustAskForThem() {
         assertThat(MessagePreferences.channelsFor(SampleMessages.reader("en"), CHANGED, MessageDefaults.BUILT_IN))
                 .containsExactly(MessageChannel.MAIL, MessageChannel.PHONE);

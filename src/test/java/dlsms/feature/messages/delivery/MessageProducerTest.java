@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.ProfileField;
@@ -37,6 +38,24 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how events become messages to users, on a real node. */
 class MessageProducerTest extends MessageProducerFixture {
+
+    @Test
+    void newRulesAreToldOnceAlsoAfterALeaderChange() {
+        reserve(ANN, inHours(2));
+        switchOn();
+
+        does(
+                Actor.SYSTEM,
+                new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.NO_SHOWS_MAX, 3))));
+
+        awaitLetters(PersonalNotice.Kind.NEXT_STEP_CHANGED);
+        assertThat(mail.letters.getFirst().nextStep().otherwise().isNoShow()).isTrue();
+        awaitAllSent();
+        courier.close();
+        courier = courier();
+        awaitAllSent();
+        assertThat(mail.letters).hasSize(1);
+    }
 
     @Test
     void waitingUserGetsOneMessageAboutAFreeSeat() {

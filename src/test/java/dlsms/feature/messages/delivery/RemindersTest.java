@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.model.NextStep;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
@@ -46,8 +47,8 @@ class RemindersTest {
     }
 
     @Test
-    void userWhoTakesABreakAfterTheFirstReminderIsAskedToCheckIn() {
-        var campus = new Campus();
+    void belowLevelSixUserWhoTakesABreakAfterTheFirstReminderIsAskedToCheckIn() {
+        var campus = new Campus(Level.FIVE);
         campus.sets("{away_minutes: 30}");
         Reservation first = accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
         accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));

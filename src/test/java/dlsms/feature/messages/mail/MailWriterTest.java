@@ -117,7 +117,7 @@ class MailWriterTest {
         assertThat(parts).hasSize(2);
         assertThat(parts.get(0).getContent().toString().replace("\r", "")).isEqualTo("""
                 Platz A5 ist frei: bis 14:10 annehmen
-                Nehmen Sie das Angebot bis 14:10 an. Danach geht es an die nächste Person.
+                Nehmen Sie das Angebot bis 14:10 an, sonst verfällt es, und Ihr Eintrag auf der Warteliste endet.
                 Platz A5 · Reading room · Etage 2 · Main library
 
                 Annehmen:

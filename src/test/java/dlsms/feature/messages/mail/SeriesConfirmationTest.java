@@ -58,7 +58,7 @@ class SeriesConfirmationTest extends MessageProducerFixture {
         var texts = (Multipart) ((Multipart) mail.getContent()).getBodyPart(0).getContent();
         assertThat(texts.getBodyPart(0).getContent().toString().lines().filter(line -> line.contains(" – ")))
                 .hasSizeGreaterThanOrEqualTo(3)
-                .filteredOn(line -> line.contains(" · "))
+                .filteredOn(line -> line.contains(" · Seat "))
                 .as("the date on another seat names it")
                 .hasSize(1);
         assertCalendarHas(mail, series);
