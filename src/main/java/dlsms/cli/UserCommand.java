@@ -23,6 +23,7 @@ import dlsms.wire.v1.StaffRole;
 import dlsms.wire.v1.UpdateUserRequest;
 import dlsms.wire.v1.User;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -300,7 +301,7 @@ final class UserCommand {
                 .setDays(days);
         staffRole.toBranches().ifPresent(request::setStaffOf);
         try (LibraryClient client = cluster.open()) {
-            List<User> before = rights.role() == User.Role.ROLE_UNSPECIFIED ? List.of() : findPrograms(client, name);
+            List<User> before = findPrograms(client, name);
             ApiKey key = client.call(AccountServiceGrpc.getCreateApiKeyMethod(), request.build());
             if (before.stream().anyMatch(program -> hasLostKeys(program, key.getUser()))) {
                 output.printNote("The promotion revoked the program's earlier keys, because an administrator could"
@@ -310,14 +311,21 @@ final class UserCommand {
                     () -> key.getToken() + System.lineSeparator() + "for "
                             + key.getUser().getStudentId() + " until " + TimeText.format(key.getExpireTime()),
                     () -> Json.of(key));
+            KeyEffects.describe(before, key.getUser()).forEach(output::printNote);
             return ExitCode.OK.number();
         }
     }
 
     private static List<User> findPrograms(LibraryClient client, String name) {
         String id = MachineAccountIds.isProgram(name) ? name : MachineAccountIds.PROGRAM_PREFIX + name;
-        var request = ListUsersRequest.newBuilder().setQuery(id).build();
-        return client.call(AccountServiceGrpc.getListUsersMethod(), request).getUsersList();
+        var request = ListUsersRequest.newBuilder().setQuery(id);
+        List<User> programs = new ArrayList<>();
+        do {
+            ListUsersResponse page = client.call(AccountServiceGrpc.getListUsersMethod(), request.build());
+            programs.addAll(page.getUsersList());
+            request.setPageToken(page.getNextPageToken());
+        } while (!request.getPageToken().isEmpty());
+        return programs;
     }
 
     private static boolean hasLostKeys(User before, User after) {

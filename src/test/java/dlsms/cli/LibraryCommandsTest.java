@@ -368,9 +368,25 @@ class LibraryCommandsTest {
                     CreateApiKeyRequest.newBuilder().setName("campus").build());
         }
 
-        assertThat(node.type("user", "key", "campus", "--staff").err()).contains("revoked the program's earlier keys");
-        assertThat(node.type("user", "key", "campus", "--staff").err()).isEmpty();
-        assertThat(node.type("user", "key", "deputy", "--staff").err()).isEmpty();
+        assertThat(node.type("user", "key", "campus", "--staff").err())
+                .contains("revoked the program's earlier keys", "The keys created at these times have ended: 20");
+        for (String name : List.of("campus", "deputy")) {
+            assertThat(node.type("user", "key", name, "--staff").err())
+                    .contains("No earlier key has ended")
+                    .doesNotContain("revoked");
+        }
+    }
+
+    @Test
+    void keySaysWhetherItCreatedAnAccountAndWhichRightsThatHas() {
+        CliTestNode.Said first = node.type("user", "key", "signage", "--staff");
+        assertThat(first.out().lines()).hasSize(2).last().asString().startsWith("for api:signage until");
+        assertThat(first.err()).contains("Created the account api:signage.", "rights of full staff.");
+        assertThat(node.type("user", "key", "api:signage").err()).contains("existed already", "full staff, as before");
+        assertThat(node.type("user", "key", "signage").err()).contains("of a student, no longer of full staff");
+        assertThat(node.type("user", "key", "signage", "--staff-role", "desk", "--staff-of", "Main Library")
+                        .err())
+                .contains("the role desk in Main Library");
     }
 
     @Test

@@ -126,6 +126,10 @@ class PicturePagesTest {
         save();
         assertThat(typeOf(pictureOf("Loft"))).isEqualTo("image/svg+xml");
         browser.press(".edit-picture");
+        String onlyLink = "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 4 3'><image href='plan.png'/></svg>";
+        choose("linked.svg", onlyLink.getBytes(StandardCharsets.UTF_8));
+        browser.press("dialog button.main");
+        browser.await("dialog", "only links to its picture");
         String withScript = SamplePictures.drawing().replace("</svg>", "<script>alert(1)</script></svg>");
         choose("plan.svg", withScript.getBytes(StandardCharsets.UTF_8));
         save();

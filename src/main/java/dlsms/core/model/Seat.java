@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * A seat and its equipment.
@@ -136,6 +137,27 @@ public record Seat(
 
     public Seat with(Optional<SeatReport> report) {
         return with(details.closings(), details.lent(), report, details.picture());
+    }
+
+    public Seat withTexts(SortedMap<SeatText, String> texts) {
+        return new Seat(
+                id,
+                branch,
+                area,
+                power,
+                monitor,
+                maintenance,
+                label,
+                new SeatDetails(
+                        details.features(),
+                        details.quantities(),
+                        details.closings(),
+                        details.position(),
+                        details.retired(),
+                        texts,
+                        details.lent(),
+                        details.report(),
+                        details.picture()));
     }
 
     public Seat with(Picture picture) {

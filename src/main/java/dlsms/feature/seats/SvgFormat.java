@@ -7,8 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import javax.xml.parsers.ParserConfigurationException;
 import javax.xml.parsers.SAXParser;
 import javax.xml.parsers.SAXParserFactory;
@@ -37,6 +39,13 @@ final class SvgFormat extends DefaultHandler {
     private static final Map<String, Double> PIXELS_PER_UNIT =
             Map.of("", 1.0, "px", 1.0, "pt", 96 / 72.0, "pc", 16.0, "mm", 96 / 25.4, "cm", 96 / 2.54, "in", 96.0);
 
+    /** The elements that draw something themselves, apart from an embedded {@code image}. */
+    private static final Set<String> SHAPES = Set.of(
+            "path", "rect", "circle", "ellipse", "line", "polyline", "polygon", "text", "flowRoot", "foreignObject");
+
+    /** The elements whose shapes only cut others to size. */
+    private static final Set<String> CLIPS = Set.of("clipPath", "mask");
+
     private static final Pattern EVENT_HANDLER = Pattern.compile("on[a-z]+");
     private static final Pattern SPACE = Pattern.compile("\\s");
 
@@ -56,6 +65,9 @@ final class SvgFormat extends DefaultHandler {
     private boolean hasScript;
     private Optional<String> refusedElement = Optional.empty();
     private int metadataDepth;
+    private int clipDepth;
+    private boolean hasLinkedPicture;
+    private boolean hasDrawing;
     private double width;
     private double height;
 
@@ -80,6 +92,10 @@ final class SvgFormat extends DefaultHandler {
                     "the SVG file contains the element <" + svg.refusedElement.get()
                             + ">, which is not allowed: save it without, or as a PNG file",
                     0);
+        }
+        if (svg.hasLinkedPicture && !svg.hasDrawing) {
+            // picture-form.js recognizes this message, and doesn't rasterise such a file.
+            throw new ParseException("the SVG file only links to its picture: upload that picture, or embed it", 0);
         }
         if (svg.width <= 0 || svg.height <= 0) {
             throw new ParseException("the SVG file has no size: give it a viewBox, or save it as a PNG file", 0);
@@ -127,6 +143,7 @@ final class SvgFormat extends DefaultHandler {
         if (name.equals("metadata")) {
             metadataDepth++;
         }
+        recordContent(name, attributes);
         for (int index = 0; index < attributes.getLength(); index++) {
             String value =
                     SPACE.matcher(attributes.getValue(index)).replaceAll("").toLowerCase(Locale.ROOT);
@@ -134,8 +151,20 @@ final class SvgFormat extends DefaultHandler {
         }
     }
 
+    /** Browsers load no other file for an SVG file that is shown as a picture. */
+    private void recordContent(String name, Attributes attributes) {
+        clipDepth += CLIPS.contains(name) ? 1 : 0;
+        boolean isPicture = name.equals("image");
+        boolean isEmbedded = IntStream.range(0, attributes.getLength())
+                .filter(index -> attributes.getLocalName(index).equals("href"))
+                .anyMatch(index -> attributes.getValue(index).strip().regionMatches(true, 0, "data:", 0, 5));
+        hasLinkedPicture |= isPicture && !isEmbedded;
+        hasDrawing |= clipDepth == 0 && (isPicture ? isEmbedded : SHAPES.contains(name));
+    }
+
     @Override
     public void endElement(String namespace, String name, String qualifiedName) {
+        clipDepth -= CLIPS.contains(name) ? 1 : 0;
         if (name.equals("metadata")) {
             metadataDepth--;
         }

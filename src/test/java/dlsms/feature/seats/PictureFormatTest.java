@@ -137,6 +137,16 @@ class PictureFormatTest {
         }
     }
 
+    @Test
+    void drawingThatOnlyLinksItsPictureIsRefused() throws ParseException {
+        String link = "<clipPath><rect/></clipPath><image xmlns:x='http://www.w3.org/1999/xlink' x:href='plan.png'/>";
+        assertRefused(svg("viewBox='0 0 1 1'", link), "only links to its picture");
+        for (String more : List.of("<path/>", "<image href='data:image/png;base64,'/>")) {
+            assertThat(PictureFormat.of(svg("viewBox='0 0 1 1'", link + more)).width())
+                    .isEqualTo(4_000);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"handler", "iframe", "future"})
     void drawingWithAnotherSvgElementIsRefused(String name) {

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** One kind of settings, indexed by scope and by record number. Immutable and thread-safe. */
 public final class PlaceTable<R extends PlaceRecord> {
@@ -56,6 +57,11 @@ public final class PlaceTable<R extends PlaceRecord> {
     /** Returns the scope's record number, or an unused one if it has no record. Empty if the table is full. */
     public Optional<Integer> numberFor(Scope scope) {
         return get(scope).map(PlaceRecord::number).or(() -> findUnusedNumber(byNumber.keySet()));
+    }
+
+    /** Returns the unused record numbers, in ascending order. */
+    public IntStream unusedNumbers() {
+        return IntStream.rangeClosed(1, PlaceRecord.RECORD_NUMBER_MAX).filter(number -> !byNumber.containsKey(number));
     }
 
     /**

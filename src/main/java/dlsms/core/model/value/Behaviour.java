@@ -424,7 +424,9 @@ public enum Behaviour {
     /** The description of a seat report is stored with its author, and erased with the author's account. */
     REPORT_AUTHORS(Level.SIX),
     /** A user gets a message, and their calendar an update, if rules or other people change their next step. */
-    NEXT_STEP_NOTICES(Level.SIX);
+    NEXT_STEP_NOTICES(Level.SIX),
+    /** Seat notes keep signs such as "²", and a new area whose id loses them gets them in its display name. */
+    TYPED_SPELLING(Level.SIX);
 
     private final Level level;
 

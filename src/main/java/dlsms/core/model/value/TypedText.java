@@ -24,10 +24,20 @@ public final class TypedText {
 
     /** Returns the normalized text, preserving letter case. */
     public static String clean(String input) {
+        return clean(input, Normalizer.Form.NFKC);
+    }
+
+    /** Like {@link #clean}, but keeps signs such as "²" and "ª". The result is for display, not for comparison. */
+    public static String cleanForDisplay(String input) {
+        return clean(input, Normalizer.Form.NFC);
+    }
+
+    private static String clean(String input, Normalizer.Form form) {
         if (input.length() > CHARS_MAX || isVisibleAscii(input)) {
             return input;
         }
-        String visibleText = INVISIBLE_CHARACTERS.matcher(normalize(input)).replaceAll("");
+        String visibleText =
+                INVISIBLE_CHARACTERS.matcher(Normalizer.normalize(input, form)).replaceAll("");
         return WHITESPACE.matcher(visibleText).replaceAll(" ").strip();
     }
 

@@ -27,6 +27,7 @@ import dlsms.core.rules.reservations.ReservationChangeRules;
 import dlsms.core.rules.seating.Displacement;
 import dlsms.core.rules.seating.LegacyReplacements;
 import dlsms.core.rules.seating.SeatChooser;
+import dlsms.core.rules.settings.TypedSpelling;
 import dlsms.core.rules.waitlist.OfferRules;
 import dlsms.core.rules.waitlist.OfferWithdrawals;
 import java.time.Instant;
@@ -70,7 +71,13 @@ public final class SeatChangeRules {
             }
             seats.add(new ChangedSeat(before.get(), applyChange(context, before.get(), change)));
         }
-        return change(context, seats, command.whenReserved());
+        Decision decision = change(context, seats, command.whenReserved());
+        if (decision.outcome() instanceof Outcome.Rejected) {
+            return decision;
+        }
+        var spelling = new TypedSpelling(context);
+        command.change().area().ifPresent(typed -> seats.forEach(each -> spelling.addArea(each.after(), typed)));
+        return decision.followedBy(spelling.nameNewAreas());
     }
 
     Decision change(RuleContext context, Seat before, Seat after, LibraryCommand.WhenReserved whenReserved) {
@@ -134,9 +141,10 @@ public final class SeatChangeRules {
     }
 
     static Seat applyChange(RuleContext context, Seat before, SeatChange change) {
-        return context.has(Behaviour.MULTIPLE_CLOSURES)
+        Seat after = context.has(Behaviour.MULTIPLE_CLOSURES)
                 ? change.applyTo(before, context.now())
                 : change.applyTo(before);
+        return TypedSpelling.keepInTexts(context, after, change);
     }
 
     /** Returns a refusal if the change of the seat is not allowed. The seat's reservations are not considered. */

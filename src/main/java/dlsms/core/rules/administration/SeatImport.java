@@ -17,6 +17,7 @@ import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.ImportedChanges;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.seating.Displacement;
+import dlsms.core.rules.settings.TypedSpelling;
 import dlsms.core.rules.waitlist.OfferWithdrawals;
 import java.util.List;
 import java.util.Map;
@@ -40,11 +41,13 @@ final class SeatImport {
     private final Map<String, String> newPlaceNames = new TreeMap<>(); // the names of new places
     private final ImportedChanges changes = new ImportedChanges();
     private final SortedSet<Integer> changedSeats = new TreeSet<>();
+    private final TypedSpelling spelling;
     private int seatCount;
 
     SeatImport(RuleContext context, Policy policy) {
         this.context = context;
         this.policy = policy;
+        this.spelling = new TypedSpelling(context);
         this.ownFeatures = context.state().ownFeatures();
         context.state().seats().forEach(this::addToIndexes);
         seatCount = Capacity.countSeats(context.state());
@@ -67,11 +70,12 @@ final class SeatImport {
     /** Returns the import's decision. Call it after all rows have been accepted. */
     Decision decision() {
         return changes.toDecision(changedSeats.stream()
-                .map(seatsByNumber::get)
-                .flatMap(seat -> Stream.concat(
-                        SeatChangeRules.notifyOfLostAccessibility(context, seat, List.of()).stream(),
-                        OfferWithdrawals.withdrawOffers(context, seat).stream()))
-                .toList());
+                        .map(seatsByNumber::get)
+                        .flatMap(seat -> Stream.concat(
+                                SeatChangeRules.notifyOfLostAccessibility(context, seat, List.of()).stream(),
+                                OfferWithdrawals.withdrawOffers(context, seat).stream()))
+                        .toList())
+                .followedBy(spelling.nameNewAreas());
     }
 
     /** Applies a row. Returns its refusal, or empty if it was accepted. */
@@ -96,7 +100,9 @@ final class SeatImport {
             return Optional.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
         }
         var id = new SeatId(state.lastIds().seat() + 1 + changes.addedCount());
-        Seat seat = row.change().applyTo(new Seat(id, branch, area, false, false, false, "", SeatDetails.DEFAULT));
+        var blank = new Seat(id, branch, area, false, false, false, "", SeatDetails.DEFAULT);
+        Seat seat = TypedSpelling.keepInTexts(context, row.change().applyTo(blank), row.change());
+        spelling.addArea(seat, row.area());
         seatCount += capacityUsedBy(seat);
         changes.add(Cause.SEAT_ADDED, seat);
         addToIndexes(seat);

@@ -78,7 +78,9 @@ public final class CatalogueRules {
                 command.maintenance(),
                 "",
                 SeatDetails.DEFAULT);
-        return Decision.of(new Outcome.SeatAdded(seat), LibraryEvent.Changed.added(Cause.SEAT_ADDED, seat));
+        return Decision.of(new Outcome.SeatAdded(seat), LibraryEvent.Changed.added(Cause.SEAT_ADDED, seat))
+                .followedBy(
+                        new TypedSpelling(context).addArea(seat, command.area()).nameNewAreas());
     }
 
     public Decision recordOperation(RuleContext context, LibraryCommand.Operation command) {

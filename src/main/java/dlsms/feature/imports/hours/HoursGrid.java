@@ -8,6 +8,8 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.value.TextRule;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.PlaceRowGroups;
+import dlsms.feature.imports.table.RemarkRows;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.WeekdayColumns;
@@ -17,9 +19,13 @@ import java.time.DayOfWeek;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A spreadsheet of weekly opening hours, with a row for each place and one or two columns for each weekday. */
@@ -39,10 +45,44 @@ final class HoursGrid {
                 .toList();
     }
 
-    /** Returns whether the line is a heading or footnote in a grid. */
+    /** Returns whether the line is a grid's row without times, such as a heading or a footnote. */
     static boolean isRemarkLine(SheetFile.Line line) {
         List<Column> days = dayColumns(line.cells().keySet());
         return !days.isEmpty() && days.stream().map(line::cell).allMatch(String::isEmpty);
+    }
+
+    /**
+     * Finds the rows without times that are the only ones of a known branch or area. Skipped as headings, they would
+     * leave the place open around the clock.
+     */
+    static RemarkRows findBlankWeeks(ImportJob job, SheetFile.Table file, Predicate<SheetFile.Line> isBlank) {
+        if (!isGrid(file) || file.lines().stream().noneMatch(isBlank)) {
+            return new RemarkRows(Set.of(), List.of());
+        }
+        Set<Scope> unlistedPlaces = job.read(state -> List.copyOf(state.seats())).stream()
+                .map(Scope::of)
+                .distinct()
+                .flatMap(place -> withBranch(PlaceRowGroups.normalize(place)))
+                .collect(Collectors.toSet());
+        List<SheetFile.Line> mappedLines = prepare(job.mapping().applyTo(file)).lines();
+        Map<Boolean, List<Integer>> indexesByBlank = IntStream.range(0, mappedLines.size())
+                .boxed()
+                .collect(Collectors.partitioningBy(
+                        index -> isBlank.test(file.lines().get(index))));
+        indexesByBlank.get(false).stream()
+                .flatMap(index -> withBranch(PlaceRowGroups.placeOf(mappedLines.get(index))))
+                .forEach(unlistedPlaces::remove);
+        return new RemarkRows(
+                indexesByBlank.get(true).stream()
+                        .map(mappedLines::get)
+                        .filter(line -> unlistedPlaces.contains(PlaceRowGroups.placeOf(line)))
+                        .map(SheetFile.Line::row)
+                        .collect(Collectors.toSet()),
+                List.of());
+    }
+
+    private static Stream<Scope> withBranch(Scope place) {
+        return Stream.of(place, new Scope(place.branch(), ""));
     }
 
     /**
@@ -125,6 +165,10 @@ final class HoursGrid {
         boolean isLibraryWide = area.isEmpty() && !line.cells().containsKey(BRANCH.name());
         String branch = isLibraryWide ? "" : cells.readRequiredText(line, BRANCH, TextRule.BRANCH);
         cells.requireUnique(line, area.isEmpty() ? BRANCH : AREA, branch + "/" + area);
+        if (isRemarkLine(line)) {
+            cells.reportProblem(line, days.getFirst(), "the whole week is empty: write the opening times, or closed");
+            return Optional.empty();
+        }
         var week = new TreeMap<DayOfWeek, DayRows>();
         for (Column column : days) {
             var rows = new DayRows();

@@ -65,7 +65,8 @@ public final class HoursImports {
                 upload,
                 List.of(options),
                 options.validateOnly(),
-                job -> source.runImport(job, table -> importFile(job, table, options)));
+                job -> source.runImport(job, HoursGrid::findBlankWeeks, table -> importFile(job, table, options))
+                        .withAdviceOnTitles(OpeningHoursCells.EXPECTED_FORM));
     }
 
     /**

@@ -113,7 +113,7 @@ public final class ImportJob {
         return call.requestId();
     }
 
-    Mapping mapping() {
+    public Mapping mapping() {
         return mapping;
     }
 

@@ -267,4 +267,21 @@ public record ImportReport(
                 .toList();
         return ofPreview(format, ignoredColumns, changes, counts.with(counts.problems() + 1, 0), all);
     }
+
+    /** Adds rows that staff should review, and that are not imported. */
+    ImportReport withLeftOut(List<Conflict> rows) {
+        return with(new Review(
+                Stream.concat(review.conflicts().stream(), rows.stream()).toList(),
+                review.conflictCount() + rows.size(),
+                review.leftOut() + rows.size(),
+                review.nameless(),
+                review.missingOutside()));
+    }
+
+    /** Adds a sentence to the problem if the file was read, but its titles are not those of a table of this kind. */
+    public ImportReport withAdviceOnTitles(String advice) {
+        return format.isEmpty() && !columns.titles().isEmpty()
+                ? ofUnreadableFile(problems.getFirst().text() + ". " + advice).with(columns)
+                : this;
+    }
 }

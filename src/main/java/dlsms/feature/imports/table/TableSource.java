@@ -39,10 +39,27 @@ public record TableSource(
 
     /** Reads the job's file, applies its mapping and runs the import. Adds the recognized columns to the report. */
     public ImportReport runImport(ImportJob job, Function<SheetFile.Table, ImportReport> work) {
+        return runImport(job, RemarkRows::warnOfKnownNames, work);
+    }
+
+    /** Runs the import with its own check of the rows that look like remarks. */
+    public ImportReport runImport(
+            ImportJob job, RemarkRows.Check remarkCheck, Function<SheetFile.Table, ImportReport> work) {
         Mapping mapping = job.mapping();
         validateMapping(mapping);
-        SheetFile file = job.readFile((bytes, encoding) -> read(bytes, encoding, mapping));
-        return switch (file instanceof SheetFile.Table rawTable ? AmbiguousTitles.resolve(rawTable, job) : file) {
+        SheetFile file = job.readFile((bytes, encoding) -> readAllRows(bytes, encoding, mapping));
+        if (!(file instanceof SheetFile.Table table)) {
+            return importFile(job, file, work);
+        }
+        RemarkRows remarks = remarkCheck.run(job, table, isRemarkLine);
+        SheetFile.Table data = table.withoutRows(
+                line -> isRemarkLine.test(line) && !remarks.dataRows().contains(line.row()));
+        return importFile(job, AmbiguousTitles.resolve(data, job), work).withLeftOut(remarks.warnings());
+    }
+
+    private ImportReport importFile(ImportJob job, SheetFile file, Function<SheetFile.Table, ImportReport> work) {
+        Mapping mapping = job.mapping();
+        return switch (file) {
             case SheetFile.Unreadable unreadable ->
                 ImportReport.ofUnreadableFile(unreadable.message())
                         .with(describeColumns(unreadable.titles(), List.of(), unreadable.titleRow(), mapping));
@@ -126,12 +143,15 @@ public record TableSource(
 
     /** Finds the columns and skips the remark lines. Cell values are not mapped yet. */
     public SheetFile read(byte[] bytes, Optional<Charset> encoding, Mapping mapping) {
+        SheetFile file = readAllRows(bytes, encoding, mapping);
+        return file instanceof SheetFile.Table table ? table.withoutRows(isRemarkLine) : file;
+    }
+
+    private SheetFile readAllRows(byte[] bytes, Optional<Charset> encoding, Mapping mapping) {
         SheetFile file = readerWith(mapping).read(bytes, encoding);
-        if (!(file instanceof SheetFile.Table rawTable)) {
-            return file;
-        }
-        SheetFile.Table table = rawTable.withoutRows(isRemarkLine);
-        return mapping.columns().isEmpty() ? table : table.withDefaultProduct(ProductMappings.forUnknownProduct(kind));
+        return file instanceof SheetFile.Table table && !mapping.columns().isEmpty()
+                ? table.withDefaultProduct(ProductMappings.forUnknownProduct(kind))
+                : file;
     }
 
     private void validateMapping(Mapping mapping) {

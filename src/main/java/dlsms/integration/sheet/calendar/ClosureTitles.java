@@ -50,6 +50,9 @@ final class ClosureTitles {
             .map(ClosureTitles::unknownWords)
             .collect(Collectors.toUnmodifiableSet());
 
+    /** Matches a letter that English, German, French, Spanish and Chinese don't have. */
+    private static final Pattern LETTER_OF_UNKNOWN_LANGUAGE = Pattern.compile("[\\p{L}&&[^\\x00-\\xffœŒ\\p{IsHan}]]");
+
     private final Pattern branch;
     private final Set<String> otherBranches;
 
@@ -108,9 +111,13 @@ final class ClosureTitles {
         return words.isEmpty() || COUNTRIES.contains(words);
     }
 
-    /** There is no list of all regions, so any unknown name in a remark is taken for one, unless it is a country. */
+    /**
+     * There is no list of all regions, so any unknown name in a remark is taken for one, unless it is a country. That
+     * works only in the languages whose other words are known.
+     */
     boolean namesRegion(String text) {
         return !WORKS.matcher(text).find()
+                && !LETTER_OF_UNKNOWN_LANGUAGE.matcher(text).find()
                 && HolidayWords.REMARK
                         .matcher(branch.matcher(text).replaceAll(" "))
                         .results()

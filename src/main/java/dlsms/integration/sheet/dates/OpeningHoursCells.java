@@ -18,6 +18,12 @@ import java.util.stream.IntStream;
  */
 public final class OpeningHoursCells {
 
+    /** The advice for a table that has a whole week in one cell. */
+    public static final String EXPECTED_FORM =
+            "Give each weekday its own row or column, and write only the times into a cell, such as 09:00-17:00";
+
+    private static final Pattern FIRST_WORD = Pattern.compile("^\\p{L}{1,20}");
+
     private static final Set<String> CLOSED_WORDS = Set.of(
             "-",
             "–",
@@ -112,7 +118,18 @@ public final class OpeningHoursCells {
      * @param closingTime the cell with the end time, which may be empty
      */
     public static ParseResult parse(String openingTime, String closingTime) {
-        return parse(openingTime, closingTime, true);
+        ParseResult result = parse(openingTime, closingTime, true);
+        return result instanceof Invalid(boolean isInEndCell, String message)
+                ? new Invalid(isInEndCell, withAdviceOnWeekdays(message, openingTime))
+                : result;
+    }
+
+    /** Adds {@link #EXPECTED_FORM} to an error message if the refused cell begins with a weekday. */
+    private static String withAdviceOnWeekdays(String message, String cell) {
+        Matcher word = FIRST_WORD.matcher(cell);
+        return word.find() && !TimeCells.parseWeekdays(word.group()).isEmpty()
+                ? message + ". " + EXPECTED_FORM
+                : message;
     }
 
     /**

@@ -81,7 +81,7 @@ export function skippedList({ skipped_rows: rows = [], skipped_count: total = 0 
 export const conflictList = (kind, { conflicts = [], conflict_count: total = 0 }) =>
   reviewList(
     'conflicts',
-    sayCount(kind === 'users' ? 'transfer.warnings' : 'transfer.conflicts', total),
+    sayCount(['reservations', 'loans'].includes(kind) ? 'transfer.conflicts' : 'transfer.warnings', total),
     conflicts.map((each) => ({
       ...each,
       effect: say(each.left_out ? 'transfer.left-out' : 'transfer.included'),

@@ -29,7 +29,7 @@ export const svgType = 'image/svg+xml';
 
 /** A file that can't be used. */
 export class UnusableFileError extends Error {
-  /** @param {'unreadable' | 'too-large'} reason */
+  /** @param {'unreadable' | 'too-large' | 'only-linked'} reason */
   constructor(reason) {
     super(reason);
     this.why = reason;

@@ -206,6 +206,9 @@ class PictureForm {
       if (!(error instanceof Problem && error.field === 'content')) {
         throw error;
       }
+      if (error.detail.includes('only links to its picture')) {
+        throw new UnusableFileError('only-linked');
+      }
       if (file?.type !== svgType) {
         throw new UnusableFileError('unreadable');
       }

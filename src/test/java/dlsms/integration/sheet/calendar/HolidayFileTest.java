@@ -181,6 +181,8 @@ class HolidayFileTest {
                 "HOLIDAY | Fronleichnam | DESCRIPTION:Public holiday in Austria",
                 "REGIONAL | Dreikönigstag (BW\\, BY\\, ST) | TRANSP:TRANSPARENT",
                 "REGIONAL | Dreikönigstag (ST) | DESCRIPTION:Gesetzlicher Feiertag",
+                "HOLIDAY | Święto Państwowe (Święto Pracy) | CATEGORIES:Holidays",
+                "HOLIDAY | Święto Pracy (1 Maja) | DESCRIPTION:Public holiday",
                 "REGIONAL | Founders Day (Wyoming) | TRANSP:TRANSPARENT",
                 "REGIONAL | State Holiday [Georgia] | TRANSP:TRANSPARENT",
                 "REGIONAL | St Andrew's Day - Scotland | TRANSP:TRANSPARENT",

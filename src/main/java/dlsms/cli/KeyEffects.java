@@ -1,0 +1,60 @@
+package dlsms.cli;
+
+import dlsms.wire.v1.User;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Says what creating an API key has done to the program's account. */
+final class KeyEffects {
+
+    private KeyEffects() {}
+
+    /** @param accountsBefore accounts as they were before; the program's is among them unless it is new */
+    static List<String> describe(List<User> accountsBefore, User after) {
+        Optional<User> before = accountsBefore.stream()
+                .filter(account -> account.getId() == after.getId())
+                .findFirst();
+        String rights = "Its keys have the rights of " + describeRights(after);
+        if (before.isEmpty()) {
+            return List.of("Created the account " + after.getStudentId() + ".", rights + ".");
+        }
+        String oldRights = describeRights(before.get());
+        return List.of(
+                "The account " + after.getStudentId() + " existed already.",
+                rights
+                        + (oldRights.equals(describeRights(after))
+                                ? ", as before."
+                                : ", no longer of " + oldRights + "."),
+                describeEndedKeys(before.get(), after));
+    }
+
+    private static String describeRights(User account) {
+        if (account.getRole() == User.Role.STAFF) {
+            return "full staff";
+        }
+        if (account.getRole() == User.Role.OPERATOR) {
+            return "an operator";
+        }
+        if (!account.getStaffOfAllBranches() && account.getStaffBranchesCount() == 0) {
+            return "a student";
+        }
+        return "the role " + account.getStaffRole().name().toLowerCase(Locale.ROOT) + " in "
+                + (account.getStaffOfAllBranches()
+                        ? "all branches"
+                        : String.join(", ", account.getStaffBranchesList()));
+    }
+
+    private static String describeEndedKeys(User before, User after) {
+        long now = Instant.now().getEpochSecond();
+        List<String> creationTimes = before.getKeysList().stream()
+                .filter(key -> key.getExpireTime().getSeconds() > now
+                        && !after.getKeysList().contains(key))
+                .map(key -> TimeText.format(key.getCreateTime()))
+                .toList();
+        return creationTimes.isEmpty()
+                ? "No earlier key has ended."
+                : "The keys created at these times have ended: " + String.join(", ", creationTimes) + ".";
+    }
+}

@@ -1,0 +1,33 @@
+package dlsms.core.rules.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatText;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.Level;
+import dlsms.core.rules.Library;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TypedSpellingTest {
+
+    @ParameterizedTest
+    @CsvSource({"FIVE, 2a planta, 12 m2", "SIX, 2ª planta, 12 m²"})
+    void signsAreKeptFromLevelSixAndTheIdIsTheSame(Level level, String name, String note) {
+        Library library = Library.openAt(level);
+        SeatChange change = SeatChange.builder().label("1").text(SeatText.NOTE, " 12  m²").build();
+
+        library.does(new LibraryCommand.ImportSeats(
+                List.of(new LibraryCommand.SeatRow(Optional.empty(), "Oak", "2ª planta", change))));
+
+        Seat seat = List.copyOf(library.state.seats()).getLast();
+        assertThat(seat.area()).isEqualTo("2a planta");
+        assertThat(seat.details().texts()).containsEntry(SeatText.NOTE, note);
+        assertThat(library.state.places().detailsOf(Scope.of(seat)).displayName()).isEqualTo(name);
+    }
+}
