@@ -38,7 +38,7 @@ class PrivacyCommandTest {
                     .contains("How long: forever", "No period is set after which unused accounts end")
                     .contains("**Not set up:** PostgreSQL, Redis, Mail server, Push services of browsers, Webhooks,"
                             + " Sign-in services, Nightly backups")
-                    .doesNotContain("mail address and whether", "Operators", "Alice", "S2021001");
+                    .doesNotContain("Operators", "Alice", "S2021001");
             node.type("retention", "400");
             node.type("user", "change", "S2021002", "--role", "operator", "--card", "B7");
             assertThat(node.type("privacy").out()).contains("400 days after the end", "**Operators (1):**");

@@ -1,11 +1,10 @@
 package dlsms.feature.privacy;
 
-import dlsms.core.model.AccountSecurity;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.DrawPriority;
 import dlsms.core.model.LoanLimits;
-import dlsms.core.model.Profile;
 import dlsms.core.model.ProfileField;
+import dlsms.core.model.QuotaPeriod;
 import dlsms.core.model.TermsOfUse;
 import dlsms.core.model.state.AccountReview;
 import dlsms.wire.v1.DataCategory;
@@ -15,19 +14,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Describes the categories of personal data in a cluster. A category is listed if its feature is enabled, or if some of
- * its data is still stored.
+ * Describes the categories of personal data in a cluster. A category is listed if the settings let it arise, because
+ * the record is filed before anybody uses the library. It stays listed while some of its data is stored.
  */
 final class DataCategoryProtos {
 
     private static final String ACCOUNT_LIFETIME_PHRASE = "as long as the account";
 
     private final Installation.Servers servers;
+    private final boolean allowsPasswords;
     private final PersonalDataInventory inventory;
     private final List<DataCategory> categories = new ArrayList<>();
 
-    DataCategoryProtos(Installation.Servers servers, PersonalDataInventory inventory) {
-        this.servers = servers;
+    DataCategoryProtos(Installation installation, PersonalDataInventory inventory) {
+        this.servers = installation.servers();
+        this.allowsPasswords = installation.security().allowsPasswords();
         this.inventory = inventory;
     }
 
@@ -55,8 +56,6 @@ final class DataCategoryProtos {
 
     private void addAccounts() {
         String fields = Stream.of(ProfileField.values())
-                .filter(field ->
-                        inventory.anyUserMatches(user -> isSet(user.details().profile(), field)))
                 .map(field -> ", " + title(field))
                 .collect(Collectors.joining());
         boolean recordsLastUse = inventory.retention().unusedMonths() > 0
@@ -68,8 +67,9 @@ final class DataCategoryProtos {
                 "to know who has a seat, and which rules apply",
                 servers.signIn().isEmpty() ? "the person, staff or an import" : "the sign-in, staff or an import",
                 accountRetentionText(inventory.retention()));
-        if (inventory.anyUserMatches(user ->
-                !user.passwordHash().isEmpty() || user.details().signInCode().isPresent())) {
+        if (allowsPasswords
+                || inventory.anyUserMatches(user -> !user.passwordHash().isEmpty()
+                        || user.details().signInCode().isPresent())) {
             add(
                     "passwords",
                     "a hash of the password or of a one-time code",
@@ -77,14 +77,12 @@ final class DataCategoryProtos {
                     "the person",
                     ACCOUNT_LIFETIME_PHRASE);
         }
-        if (inventory.anyUserMatches(user -> !user.security().equals(AccountSecurity.NONE))) {
-            add(
-                    "credentials",
-                    "signed-out sessions, the seed of an authenticator app, and who created a program's key",
-                    "to protect accounts",
-                    "the person, staff",
-                    ACCOUNT_LIFETIME_PHRASE);
-        }
+        add(
+                "credentials",
+                "signed-out sessions, the seed of an authenticator app, and who created a program's key",
+                "to protect accounts",
+                "the person, staff",
+                ACCOUNT_LIFETIME_PHRASE);
         if (TermsOfUse.of(inventory.library()).version() > 0) {
             add(
                     "terms",
@@ -102,10 +100,6 @@ final class DataCategoryProtos {
                     "the sign-in",
                     ACCOUNT_LIFETIME_PHRASE + ", or until staff remove the link");
         }
-    }
-
-    private static boolean isSet(Profile profile, ProfileField field) {
-        return !(field == ProfileField.LANGUAGE ? profile.messageLanguage() : profile.get(field)).isEmpty();
     }
 
     private static String title(ProfileField field) {
@@ -220,7 +214,10 @@ final class DataCategoryProtos {
                     "the system",
                     "until later ones replace them or staff forgive them" + nameRetentionClause("no rule counts them"));
         }
-        if (inventory.anyUserMatches(user -> !user.details().history().uses().isEmpty())) {
+        if (inventory.rules().stream()
+                        .anyMatch(rules -> QuotaPeriod.ALL.stream().anyMatch(period -> period.isLimitedBy(rules)))
+                || inventory.anyUserMatches(
+                        user -> !user.details().history().uses().isEmpty())) {
             add(
                     "uses",
                     "minutes and number of reservations by area in a week, month or term",
@@ -228,17 +225,29 @@ final class DataCategoryProtos {
                     "the system",
                     "until a later period replaces them" + nameRetentionClause("their period is over"));
         }
-        if (inventory.anyUserMatches(
-                user -> !user.details().history().problemReportTimes().isEmpty())) {
+        add(
+                "problem_reports",
+                "reports of occupied or broken seats: the times of the person's latest ones, and the free text that"
+                        + " describes a broken seat, with its author",
+                "to have seats repaired, and to limit the number of reports in a day",
+                "the person",
+                "the times until later reports replace them" + nameRetentionClause("")
+                        + "; the text while the seat has the report, or until an erasure");
+        if (inventory.has(BookingRule.NO_SHOWS_USE_QUOTA)
+                || inventory.has(BookingRule.LIMITS_FOR_GUESTS)
+                || inventory.anyUserMatches(
+                        user -> !user.details().history().charges().isEmpty())) {
             add(
-                    "problem_reports",
-                    "times of the person's latest reports of occupied or broken seats",
-                    "to limit the number of reports in a day",
-                    "the person",
-                    "until later reports replace them" + nameRetentionClause(""));
+                    "quota_charges",
+                    "seat and time of missed reservations and of stays as a guest that count towards a quota",
+                    "to apply the library's limits",
+                    "the system",
+                    "until later ones replace those that no longer count"
+                            + nameRetentionClause("their period is over"));
         }
-        if (inventory.anyUserMatches(
-                user -> !user.details().history().missedMeetings().isEmpty())) {
+        if (inventory.hasRooms()
+                || inventory.anyUserMatches(
+                        user -> !user.details().history().missedMeetings().isEmpty())) {
             add(
                     "missed_meetings",
                     "the latest rooms that the person had confirmed as a guest, and that were released as no-shows",
@@ -246,7 +255,9 @@ final class DataCategoryProtos {
                     "the system",
                     "until later ones replace them" + nameRetentionClause(""));
         }
-        if (inventory.anyUserMatches(user -> user.details().history().passage().isPresent())) {
+        if (inventory.hasGates()
+                || inventory.anyUserMatches(
+                        user -> user.details().history().passage().isPresent())) {
             add(
                     "passages",
                     "branch, time and direction of the newest passage through a gate",

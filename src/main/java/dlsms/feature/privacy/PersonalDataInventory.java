@@ -4,11 +4,13 @@ import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.Scope;
+import dlsms.core.model.SeatQuantity;
 import dlsms.core.model.User;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.MachineAccountIds;
 import dlsms.feature.cluster.Members;
+import dlsms.integration.auth.DeviceKeys;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -23,6 +25,7 @@ import java.util.function.Predicate;
  * @param library the details of the whole library
  * @param nodes the names of all members
  * @param hasLoans whether the library has places for loans
+ * @param hasRooms whether a seat has places for guests
  */
 public record PersonalDataInventory(
         PlaceDetails library,
@@ -31,7 +34,10 @@ public record PersonalDataInventory(
         List<User> users,
         List<BookingRules> rules,
         List<Webhook> webhooks,
-        boolean hasLoans) {
+        boolean hasLoans,
+        boolean hasRooms) {
+
+    private static final String GATE_KEY = DeviceKeys.Kind.GATE.name();
 
     public static CompletableFuture<Result<PersonalDataInventory>> read(Gateway gateway, Call call) {
         return new Members(gateway)
@@ -51,7 +57,8 @@ public record PersonalDataInventory(
                 List.copyOf(state.users()),
                 List.copyOf(state.rules().all()),
                 state.messages().webhooks(),
-                !state.loans().places().isEmpty());
+                !state.loans().places().isEmpty(),
+                state.seats().stream().anyMatch(seat -> seat.details().quantity(SeatQuantity.PEOPLE) > 1));
     }
 
     /** Counts the matching personal accounts, excluding programs, screens and erased accounts. */
@@ -79,5 +86,11 @@ public record PersonalDataInventory(
     /** Returns whether the booking rule is set for any place. */
     public boolean has(BookingRule rule) {
         return rules.stream().anyMatch(set -> set.has(rule));
+    }
+
+    /** Returns whether a key was issued for a gate. */
+    boolean hasGates() {
+        return anyUserMatches(user ->
+                user.security().keys().stream().anyMatch(key -> key.kind().equals(GATE_KEY)));
     }
 }

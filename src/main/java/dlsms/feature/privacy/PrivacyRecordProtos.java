@@ -1,10 +1,7 @@
 package dlsms.feature.privacy;
 
 import dlsms.core.model.LibraryDetail;
-import dlsms.core.model.User;
-import dlsms.core.model.value.Role;
 import dlsms.service.grpc.Convert;
-import dlsms.wire.v1.DataReader;
 import dlsms.wire.v1.PrivacyRecord;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,9 +27,9 @@ final class PrivacyRecordProtos {
                 .addAllNodes(inventory.nodes())
                 .setPeople(inventory.countPeople(user -> true))
                 .setKeeping(PersonalDataProtos.retentionPeriods(inventory.retention()))
-                .addAllData(new DataCategoryProtos(installation.servers(), inventory).buildAll())
+                .addAllData(new DataCategoryProtos(installation, inventory).buildAll())
                 .addAllPlaces(new DataLocationProtos(installation, inventory).buildAll())
-                .addAllReaders(describeReaders())
+                .addAllReaders(new DataReaderProtos(installation, inventory).buildAll())
                 .addAllSafeguards(describeSafeguards())
                 .addAllWarnings(collectWarnings())
                 .build();
@@ -40,53 +37,6 @@ final class PrivacyRecordProtos {
 
     private String privacyUrl() {
         return inventory.library().library().getOrDefault(LibraryDetail.PRIVACY_URL, "");
-    }
-
-    private List<DataReader> describeReaders() {
-        List<DataReader> all = new ArrayList<>();
-        all.add(reader("students", "Students and other users")
-                .setAccounts(inventory.countPeople(user -> !user.isPrivileged()))
-                .setSees("They see their own data, and which seats are taken, but never by whom. A guest sees the"
-                        + " host's name, and the host sees the name of a guest who has confirmed.")
-                .build());
-        all.add(reader("branch_staff", "Staff of single branches")
-                .setAccounts(inventory.countPeople(user -> user.assignment().isEffectiveFor(user.role())))
-                .setSees("They can look up accounts, reservations, waitlist entries and notices."
-                        + " Their role may limit this to some branches, or to reports without names.")
-                .build());
-        all.add(reader("staff", "Staff of the whole library")
-                .setAccounts(inventory.countPeople(user -> user.role() == Role.STAFF))
-                .setSees("They see all data, and can make backups.")
-                .build());
-        all.add(reader("operators", "Operators")
-                .setAccounts(inventory.countPeople(user -> user.role() == Role.OPERATOR))
-                .setSees("They can read the log of changes and make backups, which contain all data.")
-                .build());
-        all.add(reader("programs", "Programs with the rights of staff or operators")
-                .setAccounts(inventory.countPrograms(User::isPrivileged))
-                .setSees("They see what people with the same role see.")
-                .build());
-        all.removeIf(group -> group.getAccounts() == 0);
-        all.add(reader("administrators", "Administrators of the servers")
-                .setSees("They can read everything on the servers that they run.")
-                .build());
-        all.add(describePublicAccess());
-        return all;
-    }
-
-    private DataReader describePublicAccess() {
-        return reader("anybody", "Everybody else")
-                .setSees(
-                        installation.security().allowsUnauthenticated()
-                                ? "They see all data if they can reach a node."
-                                : "They see no personal data"
-                                        + (inventory.hasLoans() ? " but the tickets of draws, which name nobody" : "")
-                                        + ". Screens in the hall show no names.")
-                .build();
-    }
-
-    private static DataReader.Builder reader(String id, String title) {
-        return DataReader.newBuilder().setId(id).setTitle(title);
     }
 
     private List<String> describeSafeguards() {
