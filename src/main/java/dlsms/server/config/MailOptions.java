@@ -13,6 +13,7 @@ import javax.net.ssl.SSLContext;
 final class MailOptions {
 
     private static final int MAILS_PER_HOUR_MAX = 1_000_000;
+    private static final int MAILS_PER_MINUTE_MAX = 100_000;
 
     private static final List<NodeOption> DEPENDENT_OPTIONS = List.of(
             NodeOption.MAIL_PASSWORD_FILE,
@@ -26,6 +27,7 @@ final class MailOptions {
             NodeOption.MAIL_CA,
             NodeOption.MAIL_EHLO,
             NodeOption.MAIL_PER_HOUR,
+            NodeOption.MAIL_PER_MINUTE,
             NodeOption.OPERATOR_EMAIL);
 
     private final ConfigReader reader;
@@ -63,6 +65,8 @@ final class MailOptions {
                                     file -> ServerTrust.fromFile(ConfigReader.parsePath(NodeOption.MAIL_CA, file)))
                             .map(SSLContext::getSocketFactory),
                     reader.number(NodeOption.MAIL_PER_HOUR, 1, MAILS_PER_HOUR_MAX),
+                    reader.value(NodeOption.MAIL_PER_MINUTE)
+                            .map(text -> reader.number(NodeOption.MAIL_PER_MINUTE, 1, MAILS_PER_MINUTE_MAX)),
                     readBounceMailbox(),
                     new EhloName(
                             reader.value(NodeOption.MAIL_EHLO),

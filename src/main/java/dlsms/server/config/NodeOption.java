@@ -247,6 +247,11 @@ public enum NodeOption {
             "20000",
             "with --mail-server: maximum number of emails that this node sends per hour. A tenth is"
                     + " reserved for offers of free seats and the reminders 15 minutes ahead"),
+    MAIL_PER_MINUTE(
+            "COUNT",
+            "",
+            "with --mail-server: maximum number of emails that this node sends per minute; the most urgent go first."
+                    + " By default 30 for a Microsoft 365 mailbox, and otherwise unlimited"),
     OPERATOR_EMAIL("ADDRESS", "", "with --mail-server: address that gets the new findings of the daily health checks"),
     PUSH_SERVICES(
             "HOST,...",

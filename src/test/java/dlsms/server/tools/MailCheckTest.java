@@ -134,6 +134,7 @@ class MailCheckTest {
         assertThatItRefuses(NodeOption.MAIL_SERVER, "smtps://mail.uni.example?tls=off", "contradicts");
         assertThatItRefuses(NodeOption.MAIL_SERVER, null, "needs --mail-server");
         assertThatItRefuses(NodeOption.MAIL_PER_HOUR, "0", "--mail-per-hour must be 1 to 1000000");
+        assertThatItRefuses(NodeOption.MAIL_PER_MINUTE, "0", "--mail-per-minute must be 1 to 100000");
     }
 
     private void assertThatItRefuses(NodeOption option, String value, String why) {

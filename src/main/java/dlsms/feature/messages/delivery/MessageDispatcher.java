@@ -134,7 +134,7 @@ public final class MessageDispatcher implements AutoCloseable {
     private Stream<DueMessage> findDueMessages(LibraryState state, MessageChannel channel, Instant now) {
         var contentLoader = new MessageContentLoader(state, now, gateway.translations(), siteUrl, linkFactory);
         Set<String> sendingIds = inFlightIds.get(channel);
-        int max = senders.get(channel).concurrentSendsMax();
+        int max = senders.get(channel).sendsAllowedNow();
         return state.messages().findDue(channel, now, max + sendingIds.size()).stream()
                 .filter(message -> !sendingIds.contains(message.id()))
                 .limit(Math.max(0, max - sendingIds.size()))

@@ -10,6 +10,11 @@ public interface MessageSender {
         return 100;
     }
 
+    /** Returns how many messages may be under way now. The others stay in the queue, in the order of priority. */
+    default int sendsAllowedNow() {
+        return concurrentSendsMax();
+    }
+
     /** Returns whether the channel's server failed recently, so that sending should not be attempted now. */
     default boolean isDown() {
         return false;

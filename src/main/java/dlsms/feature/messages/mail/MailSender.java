@@ -66,6 +66,7 @@ public final class MailSender implements MessageSender, AutoCloseable {
     private final MailWriter writer;
     private final Optional<BounceTokens> bounceTokens;
     private final HourlyLimit hourlyLimit;
+    private final Optional<MinuteLimit> minuteLimit;
     private final MailCircuitBreaker circuitBreaker;
     // Records that the mail server has refused the sender address, so that the problem can be reported. Unlike
     // circuitBreaker, it never delays emails.
@@ -96,6 +97,7 @@ public final class MailSender implements MessageSender, AutoCloseable {
         this.connectionPermits = new Semaphore(concurrentSendsMax());
         this.writer = new MailWriter(connections.session(), settings);
         this.hourlyLimit = new HourlyLimit(settings.mailsPerHour(), nanoClock);
+        this.minuteLimit = settings.effectiveMailsPerMinute().map(count -> new MinuteLimit(count, nanoClock));
         this.circuitBreaker = new MailCircuitBreaker(nanoClock);
         this.senderRefusals = new MailCircuitBreaker(nanoClock);
         this.sendTimeout = sendTimeout;
@@ -104,6 +106,12 @@ public final class MailSender implements MessageSender, AutoCloseable {
     @Override
     public int concurrentSendsMax() {
         return settings.oauthClient().isPresent() ? OAUTH_CONNECTIONS_MAX : CONNECTIONS_MAX;
+    }
+
+    @Override
+    public int sendsAllowedNow() {
+        return Math.min(
+                concurrentSendsMax(), minuteLimit.map(MinuteLimit::available).orElse(Integer.MAX_VALUE));
     }
 
     @Override
@@ -218,6 +226,7 @@ public final class MailSender implements MessageSender, AutoCloseable {
     private record Attempt(String target, AtomicBoolean hasConnected, FutureTask<DeliveryResult> task) {}
 
     private DeliveryResult startAndAwaitAttempt(String id, String target, MailSupplier mailSupplier) {
+        minuteLimit.ifPresent(MinuteLimit::record);
         var hasConnected = new AtomicBoolean();
         var task = new FutureTask<>(() -> attemptDelivery(mailSupplier, target, () -> hasConnected.set(true)));
         Threads.named("sender").start(task);

@@ -18,6 +18,7 @@ import javax.net.ssl.SSLSocketFactory;
  * @param replyTo the address for replies; empty to use {@code from}
  * @param sslSocketFactory the socket factory that validates the server's certificate; empty for Java's default
  * @param mailsPerHour the maximum number of emails sent in any hour
+ * @param mailsPerMinute the maximum number in any minute; empty for the default
  * @param bounceMailbox the mailbox that receives emails to {@code from}; empty if bounces are not processed
  * @param operatorAddress the address that gets the findings of the health checks
  * @param oauthClient the application that signs in as the server's user, instead of a password
@@ -29,10 +30,17 @@ public record MailSettings(
         Optional<String> replyTo,
         Optional<SSLSocketFactory> sslSocketFactory,
         int mailsPerHour,
+        Optional<Integer> mailsPerMinute,
         Optional<Mailbox> bounceMailbox,
         EhloName ehlo,
         Optional<String> operatorAddress,
         Optional<OAuthClient> oauthClient) {
+
+    private static final int MICROSOFT_MAILS_PER_MINUTE = 30;
+
+    /** Matches the servers of Microsoft's mailboxes, but not those of its connectors, which have no such limit. */
+    private static final Pattern MICROSOFT_MAILBOX_HOST = Pattern.compile(
+            "(?i)(?:(?:smtp|smtp-legacy|outlook)\\.office365\\.(?:com|us)|smtp(?:-mail)?\\.outlook\\.com)\\.?");
 
     /** A mailbox that is read with IMAP. */
     public record Mailbox(Server server, String password) {
@@ -175,6 +183,39 @@ public record MailSettings(
         parseAddress(from);
         replyTo.ifPresent(MailSettings::parseAddress);
         operatorAddress = operatorAddress.map(each -> parseAddress(each).getAddress());
+    }
+
+    /** Creates settings with the default limit per minute. */
+    public MailSettings(
+            Server server,
+            Optional<String> password,
+            String from,
+            Optional<String> replyTo,
+            Optional<SSLSocketFactory> sslSocketFactory,
+            int mailsPerHour,
+            Optional<Mailbox> bounceMailbox,
+            EhloName ehlo,
+            Optional<String> operatorAddress,
+            Optional<OAuthClient> oauthClient) {
+        this(
+                server,
+                password,
+                from,
+                replyTo,
+                sslSocketFactory,
+                mailsPerHour,
+                Optional.empty(),
+                bounceMailbox,
+                ehlo,
+                operatorAddress,
+                oauthClient);
+    }
+
+    /** Returns the maximum number of emails in any minute, or empty if there is no limit. */
+    public Optional<Integer> effectiveMailsPerMinute() {
+        boolean isMicrosoftMailbox = oauthClient.isPresent()
+                || MICROSOFT_MAILBOX_HOST.matcher(server.host()).matches();
+        return mailsPerMinute.or(() -> isMicrosoftMailbox ? Optional.of(MICROSOFT_MAILS_PER_MINUTE) : Optional.empty());
     }
 
     /** Parses one email address, with or without a name. */

@@ -21,6 +21,10 @@ public final class MailServers {
 
     /** Returns the settings of a node that sends from seats@uni.example, without signing in. */
     public static MailSettings settings(MailSettings.Server server, int mailsPerHour) {
+        return settings(server, mailsPerHour, Optional.empty());
+    }
+
+    static MailSettings settings(MailSettings.Server server, int mailsPerHour, Optional<Integer> mailsPerMinute) {
         return new MailSettings(
                 server,
                 Optional.empty(),
@@ -28,6 +32,7 @@ public final class MailServers {
                 Optional.empty(),
                 Optional.empty(),
                 mailsPerHour,
+                mailsPerMinute,
                 Optional.empty(),
                 new EhloName(Optional.empty(), Optional.empty()),
                 Optional.empty(),

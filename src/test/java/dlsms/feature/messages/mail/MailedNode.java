@@ -25,10 +25,16 @@ final class MailedNode implements AutoCloseable {
     private final MessageProducer producer;
 
     MailedNode(TestNode node, URI site, int mailsPerHour) {
+        this(node, site, mailsPerHour, Optional.empty());
+    }
+
+    MailedNode(TestNode node, URI site, int mailsPerHour, Optional<Integer> mailsPerMinute) {
         server.start();
         Gateway gateway = node.gateway;
         var settings = MailServers.settings(
-                MailSettings.Server.parse("smtp://127.0.0.1:" + server.getSmtp().getPort() + "?tls=off"), mailsPerHour);
+                MailSettings.Server.parse("smtp://127.0.0.1:" + server.getSmtp().getPort() + "?tls=off"),
+                mailsPerHour,
+                mailsPerMinute);
         sender = new MailSender(
                 settings, Optional.empty(), () -> gateway.now().toEpochMilli() * 1_000_000, Duration.ofSeconds(25));
         var dispatcher = new MessageDispatcher(
