@@ -101,6 +101,22 @@ class BackupStoreIT {
     }
 
     @Test
+    void backupsOfAnotherLibraryInS3AreNeverDeleted() throws IOException {
+        Path backups = Files.createDirectory(folder.resolve("backups"));
+        for (String name : List.of("n1/.library-another", "n1/dlsms-20250101T030000Z.backup")) {
+            assertThat(scripts.run("s3", "put", "pom.xml", name).exitCode()).isZero();
+        }
+        for (int night = 0; night < 2; night++) {
+            assertThat(scripts.run("backup", backups.toString(), "1").exitCode())
+                    .isZero();
+        }
+        assertThat(scripts.run("s3", "list").output().lines())
+                .hasSize(2)
+                .contains("n1/dlsms-20250101T030000Z.backup")
+                .anyMatch(name -> name.matches("n1/dlsms-[0-9a-f]{8}-.*"));
+    }
+
+    @Test
     void transfersUseTheOutgoingProxyUnlessTheHostIsExempt() throws IOException {
         assumeTrue(CampusProxy.isThere(), "tinyproxy is not installed");
         try (var proxy = new CampusProxy(folder)) {

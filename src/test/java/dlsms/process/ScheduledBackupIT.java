@@ -8,6 +8,8 @@ import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,6 +88,34 @@ class ScheduledBackupIT {
         assertThat(files()).containsExactlyInAnyOrder(NIGHTLY_2, HOURLY_2, MANUAL, saved, ".complete");
     }
 
+    @Test
+    void backupsOfAnotherLibraryAreNeverDeleted() throws IOException {
+        create(NIGHTLY_1, NIGHTLY_2, ".complete", ".library-another", "dlsms-0a1b2c3d-20250101T030000Z.backup");
+        List<String> before = List.of(files());
+        backUp(backups.toString(), "1");
+
+        String saved = backUp(backups.toString(), "1");
+
+        assertThat(saved).matches("dlsms-[0-9a-f]{8}-[0-9]{8}T[0-9]{6}Z.backup");
+        assertThat(files()).containsAll(before).hasSize(before.size() + 1).contains(saved);
+    }
+
+    @Test
+    void recentBackupsWithoutAMarkerExpireOnlyInTheInstallationThatMadeThem() throws IOException {
+        String recent =
+                "dlsms-" + LocalDate.now(ZoneOffset.UTC).minusDays(1).toString().replace("-", "") + "T030000Z.backup";
+        create(recent);
+        backUp(backups.toString(), "1");
+        String newcomers = backUp(backups.toString(), "1");
+        assertThat(files()).containsExactlyInAnyOrder(recent, newcomers, ".complete");
+
+        Files.delete(backups.resolve(newcomers)); // now the folder is as release 1.1 leaves it
+        String saved = backUp(backups.toString(), "1");
+
+        assertThat(files()).containsExactlyInAnyOrder(saved, ".complete");
+        assertThat(backups.toFile().list()).anyMatch(name -> name.matches("[.]library-[0-9a-f-]{36}"));
+    }
+
     // Returns the name of the new file.
     private String backUp(String... arguments) {
         var result = scripts.run("backup", arguments);
@@ -100,7 +130,7 @@ class ScheduledBackupIT {
     }
 
     private String[] files() {
-        return backups.toFile().list();
+        return backups.toFile().list((in, name) -> !name.startsWith(".library-"));
     }
 
     // Writes a private key to the file, and returns its public key.

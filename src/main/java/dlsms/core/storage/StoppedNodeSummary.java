@@ -1,6 +1,7 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.CorruptDataException;
+import dlsms.core.codec.ValueCodec;
 import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.MembershipAt;
@@ -37,6 +38,17 @@ public record StoppedNodeSummary(
             throw new WrongDataFolderException("data folder " + dataDir + " holds no data");
         }
         return FolderLock.withLock(dataDir, () -> read(LiveFolder.inspect(dataDir)));
+    }
+
+    /** Returns the id that the node's library keeps through restores and recoveries, or empty if it has none yet. */
+    public static Optional<String> readLibraryId(Path dataDir) {
+        return FolderLock.withLock(dataDir, () -> {
+            try (RocksFolder folder =
+                    RocksFolder.readOnly(LiveFolder.inspect(dataDir).live())) {
+                return readClusterRecord(folder)
+                        .map(record -> ValueCodec.decode(record).firstId());
+            }
+        });
     }
 
     /** The caller must have locked the folder. */

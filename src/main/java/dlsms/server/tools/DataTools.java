@@ -8,6 +8,7 @@ import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.storage.AppliedState;
 import dlsms.core.storage.FolderVerification;
+import dlsms.core.storage.StoppedNodeSummary;
 import dlsms.core.storage.WrongDataFolderException;
 import dlsms.engine.raft.NodeId;
 import dlsms.server.config.HostPort;
@@ -22,6 +23,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -43,7 +45,11 @@ public final class DataTools {
     public static VerificationResult verify(Path dataDir) {
         try {
             FolderVerification.Report report = FolderVerification.verify(dataDir, CommandCodec::decode);
-            return new VerificationResult(report.lines(), report.isHealthy());
+            var lines = new ArrayList<>(report.lines());
+            if (report.isHealthy()) {
+                StoppedNodeSummary.readLibraryId(dataDir).ifPresent(id -> lines.add("library " + id));
+            }
+            return new VerificationResult(lines, report.isHealthy());
         } catch (WrongDataFolderException e) {
             throw FatalCondition.usage(e.getMessage());
         } catch (RuntimeException e) {
