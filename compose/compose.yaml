@@ -279,7 +279,7 @@ services:
 
   prometheus:
     profiles: [monitoring]
-    image: prom/prometheus:v3.5.0
+    image: prom/prometheus:v3.13.5
     command:
       - --config.file=/etc/prometheus/prometheus.yml
       - --storage.tsdb.path=/prometheus
@@ -309,7 +309,7 @@ services:
 
   grafana:
     profiles: [monitoring]
-    image: grafana/grafana:12.1.0
+    image: grafana/grafana:13.2.6
     restart: unless-stopped
     cap_drop: ["ALL"]
     security_opt: ["no-new-privileges:true"]
@@ -321,7 +321,7 @@ services:
       GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/dlsms/dashboards/cluster.json
     secrets: [grafana_password]
     ports:
-      - ${FRONT_BIND:-127.0.0.1}:${GRAFANA_PORT:-3000}:3000
+      - 127.0.0.1:${GRAFANA_PORT:-3000}:3000
     volumes:
       - ./grafana/provisioning:/etc/grafana/provisioning:ro
       - ./grafana/dashboards:/etc/dlsms/dashboards:ro

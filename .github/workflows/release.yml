@@ -25,22 +25,24 @@ jobs:
       pages: read
     outputs:
       url: ${{ steps.pages.outputs.base_url }}
+      artifact: site-${{ github.run_attempt }}
     steps:
       - name: Install MkDocs
         run: |
           apt-get update -qq
           DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends ca-certificates git \
             mkdocs mkdocs-material python3-cmarkgfm
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/configure-pages@v5
+      - uses: actions/configure-pages@v6
         id: pages
       - run: bin/publish site
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
+          name: site-${{ github.run_attempt }} # a second artifact of the same name would stop the deployment
           path: target/site
 
   # Each architecture has its own runner, because the packages contain the machine's Java runtime, and the image a
@@ -58,10 +60,10 @@ jobs:
       contents: read
       packages: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: '25'
@@ -71,11 +73,12 @@ jobs:
       - run: bin/publish image
         env:
           REGISTRY_PASSWORD: ${{ github.token }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages-${{ matrix.architecture }}
           path: target/publish/packages-${{ matrix.architecture }}
           if-no-files-found: error
+          overwrite: true # if the job is run again
 
   release:
     needs: [site, build]
@@ -85,10 +88,10 @@ jobs:
       contents: write
       packages: write
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: packages-*
           path: target/publish
@@ -98,15 +101,12 @@ jobs:
       - run: bin/publish index && bin/publish chart
         env:
           REGISTRY_PASSWORD: ${{ github.token }}
-      - name: Create the release
-        run: >
-          gh release create "$GITHUB_REF_NAME" target/publish/files/* --verify-tag
-          --title "DL-SMS ${GITHUB_REF_NAME#v}" --notes-file target/publish/notes.md
+      - run: bin/publish release
         env:
           GH_TOKEN: ${{ github.token }}
 
   deploy-site:
-    needs: release
+    needs: [site, release]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
@@ -116,5 +116,7 @@ jobs:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5
         id: deployment
+        with:
+          artifact_name: ${{ needs.site.outputs.artifact }}

@@ -1,8 +1,8 @@
 # shellcheck shell=bash
 # The version of Node.js that the pages' script tests need.
 
-# Node.js 18 has no global crypto, and the mock timers of 20.12 throw on clearTimeout(undefined).
-nodejs_min=20.17.0
+# ESLint 10 needs this one.
+nodejs_min=20.19.0
 
 has_nodejs() {
   local version

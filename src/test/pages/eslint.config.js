@@ -38,6 +38,10 @@ export default [
     files: ['**/*.js'],
     languageOptions: { globals: { ...globals.browser, SwaggerUIBundle: 'readonly' } },
     rules: {
+      // Recommended since ESLint 10, but the scripts have not been checked against them.
+      'no-unassigned-vars': 'off',
+      'no-useless-assignment': 'off',
+      'preserve-caught-error': 'off',
       eqeqeq: 'error',
       'no-var': 'error',
       'prefer-const': 'error',

@@ -8,6 +8,7 @@ import dlsms.process.Tool;
 import dlsms.server.config.ServerConfig;
 import java.io.File;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -299,6 +300,38 @@ class ComposeFileTest {
                     .containsPattern("(?m)^listen " + each.getValue() + " ");
             assertThat(services.get("nginx").words("ports")).anyMatch(port -> port.endsWith(":" + each.getValue()));
         }
+    }
+
+    @Test
+    void publishedPortsAreThoseOfTheGuide() {
+        String guide = ComposeTexts.of(Path.of("docs/running/install.md"));
+        assertThat(publishedPorts(Map.of()))
+                .containsExactlyInAnyOrder(
+                        "nginx 127.0.0.1:8080",
+                        "nginx 127.0.0.1:9090",
+                        "redirect 127.0.0.1:80",
+                        "grafana 127.0.0.1:3000");
+        assertThat(guide)
+                .contains("HTTP is on `127.0.0.1:8080` and gRPC on `127.0.0.1:9090`", "Grafana is on `127.0.0.1:3000`")
+                .contains("FRONT_LISTEN=tls FRONT_BIND=0.0.0.0 FRONT_HTTP_PORT=443");
+        assertThat(publishedPorts(Map.of("FRONT_LISTEN", "tls", "FRONT_BIND", "0.0.0.0", "FRONT_HTTP_PORT", "443")))
+                .containsExactlyInAnyOrder(
+                        "nginx 0.0.0.0:443", "nginx 0.0.0.0:9090", "redirect 0.0.0.0:80", "grafana 127.0.0.1:3000");
+    }
+
+    private static List<String> publishedPorts(Map<String, String> variables) {
+        return ComposeFile.read(variables).services().values().stream()
+                .flatMap(service -> service.words("ports").stream()
+                        .map(port -> service.name() + " " + port.substring(0, port.lastIndexOf(':'))))
+                .toList();
+    }
+
+    @Test
+    void monitoringIsNoReleaseThatHasLostItsSupport() {
+        Map.of("grafana", "12.4", "prometheus", "3.13")
+                .forEach((service, oldest) -> assertThat(Version.parse(
+                                services.get(service).keys().get("image").toString().replaceAll(".*:v?", "")))
+                        .isGreaterThanOrEqualTo(Version.parse(oldest)));
     }
 
     @Test

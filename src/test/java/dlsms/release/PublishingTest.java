@@ -44,7 +44,7 @@ class PublishingTest {
             """)
     void everyStepRefusesATagThatIsNotTheVersion(String version, String tag, String reason) throws IOException {
         write("pom.xml", "  <version>" + version + "</version>");
-        for (String step : List.of("site", "packages", "image", "files", "index", "chart")) {
+        for (String step : List.of("site", "packages", "image", "files", "index", "chart", "release")) {
             Tool.Result result = publish(step, tag);
             assertThat(result.exitCode()).as(step).isEqualTo(2);
             assertThat(result.output()).contains(reason);
@@ -89,7 +89,7 @@ class PublishingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"v18.20.4, true", "v20.9.0, true", "v20.17.0, false", "v100.0.0, false"})
+    @CsvSource({"v18.20.4, true", "v20.9.0, true", "v20.17.0, true", "v20.19.0, false", "v100.0.0, false"})
     void scriptTestsNameTheMinimumNodeJs(String version, boolean isTooOld) throws IOException {
         write("path/node", "#!/bin/sh\necho " + version);
         assertThat(checkout.resolve("path/node").toFile().setExecutable(true)).isTrue();
@@ -100,9 +100,48 @@ class PublishingTest {
                         Map.of("PATH", checkout + "/path:" + System.getenv("PATH")))
                 .output();
 
-        assertThat(output.contains("need Node.js 20.17.0 or later, but found " + version))
+        assertThat(output.contains("need Node.js 20.19.0 or later, but found " + version))
                 .as(output)
                 .isEqualTo(isTooOld);
+    }
+
+    /** GitHub can't be run here, so a script stands in for gh. Like gh, it refuses to create anything twice. */
+    @Test
+    void releaseThatFailedHalfwayIsCompletedByTheNextRun() throws IOException {
+        write("target/publish/files/SHA256SUMS", "");
+        write("path/gh", """
+                #!/bin/sh
+                case $2 in
+                  view) test -d release ;;
+                  create) mkdir release ;;
+                  upload) mkdir release/file 2>/dev/null && exit 1; test "$5" = --clobber ;;
+                  edit) touch release/published ;;
+                esac""");
+        assertThat(checkout.resolve("path/gh").toFile().setExecutable(true)).isTrue();
+
+        assertThat(publish("release", "v1.2.0").exitCode()).isEqualTo(1);
+        assertThat(checkout.resolve("release/published")).doesNotExist();
+        assertThat(publish("release", "v1.2.0").exitCode()).isZero();
+        assertThat(checkout.resolve("release/published")).exists();
+    }
+
+    @Test
+    void outdatedFindsEveryKindOfPinAndComparesItWithVersionsOfItsForm() {
+        String script = """
+                set -euo pipefail
+                . bin/lib/versions.sh
+                versions_of_packages() { echo 99.0.0; }
+                versions_of_images() { printf '%s\\n' 1.9-alpine 1.99-alpine 2.0 1.100-perl 99.0.0 20270101; }
+                versions_of_actions() { [[ $1 == actions/* ]] && printf '%s\\n' v9 v99 v100.0.0; }
+                list_outdated_pins""";
+
+        assertThat(Tool.run("/bin/bash", List.of("-c", script)).output())
+                .containsPattern("eslint \\S+ -> 99.0.0")
+                .containsPattern("nginx \\S+ -> 1.99-alpine")
+                .containsPattern("grafana/grafana \\S+ -> 99.0.0")
+                .containsPattern("actions/checkout \\S+ -> v99\n")
+                .containsPattern("setup-micromamba \\S+: not checked")
+                .contains("eclipse-temurin", "debian");
     }
 
     private Tool.Result publishSite(String page) throws IOException {
@@ -113,11 +152,18 @@ class PublishingTest {
 
     private Tool.Result publish(String step, String tag) {
         var context = Map.of(
-                "GITHUB_REF_NAME", tag,
-                "GITHUB_REPOSITORY", "Owner/dlsms",
-                "GITHUB_SERVER_URL", "https://git.example.org",
-                "REGISTRY", "registry.example.org",
-                "SITE_URL", "https://pages.example.org/dlsms");
+                "GITHUB_REF_NAME",
+                tag,
+                "GITHUB_REPOSITORY",
+                "Owner/dlsms",
+                "GITHUB_SERVER_URL",
+                "https://git.example.org",
+                "PATH",
+                checkout + "/path:" + System.getenv("PATH"),
+                "REGISTRY",
+                "registry.example.org",
+                "SITE_URL",
+                "https://pages.example.org/dlsms");
         return Tool.run(checkout + "/bin/publish", List.of(step), context);
     }
 

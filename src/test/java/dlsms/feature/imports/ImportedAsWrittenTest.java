@@ -50,7 +50,7 @@ class ImportedAsWrittenTest {
                 GRID + "science library,,,,",
                 GRID + "Main Library,Group Study Zone,,,",
                 ",Mon-Fri,Sat-Sun\nMain Library,9:00-17:00,closed\nScience Library,,",
-                "Location,Mon open,Mon close,Tue open,Tue close\nMain Library,9:00,17:00,9:00,17:00\nScience Library,,,,"
+                "Location,Mon open,Mon close,Tue open,Tue close\nMain Library,9:00,17:00,,\nScience Library,,,,"
             })
     void blankWeekOfAPlaceWithoutAnotherRowIsRefused(String table) {
         JsonObject report = take("openingHours", table, "");
