@@ -7,6 +7,8 @@ image:
   repository: dlsms
   # By default the chart's appVersion.
   tag: ""
+  # Such as sha256:0123..., to pin the image's content. It takes precedence over the tag.
+  digest: ""
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
@@ -22,6 +24,9 @@ tlsSecret: dlsms-tls
 tokenSecret: dlsms-token
 # Further existing Secrets, for options that name a file. Each key is the file /secrets/NAME/KEY.
 secrets: []
+# Further volumes of the nodes and the backup job, and where they are mounted, as in a pod's spec.
+extraVolumes: []
+extraVolumeMounts: []
 
 # Each node's volume. Kubernetes doesn't allow changing these after the installation.
 storage:
@@ -52,12 +57,44 @@ front:
     requests: {cpu: 100m, memory: 128Mi}
     limits: {memory: 768Mi}
 
+ingress:
+  enabled: false
+  className: ""
+  # By default the host of options.site.
+  host: ""
+  # An existing Secret with the site's certificate.
+  tlsSecret: ""
+  # The controller must accept requests of 46 MiB, and neither buffer nor cut off long responses.
+  annotations: {}
+
+# Admits only this release's pods to the nodes. Both lists have the form of a NetworkPolicy's `from`.
+networkPolicy:
+  enabled: false
+  # Who may call the front, such as the ingress controller. Empty means everybody.
+  frontFrom: []
+  # Who else may call the nodes' port 8443, such as Prometheus.
+  metricsFrom: []
+
+# For the Prometheus operator, which may select both by their labels. The alerts need the ServiceMonitor's metrics.
+serviceMonitor:
+  enabled: false
+  labels: {}
+prometheusRule:
+  enabled: false
+  labels: {}
+
+# Further labels of all resources and pods.
+labels: {}
+# Spreads the nodes and the front evenly over zones. Hosts then need the label topology.kubernetes.io/zone.
+spreadOverZones: false
+
 # The following apply to all pods. The three ids are left out on OpenShift, which assigns its own.
 podSecurityContext:
   runAsUser: 10001
   runAsGroup: 10001
   fsGroup: 10001
 podAnnotations: {}
+priorityClassName: ""
 nodeSelector: {}
 tolerations: []
 affinity: {}

@@ -10,8 +10,13 @@ app.kubernetes.io/instance: {{ (first .).Release.Name }}
 app.kubernetes.io/component: {{ last . }}
 {{- end }}
 
+{{/* The selector wins over the administrator's labels. */}}
+{{- define "dlsms.podLabels" -}}
+{{ merge (include "dlsms.selector" . | fromYaml) ((first .).Values.labels | default dict) | toYaml }}
+{{- end }}
+
 {{- define "dlsms.labels" -}}
-{{ include "dlsms.selector" . }}
+{{ include "dlsms.podLabels" . }}
 {{- with first . }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
@@ -21,12 +26,18 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 
 {{- define "dlsms.spread" -}}
 topologySpreadConstraints:
-  - topologyKey: kubernetes.io/hostname
+  {{- $keys := list "kubernetes.io/hostname" }}
+  {{- if (first .).Values.spreadOverZones }}
+  {{- $keys = append $keys "topology.kubernetes.io/zone" }}
+  {{- end }}
+  {{- range $key := $keys }}
+  - topologyKey: {{ $key }}
     maxSkew: 1
     whenUnsatisfiable: DoNotSchedule
     nodeTaintsPolicy: Honor
     labelSelector:
-      matchLabels: {{- include "dlsms.selector" . | nindent 8 }}
+      matchLabels: {{- include "dlsms.selector" $ | nindent 8 }}
+  {{- end }}
 {{- end }}
 
 {{/* What all pods have in common. With dlsms.restricted, it meets the "restricted" Pod Security Standard. */}}
@@ -42,6 +53,9 @@ imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
 nodeSelector: {{ toJson .Values.nodeSelector }}
 tolerations: {{ toJson .Values.tolerations }}
 affinity: {{ toJson .Values.affinity }}
+{{- with .Values.priorityClassName }}
+priorityClassName: {{ quote . }}
+{{- end }}
 {{- end }}
 
 {{- define "dlsms.restricted" -}}
@@ -50,7 +64,8 @@ securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true,
 
 {{/* What the containers of the nodes and of the backup job have in common. It ends in the list of mounts. */}}
 {{- define "dlsms.container" -}}
-image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion | toString) | quote }}
+{{- $image := printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion | toString) -}}
+image: {{ list $image .Values.image.digest | compact | join "@" | quote }}
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 {{ include "dlsms.restricted" . }}
 resources: {{ toJson .Values.resources }}
@@ -63,6 +78,9 @@ volumeMounts:
   {{- range $i, $secret := .Values.secrets }}
   - {name: secret-{{ $i }}, mountPath: /secrets/{{ $secret }}}
   {{- end }}
+  {{- range .Values.extraVolumeMounts }}
+  - {{ toJson . }}
+  {{- end }}
 {{- end }}
 
 {{- define "dlsms.volumes" -}}
@@ -70,6 +88,9 @@ volumeMounts:
 - {name: members, configMap: {name: {{ include "dlsms.name" . }}-members}}
 {{- range $i, $secret := .Values.secrets }}
 - {name: secret-{{ $i }}, secret: {secretName: {{ $secret }}}}
+{{- end }}
+{{- range .Values.extraVolumes }}
+- {{ toJson . }}
 {{- end }}
 {{- end }}
 
@@ -82,7 +103,14 @@ volumeMounts:
 {{- range $option, $value := .Values.options }}
 {{- $_ := set $variables (printf "DLSMS_%s" ($option | upper | replace "-" "_")) $value }}
 {{- end }}
+{{- $known := .Files.Lines "variables.txt" }}
 {{- range $variable, $value := mergeOverwrite $variables .Values.env }}
+{{- /* A node also ignores the variables with which Kubernetes describes a Service. */}}
+{{- $isOfService := regexMatch "_(SERVICE_HOST$|SERVICE_PORT|PORT_[0-9]+_)" $variable }}
+{{- if and (hasPrefix "DLSMS_" $variable) (not (has $variable $known)) (not $isOfService) }}
+{{- $option := trimPrefix "DLSMS_" $variable | lower | replace "_" "-" }}
+{{- fail (printf "a node has no option %s (%s), and would not start: see docs/running/options.md" $option $variable) }}
+{{- end }}
 {{ $variable }}: {{ kindIs "string" $value | ternary $value (toJson $value) | quote }}
 {{- end }}
 {{- end }}

@@ -50,7 +50,7 @@ spec:
       activeDeadlineSeconds: 14400
       template:
         metadata:
-          labels: {{- include "dlsms.selector" (list . "backup") | nindent 12 }}
+          labels: {{- include "dlsms.podLabels" (list . "backup") | nindent 12 }}
           annotations: {{ toJson .Values.podAnnotations }}
         spec:
           {{- include "dlsms.pod" . | nindent 10 }}

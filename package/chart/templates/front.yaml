@@ -56,7 +56,7 @@ spec:
     matchLabels: {{- include "dlsms.selector" $front | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "dlsms.selector" $front | nindent 8 }}
+      labels: {{- include "dlsms.podLabels" $front | nindent 8 }}
       annotations:
         {{- merge (dict "checksum/settings" (sha256sum $files)) .Values.podAnnotations | toYaml | nindent 8 }}
     spec:

@@ -6,6 +6,16 @@
 {{- $peers = append $peers (printf "%s-%d@%s-%d.%s-nodes:9190" $name . $name . $name) }}
 {{- $addresses = append $addresses (printf "%s-%d.%s-nodes:9090" $name . $name) }}
 {{- end }}
+{{- /* Only a member is ready. Without access to the cluster, as with helm template, lookup finds nothing. */}}
+{{- range $number := untilStep (int .Values.nodes) (.Release.IsUpgrade | ternary 5 0) 1 }}
+{{- $pod := lookup "v1" "Pod" $.Release.Namespace (printf "%s-%d" $name $number) }}
+{{- range ($pod.status).conditions }}
+{{- if and (eq .type "Ready") (eq .status "True") (not $pod.metadata.deletionTimestamp) }}
+{{- $command := printf "kubectl exec %s-0 -- pod resize %d" $name (int $.Values.nodes) }}
+{{- fail (printf "%s is still a member of the cluster. Before you lower nodes, run: %s" $pod.metadata.name $command) }}
+{{- end }}
+{{- end }}
+{{- end }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -62,7 +72,7 @@ spec:
     matchLabels: {{- include "dlsms.selector" $node | nindent 6 }}
   template:
     metadata:
-      labels: {{- include "dlsms.selector" $node | nindent 8 }}
+      labels: {{- include "dlsms.podLabels" $node | nindent 8 }}
       annotations:
         {{- $checksum := include "dlsms.variables" . | sha256sum }}
         {{- merge (dict "checksum/settings" $checksum) .Values.podAnnotations | toYaml | nindent 8 }}

@@ -41,6 +41,10 @@ public final class DoctorSetup {
         ServerConfig.ExternalServices external = config.externalServices();
         var checks = new ArrayList<HealthCheck>();
         checks.add(HealthCheck.local(CheckTopic.NODES, () -> checkTokenSecrets(tokenKeys.mismatchedNodes())));
+        ChartCheck.find(System.getenv())
+                .ifPresent(chart -> checks.add(HealthCheck.local(
+                        CheckTopic.NODES,
+                        () -> chart.run(gateway.node().view().members().members()))));
         checks.add(HealthCheck.local(CheckTopic.DISK, () -> checkDisk(gateway, config.dataDir())));
         checks.add(HealthCheck.local(
                 CheckTopic.MEMORY,

@@ -94,6 +94,20 @@ class DoctorTest {
     }
 
     @Test
+    void lostMajorityOfDisksIsNotBlamedOnTheNetwork() throws Exception {
+        try (var cluster = new EmbeddedCluster(folder, 3, id -> Map.of())) {
+            cluster.operatorToken();
+            List.of("n2", "n3").forEach(cluster::stop);
+            awaitReport(cluster, 10, "1 of 3 nodes answer", "n1: The node has no leader");
+            cluster.startEmpty("n2");
+            cluster.startEmpty("n3");
+
+            awaitReport(cluster, 10, "PROBLEM +nodes +The data of n2, n3 is lost.* recover the cluster from n1,");
+            assertThat(cluster.dlsms("doctor").output()).doesNotContain("check the network");
+        }
+    }
+
+    @Test
     void faultsOfOtherServersAreExplained() throws Exception {
         mail.answer(line -> line.startsWith("AUTH") ? "535 5.7.8 bad credentials" : null);
         String closed = "127.0.0.1:" + FreePorts.take(1).getFirst();

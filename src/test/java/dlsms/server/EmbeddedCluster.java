@@ -8,6 +8,7 @@ import dlsms.process.NodeClient;
 import dlsms.process.Tool;
 import dlsms.server.config.NodeOption;
 import dlsms.server.config.ServerConfig;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,6 +85,10 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
 
     private void start(Member member, Map<NodeOption, String> more) {
+        create(member, more).awaitReady();
+    }
+
+    private Server create(Member member, Map<NodeOption, String> more) {
         var peers = members.stream()
                 .map(each -> each.id() + "@127.0.0.1:" + each.peerPort())
                 .collect(Collectors.joining(","));
@@ -96,7 +101,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         options.put(NodeOption.SAMPLE_DATA, "true");
         var server = new Server(ServerConfig.read(options, Map.of()));
         servers.put(member.id(), server);
-        server.awaitReady();
+        return server;
     }
 
     public List<Member> members() {
@@ -105,6 +110,17 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     public void stop(String id) {
         servers.remove(id).close();
+    }
+
+    /** Starts a stopped node again, with an empty data folder. It doesn't wait until the node is ready. */
+    public void startEmpty(String id) throws IOException {
+        Files.move(folder.resolve(id), folder.resolve(id + "-lost"));
+        create(
+                members.stream()
+                        .filter(member -> member.id().equals(id))
+                        .findFirst()
+                        .orElseThrow(),
+                Map.of());
     }
 
     /** Returns an operator's token that all nodes accept. */

@@ -11,6 +11,7 @@ import java.util.Optional;
  * The status of a node for operators, without Raft's types: {@link RaftStatus} plus the condition of state and disk.
  *
  * @param role follower, pre_candidate, candidate or leader
+ * @param lastTerm the term of the entry at {@code lastIndex}
  * @param lastChain rolling hash of the log up to {@code lastIndex}
  * @param peers the replication progress of the other nodes; empty unless this node is the leader
  */
@@ -19,6 +20,7 @@ public record NodeView(
         String role,
         Optional<String> leader,
         long term,
+        long lastTerm,
         long lastIndex,
         long lastChain,
         long commitIndex,
@@ -84,6 +86,7 @@ public record NodeView(
                 lowerCaseName(status.role()),
                 status.leader().map(leader -> leader.value()),
                 status.term(),
+                status.last().term(),
                 status.last().index(),
                 status.lastChain(),
                 status.commitIndex(),

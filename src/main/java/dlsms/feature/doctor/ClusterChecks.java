@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
 /** The checks of the replicated state. They run only on the node that receives the request. */
 final class ClusterChecks {
 
+    static final Finding NO_LEADER = CheckTopic.NODES.problem(
+            "There is no leader. If this lasts, check the network between the nodes.", Remedy.RESTORE_QUORUM);
+
     private ClusterChecks() {}
 
     static List<HealthCheck> of(Gateway gateway) {
@@ -37,9 +40,7 @@ final class ClusterChecks {
         return gateway.node()
                 .leader()
                 .map(leader -> CheckTopic.NODES.ok("The leader is " + leader + "."))
-                .orElse(CheckTopic.NODES.problem(
-                        "There is no leader. If this lasts, check the network between the nodes.",
-                        Remedy.RESTORE_QUORUM));
+                .orElse(NO_LEADER);
     }
 
     private static List<Finding> checkUpgradeHold(Gateway gateway) {

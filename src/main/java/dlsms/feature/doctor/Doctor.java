@@ -5,11 +5,13 @@ import dlsms.service.Gateway;
 import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Collects the health checks of all nodes. Each node runs its own, with its own files and network. Thread-safe. */
 public final class Doctor {
@@ -36,7 +38,12 @@ public final class Doctor {
 
     public Doctor(Gateway gateway, List<HealthCheck> nodeChecks, Peers peers) {
         this.gateway = gateway;
-        this.nodeChecks = List.copyOf(nodeChecks);
+        this.nodeChecks = Stream.concat(
+                        nodeChecks.stream(),
+                        Stream.of(HealthCheck.local(
+                                CheckTopic.NODES,
+                                () -> LostData.reportLogEnd(gateway.node().view()))))
+                .toList();
         this.clusterChecks = ClusterChecks.of(gateway);
         this.peers = peers;
     }
@@ -74,9 +81,14 @@ public final class Doctor {
         pendingResults.put(view.self(), runChecks(nodeChecks));
         view.members().members().forEach(member -> pendingResults.computeIfAbsent(member.id(), this::diagnosePeer));
         return () -> {
-            List<Finding> clusterFindings = runChecks(clusterChecks).join();
+            List<Finding> clusterFindings =
+                    new ArrayList<>(runChecks(clusterChecks).join());
             var byNode = new TreeMap<String, List<Finding>>();
             pendingResults.forEach((node, findings) -> byNode.put(node, findings.join()));
+            LostData.find(view.members().members(), byNode).ifPresent(cause -> {
+                clusterFindings.remove(ClusterChecks.NO_LEADER);
+                clusterFindings.addFirst(cause);
+            });
             return Diagnosis.of(clusterFindings, byNode);
         };
     }

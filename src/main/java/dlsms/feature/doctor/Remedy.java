@@ -11,6 +11,11 @@ import java.util.stream.Stream;
 public enum Remedy {
     START_NODES("runbook.md#one-or-two-nodes-are-down"),
     RESTORE_QUORUM("runbook.md#loss-of-quorum"),
+    RECOVER("runbook.md#permanent-loss-of-most-servers"),
+    RESIZE_PODS(
+            "running/kubernetes.md#growing-and-shrinking",
+            "To make the members match the chart, run: kubectl exec %s -- pod resize %s"),
+    RESTORE_PODS("running/kubernetes.md#growing-and-shrinking"),
     FINISH_UPGRADE("running/upgrading.md"),
     RELEASE_UPGRADE(
             "running/upgrading.md#levels-and-rolling-back", "If you won't roll back, run: dlsms upgrade release"),

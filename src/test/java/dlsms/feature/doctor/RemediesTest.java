@@ -57,12 +57,13 @@ class RemediesTest {
         node.close();
     }
 
-    /** A new command needs a test here. Those about certificates need servers, so bin/lib/years.sh runs them. */
+    /** A new command needs a test here, or in bin/lib/years.sh or bin/check-kubernetes if it needs servers. */
     @Test
     void noOtherRemedyHasACommand() {
         assertThat(Stream.of(Remedy.values()).filter(each -> each.format("x").contains(BEFORE_COMMAND)))
                 .containsExactlyInAnyOrder(
                         Remedy.RELEASE_UPGRADE,
+                        Remedy.RESIZE_PODS,
                         Remedy.SET_TIME_BACK,
                         Remedy.RENEW_API_KEY,
                         Remedy.RENEW_CERTIFICATES,
