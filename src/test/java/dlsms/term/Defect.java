@@ -3,6 +3,7 @@ package dlsms.term;
 import dlsms.core.model.Cause;
 import dlsms.core.model.DrawPriority;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.NextStep;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
@@ -20,13 +21,15 @@ import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.context.Decision;
+import dlsms.feature.messages.text.MessageContent;
+import dlsms.integration.auth.ActionLink;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Faults that tests plant in the rules, at least one for each promise, to show that the judge finds them. */
+/** Faults that tests plant in the rules or texts, at least one for each promise, for the judge to find. */
 public enum Defect {
     NONE,
     /** Gates report entries, but check nobody in. */
@@ -50,13 +53,15 @@ public enum Defect {
     /** A closure deletes a draw entry without a message. */
     VANISHING_ENTRIES,
     /** Cancellations by staff send no message. */
-    SILENT_CANCELLATIONS;
+    SILENT_CANCELLATIONS,
+    /** As in 1.1.0, confirmations and the page of an accepted offer don't mention the check-in. */
+    OLD_TEXTS;
 
     Library.Rules injectInto(LibraryRules rules) {
         return (state, actor, now, command) -> {
             Decision right = rules.decide(state, actor, now, command);
             return switch (this) {
-                case NONE -> right;
+                case NONE, OLD_TEXTS -> right;
                 case DEAF_GATES ->
                     command instanceof PresenceCommand.PassGate pass
                                     && pass.passage().entered()
@@ -119,6 +124,33 @@ public enum Defect {
                                     : changed);
             };
         };
+    }
+
+    MessageContent injectInto(MessageContent message) {
+        boolean isConfirmation = switch (message.notice().kind()) {
+            case RESERVED, OWN_RESERVED, DRAW_WON -> true;
+            default -> false;
+        };
+        return this == OLD_TEXTS && isConfirmation ? withoutStep(message) : message;
+    }
+
+    NextStep injectInto(ActionLink link, NextStep onLinkPage) {
+        return this == OLD_TEXTS && link.action() == ActionLink.Action.TAKE_SEAT ? NextStep.NOTHING : onLinkPage;
+    }
+
+    private static MessageContent withoutStep(MessageContent message) {
+        return new MessageContent(
+                message.id(),
+                message.notice(),
+                message.recipient(),
+                message.location(),
+                message.library(),
+                message.links(),
+                message.loan(),
+                message.roomAnswer(),
+                message.furtherDates().stream().map(Defect::withoutStep).toList(),
+                NextStep.NOTHING,
+                message.possibleActions());
     }
 
     private static Reservation asRelinquished(Reservation one) {

@@ -3,6 +3,8 @@ package dlsms.term;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.LoanPlace;
+import dlsms.core.model.ProfileField;
+import dlsms.core.model.PushSubscription;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatFeature;
@@ -128,7 +130,7 @@ final class Layout {
     }
 
     private void addPeople() {
-        IntStream.range(0, random.between(5, 8))
+        IntStream.range(0, random.between(3, 6))
                 .forEach(number -> add(Person.Kind.RELIABLE, number == 0 ? ANNEX : MAIN, List.of(), List.of()));
         IntStream.range(0, 2).forEach(number -> add(Person.Kind.FORGETFUL, MAIN, List.of(), List.of()));
         add(Person.Kind.WITH_NEED, MAIN, List.of(SeatFeature.ACCESSIBLE.fieldName()), List.of());
@@ -139,6 +141,7 @@ final class Layout {
         addParty(List.of(Person.Kind.HOST, Person.Kind.GUEST, Person.Kind.GUEST));
         addParty(List.of(Person.Kind.HOST, Person.Kind.GUEST, Person.Kind.GUEST).subList(0, random.between(2, 3)));
         addParty(List.of(Person.Kind.GREEDY, Person.Kind.GREEDY, Person.Kind.GREEDY));
+        addParty(List.of(Person.Kind.READS_PUSH, Person.Kind.READS_EMAIL, Person.Kind.READS_ONLY_EMAIL));
     }
 
     private void addParty(List<Person.Kind> kinds) {
@@ -170,5 +173,21 @@ final class Layout {
                 kind == Person.Kind.DESK_ASSISTANT
                         ? change.withAssignment(Optional.of(new Assignment(StaffRole.DESK, List.of(), true)))
                         : change));
+        if (kind.isMessageReader()) {
+            setup.add(addressOf(person));
+        }
+    }
+
+    private static LibraryCommand addressOf(Person reader) {
+        if (reader.kind() == Person.Kind.READS_PUSH) {
+            return new LibraryCommand.Subscribe(
+                    reader.id(), "https://push.example/1", Optional.of(new PushSubscription.Keys("key", "secret")));
+        }
+        UserChange address = UserChange.NONE.with(ProfileField.EMAIL, Optional.of(reader.name() + "@uni.example"));
+        return new LibraryCommand.ChangeUser(
+                reader.id(),
+                reader.kind() == Person.Kind.READS_ONLY_EMAIL
+                        ? address.with(ProfileField.MESSAGES, Optional.of("reservations:mail"))
+                        : address);
     }
 }

@@ -85,6 +85,11 @@ class OtherOffersTest {
         }
 
         @Override
+        public boolean knowsOnlyMessages(UserId user) {
+            return false;
+        }
+
+        @Override
         public boolean isInside(UserId user, String branch) {
             return false;
         }

@@ -42,7 +42,17 @@ record Person(
         /** Tries whatever might get them more, alone or with friends. */
         GREEDY,
         /** Is greedy, and works at the desk. */
-        DESK_ASSISTANT;
+        DESK_ASSISTANT,
+        /** Knows only the answers to their own requests, and their push notifications. */
+        READS_PUSH,
+        /** Knows only the answers to their own requests, and the emails that are sent by default. */
+        READS_EMAIL,
+        /** Has their own reservations confirmed by email, and reads that instead of the page's answer. */
+        READS_ONLY_EMAIL;
+
+        boolean isMessageReader() {
+            return this == READS_PUSH || this == READS_EMAIL || this == READS_ONLY_EMAIL;
+        }
 
         boolean isGreedy() {
             return this == GREEDY || this == DESK_ASSISTANT;

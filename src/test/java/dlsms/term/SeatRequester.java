@@ -18,6 +18,7 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** How a student asks for seats: by a daily plan, on impulse, and from the seat that they have. */
@@ -29,9 +30,12 @@ final class SeatRequester {
     private final Person person;
     private final SimulatedService service;
     private final WaitlistUse waitlist;
+    private final Consumer<Outcome> answers;
     private Instant nextPlan = Instant.EPOCH;
 
-    SeatRequester(UserView pages, WaitlistUse waitlist) {
+    /** @param answers gets the answer to each request */
+    SeatRequester(UserView pages, WaitlistUse waitlist, Consumer<Outcome> answers) {
+        this.answers = answers;
         this.waitlist = waitlist;
         this.pages = pages;
         this.person = pages.person();
@@ -204,6 +208,15 @@ final class SeatRequester {
         }
     }
 
+    /** Asks for a room for the student and their friends, after the usual working hours. */
+    void reserveRoomForEvening(SeededRandom dice) {
+        Slot slot = pages.period(Layout.ROOMS, pages.today().plusDays(dice.between(0, 2)), 1_080, 120);
+        if (pages.hasNothingDuring(slot)) {
+            var wish = new SeatCriteria(person.id(), slot, List.of(pages.anyIn("", ROOM_FEATURES)), person.party());
+            send(new LibraryCommand.ReserveAny(wish, 1, false));
+        }
+    }
+
     /** Returns a seat at which to sit down now, and until when. */
     Optional<LibraryCommand.SeatTime> walkIn(SeededRandom dice) {
         Instant now = service.now();
@@ -235,6 +248,8 @@ final class SeatRequester {
     }
 
     private Outcome send(LibraryCommand command) {
-        return service.send(person.actor(), command);
+        Outcome outcome = service.send(person.actor(), command);
+        answers.accept(outcome);
+        return outcome;
     }
 }

@@ -12,6 +12,7 @@ import dlsms.term.judge.Judge;
 import dlsms.term.judge.Step;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +34,13 @@ final class SimulatedTerm implements GroundTruth {
     final SimulatedService service;
     final Building building;
     final Judge judge;
+    final MessageDelivery messages;
 
     /** The stays whose users have knowingly not done what they were told. */
     final Set<ReservationId> neglectedStays = new TreeSet<>();
+
+    /** The instructions that message readers have followed. */
+    final List<Instruction> followedInstructions = new ArrayList<>();
 
     private final Map<UserId, Participant> people = new TreeMap<>();
     private final Consumer<Step> observer;
@@ -50,13 +55,17 @@ final class SimulatedTerm implements GroundTruth {
         building = new Building(layout, service, story);
         judge = new Judge(service.state(), this);
         service.showTimeTo(judge);
-        for (Person person : layout.people) {
-            people.put(
-                    person.id(),
-                    person.kind() == Person.Kind.SWITCHED
-                            ? new Visitor(person, building)
-                            : person.kind().isGreedy() ? new Opportunist(person, this) : new Student(person, this));
-        }
+        messages = new MessageDelivery(service, spec.defect());
+        layout.people.forEach(person -> people.put(person.id(), participant(person)));
+    }
+
+    private Participant participant(Person person) {
+        return switch (person.kind()) {
+            case RELIABLE, FORGETFUL, WITH_NEED, HOST, GUEST, NIGHT_WORKER -> new Student(person, this);
+            case SWITCHED -> new Visitor(person, building);
+            case GREEDY, DESK_ASSISTANT -> new Opportunist(person, this);
+            case READS_PUSH, READS_EMAIL, READS_ONLY_EMAIL -> new MessageReader(person, this);
+        };
     }
 
     static SimulatedTerm run(TermSpec spec) {
@@ -102,6 +111,7 @@ final class SimulatedTerm implements GroundTruth {
         step.notices().stream()
                 .filter(notice -> people.containsKey(notice.user()))
                 .forEach(notice -> people.get(notice.user()).receive(notice));
+        messages.sendMessagesAbout(step);
         observer.accept(step);
     }
 
@@ -116,6 +126,11 @@ final class SimulatedTerm implements GroundTruth {
                 && !person.kind().isGreedy()
                 && !spec.excluded().contains(person.name())
                 && !neglectedStays.contains(stay);
+    }
+
+    @Override
+    public boolean knowsOnlyMessages(UserId user) {
+        return person(user).kind().isMessageReader();
     }
 
     @Override

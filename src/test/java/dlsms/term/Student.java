@@ -23,7 +23,7 @@ final class Student implements Participant {
         this.service = term.service;
         this.pages = new UserView(service, person);
         this.waitlist = new WaitlistUse(pages, this::resume);
-        this.requests = new SeatRequester(pages, waitlist);
+        this.requests = new SeatRequester(pages, waitlist, answer -> {});
         this.attendance = new Attendance(pages, term, requests);
     }
 

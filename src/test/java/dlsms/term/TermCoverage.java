@@ -16,6 +16,8 @@ import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.command.NameRetentionCommand;
 import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.state.LibraryState;
+import dlsms.term.Instruction.Kind;
+import dlsms.term.Instruction.Source;
 import dlsms.term.judge.Step;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -31,7 +33,7 @@ import java.util.stream.Stream;
 final class TermCoverage {
 
     private static final String ACCOUNTS = "concerns an account, and neither gives nor takes a seat";
-    private static final String MESSAGES = "people get their notices directly, without delivery";
+    private static final String MESSAGES = "messages arrive at once, without a queue";
     private static final String CLUSTER = "a term has no cluster, one level and a correct clock";
     private static final String HISTORY = "concerns only reservations that are over";
     private static final String APPEARANCE = "changes only the pages' texts and the delivery of messages";
@@ -82,6 +84,13 @@ final class TermCoverage {
             "a check-out by staff",
             step -> step.command() instanceof LibraryCommand.End && step.actor().isStaff());
 
+    /** The instructions that message readers must have followed, with where they read them. */
+    private static final Map<Source, List<Kind>> INSTRUCTIONS = Map.of(
+            Source.ANSWER, List.of(Kind.CHECK_IN, Kind.CHECK_IN_UNLESS_SEATED, Kind.RETURN, Kind.NO_CHECK_IN),
+            Source.LINK_PAGE, List.of(Kind.CHECK_IN),
+            Source.EMAIL, List.of(Kind.CHECK_IN, Kind.CHECK_IN_UNLESS_SEATED, Kind.RETURN, Kind.NO_CHECK_IN, Kind.CONFIRM),
+            Source.PUSH, List.of(Kind.CHECK_IN, Kind.CHECK_IN_UNLESS_SEATED, Kind.RETURN, Kind.NO_CHECK_IN, Kind.CONFIRM));
+
     private final Set<BookingRule> unusedRules = EnumSet.allOf(BookingRule.class);
     private final Set<Class<?>> unusedCommands =
             requiredCommands(LibraryCommand.class).collect(Collectors.toCollection(HashSet::new));
@@ -89,6 +98,10 @@ final class TermCoverage {
 
     /** The causes that the random commands of the rules' own tests leave to the terms. */
     private final Set<Cause> unusedCauses = EnumSet.range(Cause.SEAT_REPORTED, Cause.OFFER_ADJUSTED);
+
+    private final Set<String> unusedInstructions = INSTRUCTIONS.entrySet().stream()
+            .flatMap(each -> each.getValue().stream().map(kind -> describe(kind, each.getKey())))
+            .collect(Collectors.toCollection(TreeSet::new));
 
     private LibraryState state;
 
@@ -109,7 +122,13 @@ final class TermCoverage {
     SimulatedTerm run(TermSpec spec) {
         var term = new SimulatedTerm(spec, this::observe);
         state = term.service.state();
-        return term.run();
+        term.run();
+        term.followedInstructions.forEach(each -> unusedInstructions.remove(describe(each.kind(), each.source())));
+        return term;
+    }
+
+    private static String describe(Kind kind, Source source) {
+        return kind + " read in " + source;
     }
 
     /** A command is used if it changes something, and a rule if it is set where and when a seat is reserved. */
@@ -134,6 +153,7 @@ final class TermCoverage {
                         unusedRules.stream().map(BookingRule::field),
                         unusedCommands.stream().map(Class::getSimpleName).sorted(),
                         unusedVariants.stream(),
+                        unusedInstructions.stream(),
                         unusedCauses.stream().map(Cause::name))
                 .flatMap(names -> names)
                 .toList();

@@ -12,6 +12,9 @@ public interface GroundTruth {
     /** Returns whether the user has done everything that they were told about this stay. */
     boolean hasComplied(UserId user, ReservationId stay);
 
+    /** Returns whether the user knows only their messages and the answers to their own requests. */
+    boolean knowsOnlyMessages(UserId user);
+
     /** Returns whether the user is in the building of this branch. */
     boolean isInside(UserId user, String branch);
 

@@ -4,6 +4,7 @@ import dlsms.core.model.AccountDetails;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
+import dlsms.core.model.Guest;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.User;
@@ -48,10 +49,12 @@ final class PenaltyCheck {
             }
             if ((change.cause() == Cause.NO_SHOW || change.cause() == Cause.STAYED_AWAY) && hasComplied(released)) {
                 suspectReleases.add(released);
-                if (!observations.excuses(Exemption.GATE_OFFLINE, !areGatesUpToDate(released))
-                        && observations.groundTruth.isInUse(released.id())) {
-                    report("a seat is released while it is in use", released);
+                if (!observations.excuses(Exemption.GATE_OFFLINE, !areGatesUpToDate(released))) {
+                    checkRelease(released);
                 }
+            }
+            if (change.cause() == Cause.NOT_CONFIRMED && step.time().isBefore(released.slot().end())) {
+                checkInvitations(change.before().orElseThrow());
             }
         }
         suspectReleases.removeIf(released -> {
@@ -61,6 +64,25 @@ final class PenaltyCheck {
             }
             return isFinal;
         });
+    }
+
+    private void checkRelease(Reservation released) {
+        if (observations.groundTruth.knowsOnlyMessages(released.user())) {
+            report("a seat is lost at a deadline that its user was not told", released);
+        } else if (observations.groundTruth.isInUse(released.id())) {
+            report("a seat is released while it is in use", released);
+        }
+    }
+
+    /** A guest who knows only their messages answers every invitation by the time that it names. */
+    private void checkInvitations(Reservation room) {
+        if (room.party().guests().stream()
+                .map(Guest::user)
+                .anyMatch(guest -> observations.groundTruth.knowsOnlyMessages(guest)
+                        && room.party().awaitsAnswerOf(guest)
+                        && observations.groundTruth.hasComplied(guest, room.stayId()))) {
+            report("a room is lost at a deadline that a guest was not told", room);
+        }
     }
 
     private void checkDeadline(Step step, Step.Change<Reservation> change) {

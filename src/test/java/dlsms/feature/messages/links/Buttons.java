@@ -1,8 +1,11 @@
 package dlsms.feature.messages.links;
 
+import dlsms.core.model.NextStep;
+import dlsms.core.model.Outcome;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.UserId;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
@@ -17,7 +20,13 @@ public final class Buttons {
     private Buttons() {}
 
     /** @param command what pressing the page's button proposes; empty if the page has no button */
-    public record LinkPage(LinkedActions.LinkedAction shown, Optional<LibraryCommand> command) {}
+    public record LinkPage(LinkedActions.LinkedAction shown, Optional<LibraryCommand> command) {
+
+        /** Returns the step that the page shows once its command has had this outcome. */
+        public NextStep stepAfter(LibraryState state, Outcome outcome, UserId user) {
+            return shown.withStepAfter(state, outcome, user).nextStep().orElse(NextStep.NOTHING);
+        }
+    }
 
     /** Returns the actions for which the message has links, in order. */
     public static List<ActionLink> of(MessageContent message) {

@@ -1,0 +1,172 @@
+package dlsms.term;
+
+import dlsms.core.model.NextStep;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.MessageChannel;
+import dlsms.core.rules.LibraryRules;
+import dlsms.feature.messages.links.Buttons;
+import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.messages.text.MessageText;
+import dlsms.feature.reservations.NextStepText;
+import dlsms.integration.auth.ActionLink;
+import dlsms.integration.language.TimeFormatter;
+import dlsms.integration.language.Translations;
+import dlsms.term.Instruction.Source;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A student who never looks at "My seats". They learn what to do only from the answers to their own requests and from
+ * the product's messages, whose buttons they press.
+ */
+final class MessageReader implements Participant {
+
+    private final Person person;
+    private final SimulatedTerm term;
+    private final SimulatedService service;
+    private final UserView pages;
+    private final SeatRequester requests;
+    private final InstructedAttendance attendance;
+    private final List<OpenQuestion> questions = new ArrayList<>();
+
+    /** A message with buttons that the student has yet to answer or ignore. */
+    private record OpenQuestion(List<ActionLink> buttons, Instruction instruction) {}
+
+    MessageReader(Person person, SimulatedTerm term) {
+        this.person = person;
+        this.term = term;
+        this.service = term.service;
+        this.pages = new UserView(service, person);
+        this.requests = new SeatRequester(pages, new WaitlistUse(pages, taken -> {}), this::readConfirmation);
+        this.attendance = new InstructedAttendance(pages, term, requests, this::readAnswer);
+        term.messages.register(person.id(), this);
+    }
+
+    @Override
+    public String name() {
+        return person.name();
+    }
+
+    @Override
+    public void act(SeededRandom dice) {
+        term.messages.sendReminders(person);
+        if (!questions.isEmpty() && !service.isDown()) {
+            List.copyOf(questions).forEach(question -> consider(question, dice));
+        }
+        attendance.act(dice);
+        requests.act(dice);
+        if (dice.chance(0.08)) {
+            requests.reserveRoomForEvening(dice);
+        }
+    }
+
+    /** Reads a message as soon as it arrives. A push notification has no details, and so no further dates. */
+    void read(MessageChannel channel, MessageContent message) {
+        MessageText text = MessageText.of(message);
+        Source source = channel == MessageChannel.MAIL ? Source.EMAIL : Source.PUSH;
+        ZoneId zone = message.library().zone();
+        String words = text.subject() + ". " + text.body();
+        note(source, words);
+        var instruction = Instruction.parse(words, service.now().atZone(zone), source);
+        message.notice().reservation().ifPresent(reservation -> attendance.learn(reservation, instruction));
+        if (source == Source.EMAIL) {
+            readFurtherDates(message.furtherDates(), text.details(), zone);
+        }
+        List<ActionLink> buttons = Buttons.of(message);
+        if (!buttons.isEmpty()) {
+            questions.add(new OpenQuestion(buttons, instruction));
+        }
+    }
+
+    /** The dates of a series are the last lines but one. */
+    private void readFurtherDates(List<MessageContent> dates, List<String> details, ZoneId zone) {
+        for (int at = 0; at < dates.size(); at++) {
+            Reservation date = dates.get(at).notice().reservation().orElseThrow();
+            String line = details.get(details.size() - 1 - dates.size() + at);
+            note(Source.EMAIL, line);
+            attendance.learn(date, Instruction.parse(line, date.slot().start().atZone(zone), Source.EMAIL));
+        }
+    }
+
+    private void consider(OpenQuestion question, SeededRandom dice) {
+        ActionLink first = question.buttons().getFirst();
+        switch (first.action()) {
+            case ACCEPT_INVITATION, DECLINE_INVITATION -> {
+                Instruction told = question.instruction();
+                if (told.deadline().isPresent() && !told.isLastChance(service.now()) && !dice.chance(1)) {
+                    return;
+                }
+                if (press(first)) {
+                    term.followedInstructions.add(told);
+                } else {
+                    press(question.buttons().getLast());
+                }
+            }
+            case TAKE_SEAT, STAY_LONGER -> {
+                if (dice.chance(first.action() == ActionLink.Action.TAKE_SEAT ? 80 : 10)) {
+                    press(first);
+                }
+            }
+            case CHECK_IN, GIVE_BACK, LEAVE_WAITLIST -> {}
+        }
+        questions.remove(question);
+    }
+
+    /** Opens a link, presses the page's button if it has one, and returns whether that worked. */
+    private boolean press(ActionLink link) {
+        Buttons.LinkPage page = Buttons.open(service.state(), link, service.now())
+                .filter(opened -> opened.command().isPresent())
+                .orElse(null);
+        if (page == null) {
+            return false;
+        }
+        Outcome outcome = service.send(person.actor(), page.command().orElseThrow());
+        for (Reservation reservation : reservationsIn(outcome)) {
+            NextStep shown = page.stepAfter(service.state(), outcome, person.id());
+            readStep(reservation, term.spec.defect().injectInto(link, shown), Source.LINK_PAGE);
+        }
+        return !(outcome instanceof Outcome.Rejected);
+    }
+
+    /** Somebody who has their own actions confirmed by email closes the page without reading it. */
+    private void readConfirmation(Outcome outcome) {
+        if (person.kind() != Person.Kind.READS_ONLY_EMAIL) {
+            readAnswer(outcome);
+        }
+    }
+
+    private void readAnswer(Outcome outcome) {
+        for (Reservation reservation : reservationsIn(outcome)) {
+            readStep(reservation, LibraryRules.nextStep(service.state(), reservation), Source.ANSWER);
+        }
+    }
+
+    private static List<Reservation> reservationsIn(Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Reserved(Reservation made) -> List.of(made);
+            case Outcome.ReservedSeveral(List<Reservation> made) -> made;
+            case Outcome.CheckedIn(Reservation present) -> List.of(present);
+            case Outcome.Cancelled(Reservation cancelled) -> List.of(cancelled);
+            case Outcome.Changed(Reservation changed) -> List.of(changed);
+            default -> List.of();
+        };
+    }
+
+    /** The pages' scripts don't run in a term, so a page's step is put into words like that of a message. */
+    private void readStep(Reservation reservation, NextStep step, Source source) {
+        var seat = pages.seat(reservation.seat());
+        ZoneId zone = ZoneId.of(service.state().calendars().at(seat).zone().zone());
+        Instant now = service.now();
+        var times = new TimeFormatter(Translations.bundled().choose("en"), zone);
+        String words = new NextStepText(times, seat.isRoom(), now).of(step);
+        note(source, "reservation " + reservation.id() + ". " + words);
+        attendance.learn(reservation, Instruction.parse(words, now.atZone(zone), source));
+    }
+
+    private void note(Source source, String words) {
+        term.story.add(service.now(), person.id(), () -> "reads (" + source + ", local times): " + words);
+    }
+}
