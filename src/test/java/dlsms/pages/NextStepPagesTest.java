@@ -108,6 +108,7 @@ class NextStepPagesTest {
         browser.press("form button");
 
         assertThat(browser.find(".next-step").getText()).containsPattern("Check in by .*(15|3):15");
+        assertThat(browser.text()).containsOnlyOnce("You can check in from");
         alice.check("next-step-kiosk");
     }
 

@@ -158,12 +158,14 @@ export class KioskVisit {
     const allowedActions = kioskActions.filter(
       (each) => isSameReservation && (each.allowed || each.reason === 'CODE_NEEDED'),
     );
-    const refusedCheckIn = kioskActions.find(
-      (each) => isSameReservation && !allowedActions.length && each.kind === 'CHECK_IN',
-    );
+    const step = nextStepOf(reservation);
+    // The step already says when check-in opens.
+    const refusedCheckIn = kioskActions
+      .filter((each) => !(each.reason === 'TOO_EARLY_TO_CHECK_IN' && step.from_time))
+      .find((each) => isSameReservation && !allowedActions.length && each.kind === 'CHECK_IN');
     const from = parseTime(reservation.start_time);
     const times = { from: formatTimeOrDate(from), until: formatEnd(parseTime(reservation.end_time), from) };
-    const stepText = nextStepText(nextStepOf(reservation), textContext(reservation.group_room));
+    const stepText = nextStepText(step, textContext(reservation.group_room));
     return html`
       <section class="card">
         <h2>${say('kiosk-seat', { label, context: textContext(reservation.group_room) })}</h2>
