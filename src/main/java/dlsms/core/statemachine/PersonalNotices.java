@@ -97,7 +97,7 @@ public final class PersonalNotices {
                             || notice.loan().orElseThrow().step().isShownOnPages())
                     .ifPresent(notices::add);
         }
-        notices.addAll(RoomNotices.of(entry, messageFilter.orElse(user -> false)));
+        notices.addAll(RoomNotices.of(entry, messageFilter));
         if (messageFilter.isPresent() && !notices.isEmpty()) {
             notices.replaceAll(new ReplacedReservations(entry)::addReplacedId);
             notices.replaceAll(new KnownPeriods(entry)::addPeriod);

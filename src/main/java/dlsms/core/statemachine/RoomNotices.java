@@ -8,11 +8,14 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Party;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.PersonalNotice.Kind;
+import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.UserId;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -31,8 +34,11 @@ final class RoomNotices {
         this.entry = entry;
     }
 
-    /** @param wantsOwnActions selects the guests who want a message when they accept or decline an invitation */
-    static List<PersonalNotice> of(OutboxEntry entry, Predicate<UserId> wantsOwnActions) {
+    /**
+     * @param messageFilter selects the guests who want a message when they accept or decline an invitation. If empty,
+     *     only the notices for the website are returned
+     */
+    static List<PersonalNotice> of(OutboxEntry entry, Optional<Predicate<UserId>> messageFilter) {
         List<LibraryEvent.Changed> roomChanges = new ArrayList<>();
         for (LibraryEvent event : entry.events()) {
             if (event instanceof LibraryEvent.Changed changed && concernsParty(changed)) {
@@ -46,7 +52,10 @@ final class RoomNotices {
         roomChanges.forEach(collector::addInvitations);
         roomChanges.forEach(collector::addChanges);
         roomChanges.forEach(collector::addApprovalRequest);
-        roomChanges.forEach(changed -> collector.addOwnAnswer(changed, wantsOwnActions));
+        messageFilter.ifPresent(wantsOwnActions -> {
+            roomChanges.forEach(collector::addEarlierDeadline);
+            roomChanges.forEach(changed -> collector.addOwnAnswer(changed, wantsOwnActions));
+        });
         return collector.notices;
     }
 
@@ -145,6 +154,27 @@ final class RoomNotices {
                 .filter(PersonalNotice::isForStaff)
                 .map(notice -> notice.reservation().orElseThrow())
                 .anyMatch(other -> other.isInSeriesWith(room) && other.seat().equals(room.seat()));
+    }
+
+    /** An approved room is held only until its check-in deadline, which can be before the one in the invitation. */
+    private void addEarlierDeadline(LibraryEvent.Changed changed) {
+        var after = (Reservation) changed.record();
+        if (changed.cause() != Cause.APPROVED || after.party().confirmBy().isEmpty()) {
+            return;
+        }
+        if (confirmationDeadline(after)
+                .isBefore(confirmationDeadline((Reservation) changed.before().orElseThrow()))) {
+            addNotices(
+                    expectedGuests(after).stream()
+                            .filter(after.party()::awaitsAnswerOf)
+                            .toList(),
+                    Kind.NEXT_STEP_CHANGED,
+                    after);
+        }
+    }
+
+    private static Instant confirmationDeadline(Reservation room) {
+        return Policy.DEFAULT.partyDeadline(room, room.party().confirmBy().orElseThrow());
     }
 
     private void addOwnAnswer(LibraryEvent.Changed changed, Predicate<UserId> wantsOwnActions) {

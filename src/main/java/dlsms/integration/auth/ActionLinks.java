@@ -48,7 +48,11 @@ public final class ActionLinks {
             case SEAT_FREE -> offerLinks(notice);
             case RESERVED, OWN_RESERVED, DRAW_WON, EARLY_REMINDER -> reservationLinks(notice, Action.GIVE_BACK);
             case CHECK_IN_SOON -> reservationLinks(notice, Action.CHECK_IN, Action.GIVE_BACK);
-            case MEETING_SOON, NEXT_STEP_CHANGED -> reservationLinks(notice, Action.CHECK_IN);
+            case MEETING_SOON -> reservationLinks(notice, Action.CHECK_IN);
+            case NEXT_STEP_CHANGED ->
+                notice.reservation().stream().anyMatch(room -> room.party().awaitsAnswerOf(notice.user()))
+                        ? reservationLinks(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION)
+                        : reservationLinks(notice, Action.CHECK_IN);
             case ENDS_SOON -> reservationLinks(notice, Action.STAY_LONGER);
             case INVITED, MEETING_MOVED ->
                 reservationLinks(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION);

@@ -109,9 +109,9 @@ final class MessageContentLoader {
     /** By now the user may be back, or a room may be pending again, which has its own notice. */
     private static boolean isWorthTelling(NextStep changedStep) {
         return switch (changedStep.kind()) {
-            case CHECK_IN, CARRIED_OVER, AUTOMATIC -> true;
+            case CHECK_IN, CARRIED_OVER, AUTOMATIC, CONFIRM -> true;
             case RETURN -> changedStep.otherwise().releasesSeat();
-            case CONFIRM, AWAIT_GUESTS, AWAIT_APPROVAL, NOTHING -> false;
+            case AWAIT_GUESTS, AWAIT_APPROVAL, NOTHING -> false;
         };
     }
 

@@ -24,7 +24,9 @@ public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, I
             case CANCELLED, NO_SHOW, OWN_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> of(content, true);
             case GUESTS_CONFIRMED, APPROVED, OWN_ACCEPTED, DRAW_WON -> of(content, false);
             case NEXT_STEP_CHANGED ->
-                content.nextStep().kind() == NextStep.Kind.RETURN ? Optional.empty() : of(content, false);
+                content.nextStep().kind() != NextStep.Kind.RETURN && mayBeInCalendar(notice)
+                        ? of(content, false)
+                        : Optional.empty();
             case DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> Optional.empty();
             case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED -> Optional.empty();
             case GUEST_DECLINED ->

@@ -17,6 +17,10 @@ final class MessageKeys {
     /** Returns the keys for the subject. The first one that exists applies. */
     static List<String> subjects(MessageContent content) {
         PersonalNotice notice = content.notice();
+        if (notice.kind() == PersonalNotice.Kind.NEXT_STEP_CHANGED
+                && content.nextStep().kind() == NextStep.Kind.CONFIRM) {
+            return List.of("MEETING_MOVED.subject"); // the kind's own subject is about checking in
+        }
         String kind = notice.kind().name();
         Optional<String> variant = switch (notice.kind()) {
             case MEETING_CANCELLED ->

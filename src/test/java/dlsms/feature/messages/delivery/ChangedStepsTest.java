@@ -16,6 +16,7 @@ import dlsms.core.model.value.MessagePriority;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Student;
 import dlsms.feature.messages.SampleMessages;
+import dlsms.feature.messages.mail.CalendarUpdate;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -112,6 +113,33 @@ class ChangedStepsTest {
         campus.library.tick();
 
         assertThat(mailbox.text(ann, CHANGED)).contains("Check in by 09:15");
+    }
+
+    @Test
+    void guestWhoHasNotAnsweredIsToldIfAnApprovalLeavesLessTime() {
+        campus.sets("{confirmations_min: 2, confirm_minutes: 600, approval_hours: 24}");
+        Reservation room = accepted(ann.reserves(ROOM, campus.from("10:00", "12:00"), campus.ben, campus.cem));
+        campus.cem.confirms(room);
+
+        campus.decides(room, true);
+
+        assertThat(mailbox.text(campus.ben, Kind.INVITED)).contains("confirm by 12:00");
+        assertThat(mailbox.text(campus.ben, CHANGED))
+                .startsWith("Your meeting has been updated")
+                .contains("Please confirm or decline", "confirm by 10:15");
+        assertThat(mailbox.buttons(campus.ben, CHANGED)).containsExactly("Confirm", "Decline");
+        assertThat(CalendarUpdate.of(mailbox.of(campus.ben, CHANGED).getFirst())).isEmpty();
+        assertThat(mailbox.of(campus.cem, CHANGED)).isEmpty();
+    }
+
+    @Test
+    void approvalThatLeavesTheTimeToAnswerIsNotToldToThoseWhoHaveNotAnswered() {
+        campus.sets("{confirmations_min: 1, approval_hours: 24}");
+        Reservation room = accepted(ann.reserves(ROOM, campus.from("10:00", "12:00"), campus.ben));
+
+        campus.decides(room, true);
+
+        assertThat(mailbox.of(campus.ben, CHANGED)).isEmpty();
     }
 
     @Test
