@@ -7,6 +7,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -91,7 +92,7 @@ final class InstructedAttendance {
     /** Returns the stay to be at. Nobody can be at two seats, so the others that have begun are neglected. */
     private Optional<KnownStay> chooseStay() {
         Instant now = service.now();
-        stays.values().removeIf(each -> !each.reservation().slot().end().isAfter(now));
+        forgetStaysThatAreOver(now);
         KnownStay chosen = attended.map(before -> stays.get(before.stayId()))
                 .filter(this::hasBegun)
                 .orElse(null);
@@ -103,6 +104,19 @@ final class InstructedAttendance {
             }
         }
         return Optional.ofNullable(chosen);
+    }
+
+    /** An offer can be for a few minutes. If they lie between two steps, the student couldn't follow its text. */
+    private void forgetStaysThatAreOver(Instant now) {
+        for (Iterator<KnownStay> rest = stays.values().iterator(); rest.hasNext(); ) {
+            Reservation each = rest.next().reservation();
+            if (!each.slot().end().isAfter(now)) {
+                rest.remove();
+                if (each.slot().length().compareTo(SimulatedTerm.STEP) < 0) {
+                    term.neglectedStays.add(each.stayId());
+                }
+            }
+        }
     }
 
     private boolean hasBegun(KnownStay stay) {

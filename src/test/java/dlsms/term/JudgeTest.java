@@ -55,6 +55,11 @@ class JudgeTest {
     }
 
     @Test
+    void findsTheDeadlineThatOldTextsLeaveOut() {
+        assertFinds(Level.NEWEST, Defect.OLD_TEXTS, List.of("a seat is lost at a deadline that its user was not told"));
+    }
+
+    @Test
     void findsLimitsThatAreNotEnforced() {
         List<String> summaries = List.of(
                 "too many open reservations",

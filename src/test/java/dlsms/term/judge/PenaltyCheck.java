@@ -74,12 +74,13 @@ final class PenaltyCheck {
         }
     }
 
-    /** A guest who knows only their messages answers every invitation by the time that it names. */
+    /** A guest who knows only their messages answers each invitation in time, unless their account is erased. */
     private void checkInvitations(Reservation room) {
         if (room.party().guests().stream()
                 .map(Guest::user)
                 .anyMatch(guest -> observations.groundTruth.knowsOnlyMessages(guest)
                         && room.party().awaitsAnswerOf(guest)
+                        && !observations.state.accounts().getOrPlaceholder(guest).isErased()
                         && observations.groundTruth.hasComplied(guest, room.stayId()))) {
             report("a room is lost at a deadline that a guest was not told", room);
         }
