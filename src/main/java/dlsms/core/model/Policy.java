@@ -127,6 +127,14 @@ public record Policy(
         };
     }
 
+    /** Returns when an open reservation's place opens again, if it is closed during a part of the check-in window. */
+    public Optional<Instant> reopeningForCheckIn(Reservation reservation, Calendar calendar) {
+        Instant end = reservation.slot().end();
+        Instant until = seatReleaseTime(reservation).filter(end::isAfter).orElse(end);
+        Instant closesAt = calendar.openUntil(reservation.usableFrom(), until);
+        return closesAt.isBefore(until) ? Optional.of(calendar.nextOpening(closesAt).orElse(end)) : Optional.empty();
+    }
+
     /** Returns whether the reservation's check-in deadline has passed without a check-in. */
     public boolean isCheckInOverdue(Reservation reservation, Instant now) {
         return reservation.status() == Reservation.Status.CONFIRMED

@@ -1,6 +1,5 @@
 package dlsms.core.rules.presence;
 
-import dlsms.core.hours.Calendar;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Offer;
 import dlsms.core.model.Policy;
@@ -118,14 +117,8 @@ public final class DeadlineExtensions {
     /** Returns the end of a full check-in window after an outage or a closure, or the epoch if there was neither. */
     private Instant extendedCheckInDeadline(RuleContext context, Reservation reservation) {
         Instant from = reservation.usableFrom();
-        Instant until = earlier(
-                policy.seatReleaseTime(reservation).orElseThrow(),
-                reservation.slot().end());
-        Calendar calendar = context.calendar(context.seatOf(reservation));
-        Instant closesAt = calendar.openUntil(from, until);
-        Instant reopensAt = closesAt.isBefore(until)
-                ? calendar.nextOpening(closesAt).orElse(reservation.slot().end())
-                : Instant.EPOCH;
+        Instant reopensAt = policy.reopeningForCheckIn(reservation, context.calendar(context.seatOf(reservation)))
+                .orElse(Instant.EPOCH);
         Instant checkInPossibleAt = later(reopensAt, context.state().outageEnd());
         return checkInPossibleAt.isAfter(from)
                 ? checkInPossibleAt.plus(checkInWindow(context, reservation))

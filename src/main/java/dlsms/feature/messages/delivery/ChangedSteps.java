@@ -1,22 +1,29 @@
 package dlsms.feature.messages.delivery;
 
+import dlsms.core.hours.Calendar;
+import dlsms.core.model.BookingRules;
 import dlsms.core.model.CheckInTerms;
+import dlsms.core.model.OpeningHours;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.User;
+import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.statemachine.RuleChange;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
- * Finds the people whose next step a change of the rules has changed. This can be everybody, so it is done in steps, of
- * which only {@link #keepAffected} needs the main loop, for a part of the reservations at a time.
+ * Finds the people whose next step new rules or opening hours have changed. This can be everybody, so it is done in
+ * steps, of which only {@link #keepAffected} needs the main loop, for a part of the reservations at a time.
  */
 final class ChangedSteps {
 
@@ -33,17 +40,36 @@ final class ChangedSteps {
                 .filter(each -> each.status() == Reservation.Status.CONFIRMED
                         && !each.isPending()
                         && !each.startsAutomatically()
-                        && !each.created().isAfter(change.time()))
+                        && !each.created().isAfter(change.time())
+                        && !change.changedReservations().contains(each.id()))
                 .sorted(Comparator.comparing(each -> each.slot().start()))
                 .toList();
     }
 
     static List<Reservation> keepAffected(LibraryState state, RuleChange change, List<Reservation> candidates) {
-        RuleBook rulesBefore = state.rules().copyWith(change.record().number(), change.before());
         return candidates.stream()
-                .filter(each ->
-                        terms(state, state.rules(), each).changesStepComparedTo(terms(state, rulesBefore, each)))
+                .filter(change.record() instanceof OpeningHours ? byHours(state, change) : byRules(state, change))
                 .toList();
+    }
+
+    /** Staff can reserve a time at which the place is closed. The check-in then waits for the place to open. */
+    private static Predicate<Reservation> byHours(LibraryState state, RuleChange change) {
+        Calendars hoursBefore = change.before()
+                .map(old -> state.calendars().with((OpeningHours) old))
+                .orElseGet(() -> state.calendars().without(change.record().number()));
+        return each -> !reopening(state, state.calendars(), each).equals(reopening(state, hoursBefore, each));
+    }
+
+    private static Optional<Instant> reopening(LibraryState state, Calendars calendars, Reservation reservation) {
+        Calendar calendar = calendars.at(state.seat(reservation.seat()).orElseThrow());
+        Instant end = reservation.slot().end();
+        return state.policy().reopeningForCheckIn(reservation, calendar).map(time -> time.isBefore(end) ? time : end);
+    }
+
+    private static Predicate<Reservation> byRules(LibraryState state, RuleChange change) {
+        RuleBook rulesBefore =
+                state.rules().copyWith(change.record().number(), change.before().map(BookingRules.class::cast));
+        return each -> terms(state, state.rules(), each).changesStepComparedTo(terms(state, rulesBefore, each));
     }
 
     private static CheckInTerms terms(LibraryState state, RuleBook ruleBook, Reservation reservation) {

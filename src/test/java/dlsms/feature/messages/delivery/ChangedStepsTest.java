@@ -6,10 +6,13 @@ import static dlsms.core.rules.Campus.ROOM;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.hours.OpenSpan;
 import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.MessagePriority;
@@ -17,7 +20,13 @@ import dlsms.core.rules.Campus;
 import dlsms.core.rules.Student;
 import dlsms.feature.messages.SampleMessages;
 import dlsms.feature.messages.mail.CalendarUpdate;
+import java.time.DayOfWeek;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -113,6 +122,29 @@ class ChangedStepsTest {
         campus.library.tick();
 
         assertThat(mailbox.text(ann, CHANGED)).contains("Check in by 09:15");
+    }
+
+    @Test
+    void deadlineThatLongerHoursBringForwardIsTold() {
+        opensAt(11);
+        campus.library.does(new LibraryCommand.Reserve(ann.id(), DESK, campus.from("10:00", "14:00")));
+        campus.ben.reserves(ANNEX_DESK, campus.from("11:00", "14:00"));
+
+        opensAt(9);
+
+        assertThat(mailbox.text(ann, Kind.RESERVED)).contains("Check in by 11:15");
+        assertThat(mailbox.text(ann, CHANGED)).contains("Check in by 10:15");
+        assertThat(mailbox.of(campus.ben, CHANGED)).isEmpty();
+    }
+
+    private void opensAt(int hour) {
+        var week = new TreeMap<>(Map.of(DayOfWeek.MONDAY, List.of(OpenSpan.of(hour * 60, 22 * 60))));
+        campus.library.does(new LibraryCommand.SetOpeningHours(
+                Scope.ALL,
+                Optional.of(new LibraryCommand.UsualHours(Optional.empty(), week)),
+                new TreeMap<>(),
+                new TreeSet<>(),
+                true));
     }
 
     @Test
