@@ -211,7 +211,7 @@ final class SeatRequester {
     /** Asks for a room for the student and their friends, after the usual working hours. */
     void reserveRoomForEvening(SeededRandom dice) {
         Slot slot = pages.period(Layout.ROOMS, pages.today().plusDays(dice.between(0, 2)), 1_080, 120);
-        if (pages.hasNothingDuring(slot)) {
+        if (slot.start().isAfter(service.now()) && pages.hasNothingDuring(slot)) {
             var wish = new SeatCriteria(person.id(), slot, List.of(pages.anyIn("", ROOM_FEATURES)), person.party());
             send(new LibraryCommand.ReserveAny(wish, 1, false));
         }
