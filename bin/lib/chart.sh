@@ -32,6 +32,6 @@ check_chart() {
   chart_says 'up{namespace="default",service="release-name-dlsms-nodes",job="dlsms"}' "${extras[@]}" --namespace default ||
     return
   [[ ! -x ${promtool:-} ]] ||
-    render_chart "${extras[@]}" --show-only templates/monitoring.yaml | sed -n '/^  groups:/,$s/^  //p' |
-    "$promtool" check rules /dev/stdin
+    render_chart --set prometheusRule.enabled=true --show-only templates/monitoring.yaml |
+    sed -n '/^  groups:/,$s/^  //p' | "$promtool" check rules /dev/stdin
 }

@@ -329,8 +329,11 @@ class ComposeFileTest {
     @Test
     void monitoringIsNoReleaseThatHasLostItsSupport() {
         Map.of("grafana", "12.4", "prometheus", "3.13")
-                .forEach((service, oldest) -> assertThat(Version.parse(
-                                services.get(service).keys().get("image").toString().replaceAll(".*:v?", "")))
+                .forEach((service, oldest) -> assertThat(Version.parse(services.get(service)
+                                .keys()
+                                .get("image")
+                                .toString()
+                                .replaceAll(".*:v?", "")))
                         .isGreaterThanOrEqualTo(Version.parse(oldest)));
     }
 

@@ -20,7 +20,8 @@ class TypedSpellingTest {
     @CsvSource({"FIVE, 2a planta, 12 m2", "SIX, 2ª planta, 12 m²"})
     void signsAreKeptFromLevelSixAndTheIdIsTheSame(Level level, String name, String note) {
         Library library = Library.openAt(level);
-        SeatChange change = SeatChange.builder().label("1").text(SeatText.NOTE, " 12  m²").build();
+        SeatChange change =
+                SeatChange.builder().label("1").text(SeatText.NOTE, " 12  m²").build();
 
         library.does(new LibraryCommand.ImportSeats(
                 List.of(new LibraryCommand.SeatRow(Optional.empty(), "Oak", "2ª planta", change))));
@@ -28,6 +29,7 @@ class TypedSpellingTest {
         Seat seat = List.copyOf(library.state.seats()).getLast();
         assertThat(seat.area()).isEqualTo("2a planta");
         assertThat(seat.details().texts()).containsEntry(SeatText.NOTE, note);
-        assertThat(library.state.places().detailsOf(Scope.of(seat)).displayName()).isEqualTo(name);
+        assertThat(library.state.places().detailsOf(Scope.of(seat)).displayName())
+                .isEqualTo(name);
     }
 }
