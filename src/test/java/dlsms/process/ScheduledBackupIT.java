@@ -113,7 +113,7 @@ class ScheduledBackupIT {
         String saved = backUp(backups.toString(), "1");
 
         assertThat(files()).containsExactlyInAnyOrder(saved, ".complete");
-        assertThat(backups.toFile().list()).anyMatch(name -> name.matches("[.]library-[0-9a-f-]{36}"));
+        assertThat(backups.toFile().list()).anyMatch(name -> name.matches("[.]library-[0-9a-f]+"));
     }
 
     // Returns the name of the new file.
