@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -54,8 +53,8 @@ class StayCalendarIdsTest {
             assertThat(id(node, 1)).isEqualTo("reservation-1@dlsms");
             assertThat(id(node, 2)).isEqualTo(id);
             VEvent event = node.events(2).getFirst();
-            assertThat(List.of(event.getUrl().getValue(), event.getDescription().getValue()))
-                    .containsOnly(DataFolderNode.SITE + "/#mine/2");
+            assertThat(event.getUrl().getValue()).isEqualTo(DataFolderNode.SITE + "/#mine/2");
+            assertThat(event.getDescription().getValue()).endsWith("\n" + DataFolderNode.SITE + "/#mine/2");
         }
     }
 

@@ -123,9 +123,9 @@ class PersonalDataTest {
                 .forEach(parts -> listed.put(parts[0], parts[1]));
         User user = full(User.class);
         var seat = new Seat(new SeatId(1), "Main", "Hall", true, true, false, "H1", SeatDetails.DEFAULT);
+        var step = NextStep.of(NextStep.Kind.RETURN, Optional.of(NOW), NextStep.Consequence.RELEASED);
         var own = new PersonalDataCollector.ReservationListing(
-                List.of(new Reservations.Detail(full(Reservation.class), seat, user, List.of(user), NextStep.NOTHING)),
-                true);
+                List.of(new Reservations.Detail(full(Reservation.class), seat, user, List.of(user), step)), true);
         var found = new PersonalDataCollector.PersonalRecords(
                 user,
                 own,
