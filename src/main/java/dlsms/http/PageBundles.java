@@ -69,6 +69,7 @@ final class PageBundles {
                     "SEAT_HAS_RESERVATIONS",
                     "PLACE_IN_USE",
                     "NOT_OVER",
+                    "CARD_TAKEN",
                     "CLOSING_HITS_",
                     "NUMBER_",
                     "SUBSTITUTE_",

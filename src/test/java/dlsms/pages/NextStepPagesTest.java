@@ -67,6 +67,17 @@ class NextStepPagesTest {
     }
 
     @Test
+    void sheetNamesNoCheckInDeadlineWhereAnApprovalComesFirst() {
+        rules("\"approval_hours\":24");
+
+        alice.signIn("/");
+        browser.press("[data-seat='" + FIRST_SEAT + "'] button");
+
+        browser.await(".sheet", "You can check in only once the reservation is confirmed.");
+        assertThat(browser.text()).doesNotContain("Check in by");
+    }
+
+    @Test
     void offerThatIsAcceptedByItsLinkNamesTheDeadlineAndTheSeatsNote() {
         rules("\"no_shows_max\":3");
         alice.changeSeat(FIRST_SEAT, "{\"note\":\"Collect the key at the <b>desk</b>.\"}");

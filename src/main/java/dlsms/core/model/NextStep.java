@@ -9,7 +9,7 @@ import java.util.Optional;
  * stored. Pages and messages only put it into words.
  *
  * @param from when a check-in becomes possible; present if there is a check-in to make
- * @param by the deadline, which is never after the reservation's end
+ * @param by the deadline. It is after the reservation's end only if a break carries over to the next reservation
  * @param proof the proof of presence that the check-in or the return needs
  */
 public record NextStep(

@@ -1,55 +1,72 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.codec.OutboxEntry;
-import dlsms.core.model.Cause;
+import dlsms.core.model.BookingRules;
 import dlsms.core.model.LibraryEvent;
-import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * A change of one record of booking rules or opening hours. It has no notices of its own, because its log entry doesn't
- * name all reservations that it concerns.
+ * What one log entry changes about the rules and opening hours that apply to existing reservations. It has no notices
+ * of its own, because the entry doesn't name all reservations that it concerns.
  *
  * @param id its position among the notices
- * @param record the record after the change, or the removed one
- * @param before empty if the record is new
+ * @param records the changes of booking rules and opening hours
+ * @param formerGroups the previous group of each user whose group has changed
+ * @param formerSeats the previous state of each seat that has moved to another area
  * @param changedReservations those that the entry itself changes, which have their own notices
  */
 public record RuleChange(
         NoticeId id,
         Instant time,
-        PlaceRecord record,
-        Optional<PlaceRecord> before,
+        List<LibraryEvent.Changed> records,
+        SortedMap<UserId, String> formerGroups,
+        SortedMap<SeatId, Seat> formerSeats,
         SortedSet<ReservationId> changedReservations) {
 
-    /** A command sets at most one such record. */
+    /** Returns empty if the entry changes none of this. */
     public static Optional<RuleChange> of(OutboxEntry entry) {
-        return changes(entry)
-                .filter(changed -> changed.cause() == Cause.BOOKING_RULES_SET || changed.cause() == Cause.OPENING_HOURS_SET)
-                .findFirst()
-                .map(changed -> new RuleChange(
-                        new NoticeId(entry.position().index(), 1),
-                        entry.stamp(),
-                        (PlaceRecord) changed.record(),
-                        changed.before().map(PlaceRecord.class::cast),
-                        changedReservations(entry)));
+        var change = new RuleChange(
+                new NoticeId(entry.position().index(), 1),
+                entry.stamp(),
+                new ArrayList<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeSet<>());
+        entry.events().forEach(event -> event.recordChange().ifPresent(change::add));
+        return change.records.isEmpty() && change.formerGroups.isEmpty() && change.formerSeats.isEmpty()
+                ? Optional.empty()
+                : Optional.of(change);
     }
 
-    private static Stream<LibraryEvent.Changed> changes(OutboxEntry entry) {
-        return entry.events().stream().flatMap(event -> event.recordChange().stream());
-    }
-
-    private static SortedSet<ReservationId> changedReservations(OutboxEntry entry) {
-        return changes(entry)
-                .flatMap(changed -> changed.record() instanceof Reservation one ? Stream.of(one.id()) : Stream.empty())
-                .collect(Collectors.toCollection(TreeSet::new));
+    private void add(LibraryEvent.Changed changed) {
+        Object before = changed.before().orElse(null);
+        switch (changed.record()) {
+            case BookingRules _, OpeningHours _ -> records.add(changed);
+            case User user
+            when before instanceof User old
+                    && !old.details().group().equals(user.details().group()) ->
+                formerGroups.putIfAbsent(user.id(), old.details().group());
+            case Seat seat
+            when before instanceof Seat old && !Scope.of(old).equals(Scope.of(seat)) ->
+                formerSeats.putIfAbsent(seat.id(), old);
+            case Reservation reservation -> changedReservations.add(reservation.id());
+            default -> {}
+        }
     }
 }

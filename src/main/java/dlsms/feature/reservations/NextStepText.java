@@ -41,14 +41,19 @@ public record NextStepText(TimeFormatter times, boolean isRoom, Instant writtenA
         };
     }
 
-    /** Returns a few words for a date of a series, whose line names the day. They are empty for a pending room. */
-    public String brief(NextStep step, Instant start) {
-        return switch (step.kind()) {
-            case CHECK_IN, CARRIED_OVER ->
-                new NextStepText(times, isRoom, start).withDeadline("next.date-check-in-by", step);
-            case AUTOMATIC -> format("next.date-no-check-in", Map.of());
-            case RETURN, CONFIRM, AWAIT_GUESTS, AWAIT_APPROVAL, NOTHING -> "";
-        };
+    /**
+     * Returns the text for a date of a series, whose line names the day. It has only a few words, or none for a pending
+     * room, if the whole text of the first date applies otherwise.
+     */
+    public String ofDate(NextStep step, Instant start, NextStep first) {
+        var onThatDay = new NextStepText(times, isRoom, start);
+        if (step.kind() == NextStep.Kind.AUTOMATIC) {
+            return format("next.date-no-check-in", Map.of());
+        }
+        if (step.kind() != first.kind() || step.otherwise() != first.otherwise() || step.proof() != first.proof()) {
+            return onThatDay.of(step);
+        }
+        return step.from().isPresent() ? onThatDay.withDeadline("next.date-check-in-by", step) : "";
     }
 
     private String checkIn(NextStep step) {

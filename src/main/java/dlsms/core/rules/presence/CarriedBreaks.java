@@ -53,6 +53,13 @@ public final class CarriedBreaks {
                 .flatMap(previous -> carry(context, previous, next));
     }
 
+    /** Returns the user's next reservation as it will be at its start, if it will start on this break. */
+    public static Optional<Reservation> expectedAfter(RuleContext context, Reservation away) {
+        return following(context, away)
+                .flatMap(next -> carry(context, away, next))
+                .filter(Reservation::isAway);
+    }
+
     /** Carries a break over to a reservation that has started although no tick has completed the previous one yet. */
     public static Optional<Reservation> tryCarry(RuleContext context, Reservation next) {
         return next.status() != Reservation.Status.CONFIRMED

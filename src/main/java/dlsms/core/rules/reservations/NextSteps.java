@@ -82,6 +82,11 @@ public final class NextSteps {
     }
 
     private NextStep returnFromBreak(Reservation stored) {
+        Optional<Reservation> next =
+                CarriedBreaks.expectedAfter(at(stored.slot().end()), stored);
+        if (next.isPresent()) {
+            return returnFromBreak(next.get());
+        }
         Reservation away = extensions.extendDeadlines(at(stored.usableFrom()), stored);
         RuleContext atDeadline = at(policy.seatReleaseTime(away).orElseThrow());
         return new NextStep(

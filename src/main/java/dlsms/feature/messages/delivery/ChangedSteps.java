@@ -1,12 +1,16 @@
 package dlsms.feature.messages.delivery;
 
-import dlsms.core.hours.Calendar;
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.CheckInTerms;
+import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.PlaceRecord;
+import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
@@ -19,63 +23,109 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /**
- * Finds the people whose next step new rules or opening hours have changed. This can be everybody, so it is done in
- * steps, of which only {@link #keepAffected} needs the main loop, for a part of the reservations at a time.
+ * Finds the people whose next step has changed, because other rules or opening hours now apply to their reservation.
+ * This can be everybody, so it is done in steps, of which only {@link #keepAffected} needs the main loop, for a part of
+ * the reservations at a time.
  */
 final class ChangedSteps {
 
-    private ChangedSteps() {}
+    private final LibraryState state;
+    private final RuleChange change;
+    private RuleBook formerRules;
+    private Calendars formerHours;
+
+    private ChangedSteps(LibraryState state, RuleChange change) {
+        this.state = state;
+        this.change = change;
+        formerRules = state.rules();
+        formerHours = state.calendars();
+        change.records().reversed().forEach(this::revert);
+    }
+
+    private void revert(LibraryEvent.Changed changed) {
+        if (changed.record() instanceof BookingRules rules) {
+            formerRules = formerRules.copyWith(rules.number(), changed.before().map(BookingRules.class::cast));
+        } else if (changed.before().orElse(null) instanceof OpeningHours old) {
+            formerHours = formerHours.with(old);
+        } else {
+            formerHours = formerHours.without(changed.record().number());
+        }
+    }
 
     /**
-     * Returns the reservations in the changed place that await a check-in, earliest first. A pending room is left out,
-     * because its members learn about the check-in when it is confirmed.
+     * Returns the reservations that the change reaches and that await a check-in or a return, earliest first. A pending
+     * room is left out, because its members learn about the check-in when it is confirmed.
      */
     static List<Reservation> candidates(Timetable timetable, RuleChange change) {
         return timetable.seats().stream()
-                .filter(seat -> change.record().scope().of("").contains(seat.seat()))
-                .flatMap(seat -> seat.reservationsEndingAfter(change.time(), Integer.MAX_VALUE).stream())
-                .filter(each -> each.status() == Reservation.Status.CONFIRMED
-                        && !each.isPending()
-                        && !each.startsAutomatically()
+                .flatMap(seat -> {
+                    boolean reachesSeat = reaches(change, seat.seat());
+                    return seat.reservationsEndingAfter(change.time(), Integer.MAX_VALUE).stream()
+                            .filter(each -> reachesSeat || change.formerGroups().containsKey(each.user()));
+                })
+                .filter(each -> (each.isAway() || awaitsCheckIn(each))
                         && !each.created().isAfter(change.time())
                         && !change.changedReservations().contains(each.id()))
                 .sorted(Comparator.comparing(each -> each.slot().start()))
                 .toList();
     }
 
+    private static boolean reaches(RuleChange change, Seat seat) {
+        return change.formerSeats().containsKey(seat.id())
+                || change.records().stream()
+                        .anyMatch(changed ->
+                                ((PlaceRecord) changed.record()).scope().of("").contains(seat));
+    }
+
+    private static boolean awaitsCheckIn(Reservation reservation) {
+        return reservation.status() == Reservation.Status.CONFIRMED
+                && !reservation.isPending()
+                && !reservation.startsAutomatically();
+    }
+
     static List<Reservation> keepAffected(LibraryState state, RuleChange change, List<Reservation> candidates) {
         return candidates.stream()
-                .filter(change.record() instanceof OpeningHours ? byHours(state, change) : byRules(state, change))
+                .filter(new ChangedSteps(state, change)::isAffected)
                 .toList();
     }
 
+    private boolean isAffected(Reservation reservation) {
+        Seat seat = state.seat(reservation.seat()).orElseThrow();
+        Seat formerSeat = change.formerSeats().getOrDefault(seat.id(), seat);
+        String group = User.groupOf(state.user(reservation.user()));
+        String formerGroup = change.formerGroups().getOrDefault(reservation.user(), group);
+        Instant start = reservation.slot().start();
+        BookingRules now = state.rules().at(Scope.of(seat).of(group), start);
+        BookingRules before = formerRules.at(Scope.of(formerSeat).of(formerGroup), start);
+        if (reservation.isAway()) {
+            return !ReturnTerms.of(now, reservation).equals(ReturnTerms.of(before, reservation));
+        }
+        return CheckInTerms.of(now, state.policy()).changesStepComparedTo(CheckInTerms.of(before, state.policy()))
+                || !reopening(state.calendars(), seat, reservation)
+                        .equals(reopening(formerHours, formerSeat, reservation));
+    }
+
     /** Staff can reserve a time at which the place is closed. The check-in then waits for the place to open. */
-    private static Predicate<Reservation> byHours(LibraryState state, RuleChange change) {
-        Calendars hoursBefore = change.before()
-                .map(old -> state.calendars().with((OpeningHours) old))
-                .orElseGet(() -> state.calendars().without(change.record().number()));
-        return each -> !reopening(state, state.calendars(), each).equals(reopening(state, hoursBefore, each));
-    }
-
-    private static Optional<Instant> reopening(LibraryState state, Calendars calendars, Reservation reservation) {
-        Calendar calendar = calendars.at(state.seat(reservation.seat()).orElseThrow());
+    private Optional<Instant> reopening(Calendars calendars, Seat seat, Reservation reservation) {
         Instant end = reservation.slot().end();
-        return state.policy().reopeningForCheckIn(reservation, calendar).map(time -> time.isBefore(end) ? time : end);
+        return state.policy()
+                .reopeningForCheckIn(reservation, calendars.at(seat))
+                .map(time -> time.isBefore(end) ? time : end);
     }
 
-    private static Predicate<Reservation> byRules(LibraryState state, RuleChange change) {
-        RuleBook rulesBefore =
-                state.rules().copyWith(change.record().number(), change.before().map(BookingRules.class::cast));
-        return each -> terms(state, state.rules(), each).changesStepComparedTo(terms(state, rulesBefore, each));
-    }
+    /** What the rules say about returning to a seat. The deadline was fixed when the break began. */
+    private record ReturnTerms(PresenceRequirement proof, boolean canBeNoShow) {
 
-    private static CheckInTerms terms(LibraryState state, RuleBook ruleBook, Reservation reservation) {
-        Scope scope =
-                Scope.of(state.seat(reservation.seat()).orElseThrow()).of(User.groupOf(state.user(reservation.user())));
-        return CheckInTerms.of(ruleBook.at(scope, reservation.slot().start()), state.policy());
+        static ReturnTerms of(BookingRules rules, Reservation away) {
+            boolean needsProof = away.isReportedEmpty() || rules.isEnabled(BookingRule.PRESENCE_ON_RETURN);
+            return new ReturnTerms(
+                    needsProof ? PresenceRequirement.of(rules) : PresenceRequirement.NONE,
+                    rules.has(BookingRule.NO_SHOWS_MAX)
+                            && (rules.isEnabled(BookingRule.LATE_RETURN_COUNTS)
+                                    || rules.isEnabled(BookingRule.LEAVING_COUNTS)));
+        }
     }
 
     /** Returns a notice for each member. The holder of a series gets one, whose message lists the dates. */

@@ -116,8 +116,9 @@ final class MessageContentLoader {
     }
 
     private List<ActionLink> possibleActions(User user, PersonalNotice notice, NextStep step) {
+        boolean asksForCheckIn = step.kind() == NextStep.Kind.CHECK_IN || step.kind() == NextStep.Kind.RETURN;
         return ActionLinks.linksFor(notice).stream()
-                .filter(link -> link.action() != ActionLink.Action.CHECK_IN || step.kind() == NextStep.Kind.CHECK_IN)
+                .filter(link -> link.action() != ActionLink.Action.CHECK_IN || asksForCheckIn)
                 .filter(link -> LinkedActions.wouldWork(state, link, user, now))
                 .toList();
     }

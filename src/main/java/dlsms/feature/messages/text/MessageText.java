@@ -81,8 +81,8 @@ public record MessageText(Language language, String subject, String advice, Stri
         }
         String count = Integer.toString(content.furtherDates().size());
         List<String> lines = new ArrayList<>(details);
-        lines.add(formatDate(content, content.location()));
-        content.furtherDates().forEach(date -> lines.add(formatDate(date, content.location())));
+        lines.add(formatDate(content, content));
+        content.furtherDates().forEach(date -> lines.add(formatDate(date, content)));
         lines.add(formatter.format("series-calendar", Map.of()).orElseThrow());
         return new MessageText(
                 language,
@@ -94,15 +94,16 @@ public record MessageText(Language language, String subject, String advice, Stri
                 List.copyOf(lines));
     }
 
-    /** Formats a date of a series and its deadline, with its place and note if they differ from the first date's. */
-    private static String formatDate(MessageContent date, Optional<MessageContent.SeatLocation> firstPlace) {
+    /** Formats a date of a series and its deadline, with whatever else differs from the first date. */
+    private static String formatDate(MessageContent date, MessageContent first) {
         MessageFormatter formatter = formatterFor(date);
         Map<String, String> values = placeholderValues(date, formatter);
         Instant start = date.notice().reservation().orElseThrow().slot().start();
         Stream<String> otherPlace = date.location().stream()
-                .filter(place -> !firstPlace.equals(Optional.of(place)))
+                .filter(place -> !first.location().equals(Optional.of(place)))
                 .flatMap(place -> Stream.of(formatLocation(place, formatter, values), SingleLine.of(place.note())));
-        return Stream.concat(Stream.of(values.get("when"), stepTextFor(date).brief(date.nextStep(), start)), otherPlace)
+        String step = stepTextFor(date).ofDate(date.nextStep(), start, first.nextStep());
+        return Stream.concat(Stream.of(values.get("when"), step), otherPlace)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" · "));
     }

@@ -169,7 +169,7 @@ function availableActions(group) {
           text: say('several.give-back', seatTextValues(each.seat_id)),
           act: () => cancelOrCheckOut([each]),
         }));
-  const isAutomatic = nextStepOf(reservation).kind === 'AUTOMATIC' && !hasBegun;
+  const isAutomatic = nextStepOf(reservation).kind === 'AUTOMATIC';
   if (reservation.status !== 'CHECKED_IN') {
     const series = sameBatch(reservation).filter((each) => each.status !== 'CHECKED_IN');
     const edit =
@@ -178,7 +178,8 @@ function availableActions(group) {
         : { text: say('change.act'), isPlain: true, act: () => beginChange(reservation) };
     const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => cancelOrCheckOut(series) };
     const seat = place.live?.seats.get(reservation.seat_id);
-    const isExcused = reservation.interrupted || (seat && isReported(seat, parseTime(reservation.start_time)));
+    const isExcused =
+      isAutomatic || reservation.interrupted || (seat && isReported(seat, parseTime(reservation.start_time)));
     const countsAsNoShow =
       hasBegun && rules.late_cancel_counts && rules.no_shows_max && !isPending(reservation) && !isExcused;
     return [

@@ -275,7 +275,11 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
 
 /** Says what the user will have to do after reserving. @param {Seat} seat @param {Date} from @param {Date} until */
 function nextStepNote(seat, from, until) {
-  const terms = rulesAtRequestedStart().checkIn;
+  const rules = rulesAtRequestedStart();
+  const terms = rules.checkIn;
+  if (!terms?.automatic && (rules.approval_hours || rules.confirmations_min)) {
+    return html`<p class="small">${say('next.once-confirmed')}</p>`;
+  }
   const followsOwnStay =
     !isRoom(seat)
     && mine.reservations.some(

@@ -63,13 +63,14 @@ class CarriedBreaksTest {
     }
 
     @Test
-    void nextStepOfTheNextReservationIsToComeBack() {
+    void bothReservationsAskToComeBackByTheEndOfTheBreak() {
         stepsAwayAt("09:55", RULES);
 
         NextStep step = LibraryRules.nextStep(campus.library.state, next);
 
         assertThat(step.kind()).isEqualTo(NextStep.Kind.RETURN);
         assertThat(step.by()).contains(campus.at("10:25"));
+        assertThat(LibraryRules.nextStep(campus.library.state, current(first))).isEqualTo(step);
     }
 
     @Test

@@ -13,6 +13,7 @@ import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.MessagePriority;
@@ -102,6 +103,69 @@ class ChangedStepsTest {
     }
 
     @Test
+    void dateOfASeriesWithOtherRulesHasItsWholeStep() {
+        ann.reservesSeveral(DESK, campus.from("2026-03-03 10:00", "12:00"), campus.from("2026-03-10 10:00", "12:00"));
+
+        campus.sets("{first_day: '2026-03-10', last_day: '2026-03-10', presence: 'desk', no_shows_max: 1}");
+
+        assertThat(mailbox.text(ann, CHANGED))
+                .contains("Tuesday 3 March, 10:00 – 12:00 · check in by 10:15")
+                .contains("Tuesday 10 March, 10:00 – 12:00 · Check in by 10:15, or the seat will be released. Missing"
+                        + " this deadline counts as a no-show. Check in at the library desk or the gate.");
+    }
+
+    @Test
+    void newGroupIsToldOnlyIfItsRulesChangeTheStep() {
+        campus.sets("{group: 'External', presence: 'desk'}");
+        ann.reserves(DESK, campus.from("14:00", "16:00"));
+        campus.ben.reserves(ANNEX_DESK, campus.from("14:00", "16:00"));
+
+        ann.joins("External");
+        campus.ben.joins("Alumni");
+
+        assertThat(mailbox.text(ann, CHANGED)).contains("Check in at the library desk");
+        assertThat(mailbox.of(campus.ben, CHANGED)).isEmpty();
+    }
+
+    @Test
+    void rulesOfTheAreaToWhichASeatMovesAreTold() {
+        campus.sets("{branch: 'Main', area: 'Groups', no_shows_max: 1}");
+        ann.reserves(DESK, campus.from("14:00", "16:00"));
+
+        campus.changes(DESK, SeatChange.builder().area("Groups").build());
+
+        assertThat(mailbox.text(ann, CHANGED)).contains("counts as a no-show");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            no_shows_max: 1, late_return_counts: true  | counts as a no-show
+            presence: 'desk', presence_on_return: true | Check in at the library desk
+            """)
+    void newRulesForReturningAreToldDuringABreak(String rules, String sentence) {
+        campus.sets("{away_minutes: 30}");
+        ann.stepsAway(accepted(ann.sitsDown(DESK, campus.at("12:00"))));
+        campus.sets("{away_minutes: 30, minutes_max: 600}");
+        assertThat(mailbox.of(ann, CHANGED)).isEmpty();
+
+        campus.sets("{away_minutes: 30, " + rules + "}");
+
+        assertThat(mailbox.text(ann, CHANGED)).contains("Be back", sentence);
+    }
+
+    @Test
+    void breakThatAGateStartsShortlyBeforeTheNextReservationIsToldAtOnce() {
+        campus.sets("{away_minutes: 30}");
+        ann.sitsDown(DESK, campus.at("10:00"));
+        ann.reserves(DESK, campus.from("10:00", "12:00"));
+        campus.waitsUntil("09:55");
+
+        campus.passes(ann, false, "09:55");
+
+        assertThat(mailbox.text(ann, CHANGED)).startsWith("Be back at seat 1 by 10:25");
+    }
+
+    @Test
     void breakThatAGateStartsIsToldButAnOwnBreakIsNot() {
         campus.sets("{away_minutes: 30}");
         ann.sitsDown(DESK, campus.at("12:00"));
@@ -111,6 +175,7 @@ class ChangedStepsTest {
         campus.passes(ann, false, "08:20");
 
         assertThat(mailbox.text(ann, CHANGED)).startsWith("Be back at seat 1 by 08:50");
+        assertThat(mailbox.buttons(ann, CHANGED)).containsExactly("Check in");
         assertThat(mailbox.of(campus.ben, CHANGED)).isEmpty();
     }
 
@@ -160,7 +225,8 @@ class ChangedStepsTest {
                 .startsWith("Your meeting has been updated")
                 .contains("Please confirm or decline", "confirm by 10:15");
         assertThat(mailbox.buttons(campus.ben, CHANGED)).containsExactly("Confirm", "Decline");
-        assertThat(CalendarUpdate.of(mailbox.of(campus.ben, CHANGED).getFirst())).isEmpty();
+        assertThat(CalendarUpdate.of(mailbox.of(campus.ben, CHANGED).getFirst()))
+                .isEmpty();
         assertThat(mailbox.of(campus.cem, CHANGED)).isEmpty();
     }
 

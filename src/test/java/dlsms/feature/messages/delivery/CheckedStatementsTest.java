@@ -46,6 +46,15 @@ class CheckedStatementsTest {
     }
 
     @Test
+    void confirmationHasAButtonToCheckInOnlyIfCheckInIsOpen() {
+        campus.ann.reserves(DESK, campus.from("08:00", "10:00"));
+        campus.ben.reserves(DESK, campus.from("10:00", "12:00"));
+
+        assertThat(mailbox.buttons(campus.ann, Kind.OWN_RESERVED)).contains("Check in");
+        assertThat(mailbox.buttons(campus.ben, Kind.OWN_RESERVED)).doesNotContain("Check in");
+    }
+
+    @Test
     void seatThatIsNeverReleasedIsNotSaidToBe() {
         campus.sets("{check_in_late_minutes: 1440, no_shows_max: 2}");
 
