@@ -117,18 +117,20 @@ final class MessageReader implements Participant {
 
     /** Opens a link, presses the page's button if it has one, and returns whether that worked. */
     private boolean press(ActionLink link) {
-        Buttons.LinkPage page = Buttons.open(service.state(), link, service.now())
-                .filter(opened -> opened.command().isPresent())
-                .orElse(null);
-        if (page == null) {
-            return false;
-        }
+        return Buttons.open(service.state(), link, service.now())
+                .filter(page -> page.command().isPresent())
+                .map(page -> pressButton(link, page))
+                .filter(outcome -> !(outcome instanceof Outcome.Rejected))
+                .isPresent();
+    }
+
+    private Outcome pressButton(ActionLink link, Buttons.LinkPage page) {
         Outcome outcome = service.send(person.actor(), page.command().orElseThrow());
         for (Reservation reservation : reservationsIn(outcome)) {
             NextStep shown = page.stepAfter(service.state(), outcome, person.id());
             readStep(reservation, term.spec.defect().injectInto(link, shown), Source.LINK_PAGE);
         }
-        return !(outcome instanceof Outcome.Rejected);
+        return outcome;
     }
 
     /** Somebody who has their own actions confirmed by email closes the page without reading it. */

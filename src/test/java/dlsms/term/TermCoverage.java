@@ -88,8 +88,10 @@ final class TermCoverage {
     private static final Map<Source, List<Kind>> INSTRUCTIONS = Map.of(
             Source.ANSWER, List.of(Kind.CHECK_IN, Kind.CHECK_IN_UNLESS_SEATED, Kind.RETURN, Kind.NO_CHECK_IN),
             Source.LINK_PAGE, List.of(Kind.CHECK_IN),
-            Source.EMAIL, List.of(Kind.CHECK_IN, Kind.CHECK_IN_UNLESS_SEATED, Kind.RETURN, Kind.NO_CHECK_IN, Kind.CONFIRM),
-            Source.PUSH, List.of(Kind.CHECK_IN, Kind.CHECK_IN_UNLESS_SEATED, Kind.RETURN, Kind.NO_CHECK_IN, Kind.CONFIRM));
+            Source.EMAIL,
+                    List.of(Kind.CHECK_IN, Kind.CHECK_IN_UNLESS_SEATED, Kind.RETURN, Kind.NO_CHECK_IN, Kind.CONFIRM),
+            Source.PUSH,
+                    List.of(Kind.CHECK_IN, Kind.CHECK_IN_UNLESS_SEATED, Kind.RETURN, Kind.NO_CHECK_IN, Kind.CONFIRM));
 
     private final Set<BookingRule> unusedRules = EnumSet.allOf(BookingRule.class);
     private final Set<Class<?>> unusedCommands =

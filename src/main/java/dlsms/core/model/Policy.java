@@ -132,7 +132,9 @@ public record Policy(
         Instant end = reservation.slot().end();
         Instant until = seatReleaseTime(reservation).filter(end::isAfter).orElse(end);
         Instant closesAt = calendar.openUntil(reservation.usableFrom(), until);
-        return closesAt.isBefore(until) ? Optional.of(calendar.nextOpening(closesAt).orElse(end)) : Optional.empty();
+        return closesAt.isBefore(until)
+                ? Optional.of(calendar.nextOpening(closesAt).orElse(end))
+                : Optional.empty();
     }
 
     /** Returns whether the reservation's check-in deadline has passed without a check-in. */

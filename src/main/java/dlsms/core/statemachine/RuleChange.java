@@ -33,7 +33,8 @@ public record RuleChange(
     /** A command sets at most one such record. */
     public static Optional<RuleChange> of(OutboxEntry entry) {
         return changes(entry)
-                .filter(changed -> changed.cause() == Cause.BOOKING_RULES_SET || changed.cause() == Cause.OPENING_HOURS_SET)
+                .filter(changed ->
+                        changed.cause() == Cause.BOOKING_RULES_SET || changed.cause() == Cause.OPENING_HOURS_SET)
                 .findFirst()
                 .map(changed -> new RuleChange(
                         new NoticeId(entry.position().index(), 1),

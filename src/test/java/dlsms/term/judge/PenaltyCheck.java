@@ -53,7 +53,8 @@ final class PenaltyCheck {
                     checkRelease(released);
                 }
             }
-            if (change.cause() == Cause.NOT_CONFIRMED && step.time().isBefore(released.slot().end())) {
+            if (change.cause() == Cause.NOT_CONFIRMED
+                    && step.time().isBefore(released.slot().end())) {
                 checkInvitations(change.before().orElseThrow());
             }
         }
@@ -80,7 +81,11 @@ final class PenaltyCheck {
                 .map(Guest::user)
                 .anyMatch(guest -> observations.groundTruth.knowsOnlyMessages(guest)
                         && room.party().awaitsAnswerOf(guest)
-                        && !observations.state.accounts().getOrPlaceholder(guest).isErased()
+                        && !observations
+                                .state
+                                .accounts()
+                                .getOrPlaceholder(guest)
+                                .isErased()
                         && observations.groundTruth.hasComplied(guest, room.stayId()))) {
             report("a room is lost at a deadline that a guest was not told", room);
         }

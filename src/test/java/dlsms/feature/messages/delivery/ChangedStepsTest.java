@@ -160,7 +160,8 @@ class ChangedStepsTest {
                 .startsWith("Your meeting has been updated")
                 .contains("Please confirm or decline", "confirm by 10:15");
         assertThat(mailbox.buttons(campus.ben, CHANGED)).containsExactly("Confirm", "Decline");
-        assertThat(CalendarUpdate.of(mailbox.of(campus.ben, CHANGED).getFirst())).isEmpty();
+        assertThat(CalendarUpdate.of(mailbox.of(campus.ben, CHANGED).getFirst()))
+                .isEmpty();
         assertThat(mailbox.of(campus.cem, CHANGED)).isEmpty();
     }
 
