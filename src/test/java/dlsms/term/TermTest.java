@@ -23,7 +23,8 @@ class TermTest {
     private static final int SEEDS_MAX = 40;
 
     /** Seeds of each style of rules that together use everything. If a change makes them miss, more are tried. */
-    private static final List<Integer> COVERING_SEEDS = List.of(1, 2, 6, 8, 13, 33, 42, 46, 54);
+    private static final List<Integer> COVERING_SEEDS =
+            List.of(1, 2, 3, 4, 5, 6, 8, 11, 13, 30, 33, 42, 46, 54, 122);
 
     private static final int COVERAGE_SEEDS_MAX = 150;
 
@@ -92,7 +93,7 @@ class TermTest {
         "INTERRUPTED_STAYS_COUNT, LOSSES_COST_NOTHING, 3, 14",
         "UNCHECKED_EXTENSIONS, LIMITS_HOLD, 1, 7",
         "IGNORED_NEEDS, GIVEN_SEATS_ARE_USABLE, 1, 7",
-        "NEEDLESS_WAITING, NO_SEAT_IS_WASTED, 1, 3",
+        "NEEDLESS_WAITING, NO_SEAT_IS_WASTED, 2, 3",
         "VANISHING_ENTRIES, REQUESTS_ARE_ANSWERED, 1, 7",
         "SILENT_CANCELLATIONS, MESSAGES_ARE_TRUE, 1, 7"
     })
