@@ -110,6 +110,11 @@ final class Losses {
         return isUnusable ? Optional.of(Kind.UNUSABLE) : Optional.empty();
     }
 
+    /** Returns whether this end would give a stay all its lost time back. */
+    boolean isRegainedAt(ReservationId stay, Instant end) {
+        return contains(stay) && !end.isBefore(lostEnds.get(stay));
+    }
+
     boolean contains(ReservationId stay) {
         return byStay.containsKey(stay);
     }

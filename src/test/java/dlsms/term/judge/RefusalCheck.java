@@ -203,6 +203,8 @@ final class RefusalCheck {
                 ReservationId stay = request.replaced()
                         .filter(old -> old.slot().start().equals(slot.start()))
                         .map(Reservation::stayId)
+                        .filter(old -> !observations.excuses(
+                                Exemption.TIME_REGAINED, observations.losses.isRegainedAt(old, slot.end())))
                         .orElse(new ReservationId(Integer.MAX_VALUE - uses.size()));
                 uses.add(new Usage.Use(stay, slot, Optional.empty()));
             }
