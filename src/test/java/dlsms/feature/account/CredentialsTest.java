@@ -209,10 +209,8 @@ class CredentialsTest extends SingleNodeTestBase {
         return staff.get("/v1/privacyRecord").getAsJsonArray("readers").asList().stream()
                 .map(JsonElement::getAsJsonObject)
                 .filter(reader -> reader.get("id").getAsString().equals("branch_staff"))
-                .findFirst()
-                .orElseThrow()
-                .get("accounts")
-                .getAsInt();
+                .mapToInt(reader -> reader.get("accounts").getAsInt())
+                .sum();
     }
 
     @Test

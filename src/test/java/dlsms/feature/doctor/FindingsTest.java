@@ -138,7 +138,7 @@ class FindingsTest {
     void findingEndsWithAnExistingSectionOrACommand(Remedy remedy) throws IOException {
         String page = "(docs/[a-z/-]+\\.md)#?([a-z-]*)";
         Matcher parts = Pattern.compile("Wrong\\. See " + page + "( for details\\. .*, run: .*[^.])?")
-                .matcher(CheckTopic.NODES.problem("Wrong", remedy, "x").text());
+                .matcher(CheckTopic.NODES.problem("Wrong", remedy, "x", "y").text());
         assertThat(parts.matches()).isTrue();
         assertThat(Files.readString(Path.of(parts.group(1))))
                 .containsIgnoringCase("# " + parts.group(2).replace('-', ' '));
