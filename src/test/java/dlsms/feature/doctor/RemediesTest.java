@@ -60,7 +60,8 @@ class RemediesTest {
     /** A new command needs a test here, or in bin/lib/years.sh or bin/check-kubernetes if it needs servers. */
     @Test
     void noOtherRemedyHasACommand() {
-        assertThat(Stream.of(Remedy.values()).filter(each -> each.format("x", "y").contains(BEFORE_COMMAND)))
+        assertThat(Stream.of(Remedy.values())
+                        .filter(each -> each.format("x", "y").contains(BEFORE_COMMAND)))
                 .containsExactlyInAnyOrder(
                         Remedy.RELEASE_UPGRADE,
                         Remedy.RESIZE_PODS,
