@@ -35,6 +35,8 @@ final class PageBundles {
             "icon.svg",
             "student.js",
             "student.css",
+            "extras.js",
+            "extras.css",
             "staff.js",
             "staff.css",
             "hall.js",
@@ -52,6 +54,7 @@ final class PageBundles {
     /** The sections of a language file that a page gets with one request. */
     private static final Map<String, List<String>> SECTIONS_BY_GROUP = Map.of(
             "student", List.of("student", "refusals", "account"),
+            "dates", List.of("dates"),
             "staff", List.of("student", "refusals", "account", "hall", "staff"),
             "rooms", List.of("student", "refusals", "rooms"),
             "other", List.of("student", "refusals", "account", "hall", "draw"));

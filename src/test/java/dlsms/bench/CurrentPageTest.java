@@ -67,6 +67,7 @@ class CurrentPageTest {
     void workloadSendsTheSameRequestsAsThePage(boolean isReturning, @TempDir Path folder) throws Exception {
         try (var alice = new StudentFixture(folder, 390)) {
             alice.node.serveModules();
+            alice.staff("/v1/bookingRules:set", "{\"ahead_days_max\":2}");
             String seat = alice.staff(StudentPage.BRANCH_PATH + "/seats", "{\"area\":\"" + AREA + "\"}");
             int lastSeat = isReturning
                     ? JsonParser.parseString(seat).getAsJsonObject().get("id").getAsInt()
@@ -103,7 +104,8 @@ class CurrentPageTest {
     private static void chooseLaterDay(Browser browser) {
         browser.find(".sheet.any");
         browser.press(".when");
-        browser.press("select[name=day] option:nth-child(2)");
+        StudentFixture.chooseDay(browser, 2);
+        browser.press(".asks .finish");
     }
 
     private static List<String> takeRequests(Browser browser) {

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dlsms.browser.Browser;
+import dlsms.pages.StudentFixture;
 import dlsms.process.RealCluster;
 import dlsms.process.RealNode;
+import dlsms.process.ReleasedVersion;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
+import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpServerRequest;
@@ -21,13 +24,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A browser loads the students' page through nginx and a bad network, while the nodes are upgraded one by one. */
+/** A browser uses the students' page while the nodes are upgraded one by one. */
 @NeedsBrowser
 @Tier.Release
 @Timeout(value = 8, unit = TimeUnit.MINUTES)
@@ -86,6 +90,64 @@ class PageUpgradeIT {
         }
     }
 
+    @Test
+    void oldAndNewPagesReserveOnOldAndNewNodes() {
+        Path released = ReleasedVersion.NEWEST.home();
+        try (var cluster = RealCluster.prepare("PageUpgradeIT", 3, List.of("--sample-data"))) {
+            List.copyOf(cluster.nodes()).forEach(node -> cluster.switchVersion(node, released));
+            cluster.startAll();
+            upgrade(cluster, cluster.nodes().get(0));
+            reserve(cluster.nodes().get(0), cluster.nodes().get(1), "S2021001", PageUpgradeIT::reserveSeries);
+            reserve(cluster.nodes().get(1), cluster.nodes().get(0), "S2021002", PageUpgradeIT::reserveOldSeries);
+
+            upgrade(cluster, cluster.nodes().get(1));
+            reserve(cluster.nodes().get(0), cluster.nodes().get(1), "S2021003", PageUpgradeIT::reserveSeries);
+            reserve(cluster.nodes().get(2), cluster.nodes().get(1), "S2021004", PageUpgradeIT::reserveOldSeries);
+        }
+    }
+
+    private static void upgrade(RealCluster cluster, RealNode node) {
+        node.terminate();
+        RealNode upgraded = cluster.switchVersion(node, Path.of("").toAbsolutePath());
+        upgraded.launch();
+        upgraded.awaitReady();
+    }
+
+    /** Reserves a seat for now and then a series, with the page of one node and the API of another. */
+    private void reserve(RealNode pageNode, RealNode apiNode, String student, Consumer<Browser> series) {
+        HttpClient client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(100));
+        URI page = listen(request ->
+                relay(request.pause(), client, (request.path().startsWith("/v1/") ? apiNode : pageNode).httpPort()));
+        try (var browser = new Browser(390, 780)) {
+            browser.open(page);
+            browser.fill("input[name=student_id]", student);
+            browser.fill("input[name=password]", "password123");
+            browser.press("button.main");
+            browser.press(".any .main");
+            browser.find(".dock .mine");
+            browser.press(".when");
+            series.accept(browser);
+            browser.await("main", "2 more dates");
+        }
+    }
+
+    private static void reserveSeries(Browser browser) {
+        StudentFixture.chooseDay(browser, 40);
+        browser.press(".asks .main");
+        browser.press(".seat.free");
+        browser.press(".repeat");
+        browser.press("[name=last] option:nth-child(3)");
+        browser.await(".series .main", "Reserve 3 dates");
+        browser.press(".series .main");
+    }
+
+    private static void reserveOldSeries(Browser browser) {
+        browser.press("[name=day] option:nth-child(3)");
+        browser.press("[name=weeks] option[value='3/1']");
+        browser.press(".asks .finish");
+        browser.press(".sheet .main");
+    }
+
     private static List<String> load(Browser browser, URI page) {
         var shown = new ArrayList<String>();
         while (shown.size() < LOADS_PER_STEP) {
@@ -123,17 +185,21 @@ class PageUpgradeIT {
     /** Starts a relay to nginx that can delay and refuse the requests for the page and its files. */
     private URI network(int nginxPort) {
         HttpClient client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(100));
+        return listen(request -> {
+            request.pause();
+            int fate = isNetworkBad && !request.path().startsWith("/v1/") ? random.nextInt(6) : -1;
+            switch (fate) {
+                case 0 -> request.response().setStatusCode(429).end();
+                case 1 -> request.connection().close();
+                case 2 -> vertx.setTimer(LONG_DELAY_MILLIS, late -> relay(request, client, nginxPort));
+                default -> relay(request, client, nginxPort);
+            }
+        });
+    }
+
+    private URI listen(Handler<HttpServerRequest> handler) {
         int port = vertx.createHttpServer()
-                .requestHandler(request -> {
-                    request.pause();
-                    int fate = isNetworkBad && !request.path().startsWith("/v1/") ? random.nextInt(6) : -1;
-                    switch (fate) {
-                        case 0 -> request.response().setStatusCode(429).end();
-                        case 1 -> request.connection().close();
-                        case 2 -> vertx.setTimer(LONG_DELAY_MILLIS, late -> relay(request, client, nginxPort));
-                        default -> relay(request, client, nginxPort);
-                    }
-                })
+                .requestHandler(handler)
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();

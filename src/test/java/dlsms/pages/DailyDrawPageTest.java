@@ -159,7 +159,8 @@ class DailyDrawPageTest {
     @Tier.Release
     void entryForADayFourWeeksAheadCanBeMadeAndChanged() {
         openTimePicker(28);
-        browser.press("[name=day] option:last-child");
+        StudentFixture.chooseDay(browser, 30);
+        browser.press(".asks .finish");
         browser.await(".entries", "0 people");
         browser.await(".about", "are drawn on");
         enter();

@@ -73,8 +73,10 @@ class FirefoxTest {
         JsonCalls otherGuest = JsonCalls.student(node, "S3");
         firefox.press(".to-rooms");
         firefox.press(".when");
-        firefox.press("[name=day] option:nth-child(4)");
-        firefox.find("[name=day].chosen");
+        firefox.press(".asks .later");
+        firefox.press(".next-month");
+        firefox.press(".month button:nth-of-type(4):enabled");
+        firefox.find(".month button:nth-of-type(4)[aria-pressed=true]");
         assertThat(firefox.ask("return document.querySelector('[name=end]').lastElementChild.text"))
                 .isEqualTo("14:00");
         check("picker");

@@ -88,8 +88,7 @@ class PhoneLayoutTest {
     private void timeIsChosenInOneSheet() {
         browser.press(".when");
         browser.find(".asks:focus");
-        browser.press("[name=day] option:nth-child(7)");
-        browser.find("[name=weeks]");
+        StudentFixture.chooseDay(browser, 7);
         alice.check("phone-picker");
         checkOtherScreens("picker");
         browser.keys(Keys.ESCAPE);

@@ -85,6 +85,23 @@ class RoomTimesPageTest {
     }
 
     @Test
+    void roomForSomeGroupsIsMarkedAsRestricted() {
+        staff.ok("PATCH /v1/branches/Main Library", "{'public_room_times':true}");
+        staff.ok("PATCH /v1/seats/16", "{'group_room':true,'people':8,'label':'Staff room'}");
+        staff.ok(
+                "POST /v1/bookingRules:set",
+                "{'branch':'Main Library','area':'Group Study Zone','groups_only':'faculty'}");
+        alice.open(PAGE);
+
+        browser.await("[data-seat='16'] h3", "Restricted to certain groups");
+        assertThat(browser.texts(".restricted")).hasSize(1);
+        assertThat(browser.text()).doesNotContain("faculty");
+        alice.check("room-times-restricted");
+        browser.goDark();
+        alice.check("room-times-restricted-dark");
+    }
+
+    @Test
     void staffPublishTheTimesAndAVisitorOfTheirWebsiteReservesOne() {
         alice.open(PAGE);
         browser.await("main", "Free times are shown after you sign in.");

@@ -14,6 +14,8 @@ import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -161,6 +163,25 @@ public final class StudentFixture implements AutoCloseable {
     public void showArea(String area) {
         browser.press("select.area option[value='" + area + "']");
         browser.find(".room.plan, .group-room");
+    }
+
+    /** Chooses a day in the calendar of the open time picker. */
+    public static void chooseDay(Browser browser, LocalDate day) {
+        browser.press(".asks .later");
+        LocalDate shown = LocalDate.parse(browser.find(".month button").getDomProperty("value"));
+        long months = ChronoUnit.MONTHS.between(shown, day.withDayOfMonth(1));
+        for (long turned = 0; turned < Math.abs(months); turned++) {
+            browser.press(months < 0 ? ".previous-month" : ".next-month");
+        }
+        browser.press(".month [value='%s']:enabled".formatted(day));
+        browser.find(".month [value='%s'][aria-pressed=true]".formatted(day));
+    }
+
+    /** Like {@link #chooseDay(Browser, LocalDate)}, if the calendar opens at the current month. */
+    public static void chooseDay(Browser browser, int daysAhead) {
+        browser.press(".asks .later");
+        String today = browser.find(".month [aria-current=date]").getDomProperty("value");
+        chooseDay(browser, LocalDate.parse(today).plusDays(daysAhead));
     }
 
     /** Returns Alice's active reservations in chronological order. */

@@ -205,9 +205,7 @@ class StudentPageAccuracyTest {
         browser.press(".when");
         browser.press(".asks .tomorrow");
         alice.check("when");
-        assertThat(browser.texts(".asks [name=day] option")).contains("Later").doesNotContain("Today", "Tomorrow");
-        assertThat(browser.ask("return !!document.querySelector('.asks [name=day]:not(.days-near *)')"))
-                .isEqualTo(false);
+        assertThat(browser.texts(".days-near .chip")).containsExactly("Now", "Today", "Tomorrow", "Later");
         browser.press(".asks .finish");
 
         browser.press(".any .main");
@@ -360,8 +358,7 @@ class StudentPageAccuracyTest {
     void backClosesASheetAndAReloadKeepsTheDay() {
         alice.signIn("/");
         browser.press(".when");
-        browser.press("[name=day] option:nth-child(3)");
-        browser.find("[name=day].chosen");
+        StudentFixture.chooseDay(browser, 3);
         String chosen = browser.texts(".when").getFirst();
 
         browser.back();
@@ -381,8 +378,7 @@ class StudentPageAccuracyTest {
         browser.find(".dock .mine");
         browser.press("select.area option[value='Study Desks']");
         browser.press(".when");
-        browser.press("[name=day] option:nth-child(3)");
-        browser.find("[name=day].chosen");
+        StudentFixture.chooseDay(browser, 3);
 
         browser.ask("window.isOld = true; location.reload()");
 

@@ -42,8 +42,9 @@ class StudentPagesTest {
     void futureReservationCanBeCreatedAndCancelled() {
         alice.signIn("/");
         browser.press(".when");
-        browser.press("select[name=day] option:nth-child(2)");
+        StudentFixture.chooseDay(browser, 2);
         alice.check("later");
+        browser.press(".asks .finish");
         browser.press(".sheet .main");
         browser.awaitNo(".sheet .main:focus");
         browser.press(".to-mine");
@@ -290,9 +291,9 @@ class StudentPagesTest {
                 .with(TemporalAdjusters.next(DayOfWeek.SATURDAY));
         alice.signIn("/");
         browser.press(".when");
-        browser.press("select[name=day] option[value='%s']".formatted(saturday.plusDays(2)));
+        StudentFixture.chooseDay(browser, saturday.plusDays(2));
         browser.await("select[name=start]", "8:00");
-        browser.press("select[name=day] option[value='%s']".formatted(saturday));
+        StudentFixture.chooseDay(browser, saturday);
         browser.await("select[name=start]", "9:00");
         assertThat(browser.texts("select[name=start] option")).hasSize(1);
         browser.open(alice.node.uri("/#me"));

@@ -72,16 +72,15 @@ class TwoWeekRepetitionPageTest {
         browser.press(".when");
         browser.press(".asks .tomorrow");
         browser.press("[name=start] option[value='" + at(0, 10).toEpochMilli() + "']");
-        browser.press("[name=weeks] option[value='4/2']");
-        assertThat(browser.ask("return [...document.querySelector('[name=weeks]').options].map(each => each.value)"))
-                .isEqualTo(List.of("1/1", "2/1", "3/1", "4/1", "6/1", "2/2", "3/2", "4/2"));
-        alice.check("two-weeks-picker");
         browser.press(".finish");
-        browser.await(".sheet .weeks", "Every two weeks, 4 dates");
-        browser.awaitNavigation(() -> browser.ask("location.reload()"));
-        browser.await(".sheet .weeks", "Every two weeks, 4 dates");
+        browser.press("li[data-seat='41'] button");
+        browser.press(".repeat");
+        browser.press("[name=interval] option[value='2']");
+        browser.press("[name=last] option:nth-child(5)");
+        browser.await(".series .main", "Reserve 4 of 5 dates");
+        browser.await(".series .refused", "From ");
         alice.check("two-weeks-sheet");
-        browser.press(".sheet .main");
+        browser.press(".series .main");
         browser.await("main", "3 more dates");
         alice.check("two-weeks-reserved");
 

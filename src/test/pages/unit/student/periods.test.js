@@ -2,8 +2,7 @@ import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import * as place from '/student/state/place.js';
 import * as selection from '/student/state/selection.js';
-import { extensionMinutesFor, possibleEnds } from '/shared/domain/slots.js';
-import { startsByDate } from '/shared/domain/starts.js';
+import { daysAfter, extensionMinutesFor, possibleEnds } from '/shared/domain/slots.js';
 import {
   canReserve,
   canStartNow,
@@ -11,19 +10,27 @@ import {
   possibleDurations,
   rulesOn,
   requestedPeriod,
+  startChoices,
 } from '/student/state/requested-period.js';
-import { isoTime, useZone } from '/shared/base/times.js';
+import { isoDate, isoTime, useZone } from '/shared/base/times.js';
 import { setNow } from '../environment.js';
 
 /** Returns a time in March 2026, given as "04T10:00". */
 const at = (time) => new Date(`2026-03-${time}Z`);
 const period = (from, until) => ({ start_time: at(from).toJSON(), end_time: at(until).toJSON() });
 
+/** Returns two weeks of days as a node reports them if no day waits for its release. */
+const daysWith = (open) =>
+  Array.from({ length: 14 }, (_, days) => daysAfter(isoDate(new Date(open[0].start_time)), days)).map((date) => {
+    const periods = open.filter((each) => isoDate(new Date(each.start_time)) === date);
+    return { date, state: periods.length ? 'RESERVABLE' : 'CLOSED', open_periods: periods, reason: '' };
+  });
+
 /** Changes the named fields of the place and the selection, and keeps the others. */
 function given(changes) {
   const { rules, laterRules, open, start, minutes } = { ...place, open: place.openPeriods, ...selection, ...changes };
   place.setRules(rules, laterRules);
-  place.setOpenPeriods(open);
+  place.setDays(daysWith(open));
   selection.chooseStart(start);
   selection.chooseMinutes(minutes);
 }
@@ -41,35 +48,39 @@ beforeEach(() => {
 });
 
 /** Returns one line for each day, with the start times in UTC. */
-const offered = (open, rules, now) =>
-  [...startsByDate(open, rules, at(now))].map(([day, all]) =>
-    [day.slice(8), ...all.map((each) => each.toJSON().slice(11, 16))].join(' '),
-  );
+function offered(open, rules, now, laterRules = {}) {
+  setNow(at(now).toJSON());
+  given({ open, rules, laterRules });
+  return place.days
+    .map(({ date }) => [date.slice(8), ...startChoices(date).map((each) => each.toJSON().slice(11, 16))])
+    .filter((line) => line.length > 1)
+    .map((line) => line.join(' '));
+}
 
 test('start times count from local midnight', () => {
   useZone('Asia/Kolkata');
   assert.deepEqual(offered([period('04T04:00', '04T07:00')], { start_step_minutes: 60 }, '03T12:00'), [
-    '04 04:30 05:30',
+    '04 04:30 05:30 06:30',
   ]);
 });
 
 test('start times skip the hour that daylight saving removes', () => {
   useZone('Europe/Berlin');
   assert.deepEqual(offered([period('29T00:00', '29T03:00')], { start_step_minutes: 40 }, '28T12:00'), [
-    '29 00:20 01:20 02:00',
+    '29 00:20 01:20 02:00 02:40',
   ]);
 });
 
-test('short steps are widened, and days that cannot be reserved yet are left out', () => {
-  const open = [period('04T22:00', '05T00:00'), period('05T00:00', '05T09:00')];
-  assert.deepEqual(offered(open, { start_step_minutes: 10, ahead_days_max: 0 }, '04T22:30'), ['04 22:40 23:00 23:20']);
+test('short steps are widened, and the last start leaves 15 minutes', () => {
+  const open = [period('04T22:00', '04T23:55')];
+  assert.deepEqual(offered(open, { start_step_minutes: 10 }, '04T22:30'), ['04 22:40 23:00 23:20 23:40']);
 });
 
 test('start times respect the required notice', () => {
   const open = [period('04T10:00', '04T14:00'), period('05T10:00', '05T12:00')];
   const withRule = (rule) => offered(open, { start_step_minutes: 60, ...rule }, '04T10:00');
-  assert.deepEqual(withRule({ reserve_before_minutes: 90 }), ['04 12:00', '05 10:00']);
-  assert.deepEqual(withRule({ reserve_before_days: 1 }), ['05 10:00']);
+  assert.deepEqual(withRule({ reserve_before_minutes: 90 }), ['04 12:00 13:00', '05 10:00 11:00']);
+  assert.deepEqual(withRule({ reserve_before_days: 1 }), ['05 10:00 11:00']);
   assert.deepEqual(withRule({ only_for_now: true }), []);
 });
 
@@ -172,10 +183,19 @@ test('a partly free seat offers durations up to its next reservation, and at lea
   );
 });
 
-test('starts after midnight follow the rules and the release of the day that opened', () => {
-  const rules = (day) => ({ ahead_days_max: 0, start_step_minutes: day === '2026-03-04' ? 60 : 15 });
-  assert.deepEqual(offered([period('04T22:00', '05T03:00'), period('05T22:00', '06T03:00')], rules, '04T12:00'), [
-    '04 22:00 23:00',
-    '05 00:00 01:00',
-  ]);
+test('starts after midnight belong to the day that opened, and to today once midnight has passed', () => {
+  const open = [period('04T22:00', '05T03:00'), period('05T22:00', '06T03:00')];
+  const offeredAt = (now) =>
+    offered(open, { start_step_minutes: 60 }, now, { '2026-03-05': { start_step_minutes: 120 } }).pop();
+  assert.equal(offeredAt('04T12:00'), '05 22:00 00:00 02:00');
+  assert.equal(offeredAt('05T00:30'), '05 01:00 02:00 22:00 00:00 02:00');
+});
+
+test('a chosen day stays chosen, whether it is closed or has no start that late', () => {
+  given({ start: at('06T12:00') });
+  adjustStart();
+  assert.deepEqual(selection.start, at('06T12:00'));
+  given({ start: at('04T21:00') });
+  adjustStart();
+  assert.deepEqual(selection.start, at('04T19:45'));
 });

@@ -119,6 +119,19 @@ public record BookingRules(
         return new BookingRules(number, scope, allValues, new RuleTerms(allTexts, Optional.empty(), ""), since);
     }
 
+    /** Returns whether any rule makes a reservation need more than one person. */
+    public boolean needsParty() {
+        return value(BookingRule.PEOPLE_MIN).orElse(1) > 1 || isEnabled(BookingRule.CONFIRMATIONS_MIN);
+    }
+
+    /** Returns a copy without the rules that need more than one person. */
+    public BookingRules withoutPartyRules() {
+        var rest = new TreeMap<>(values);
+        rest.remove(BookingRule.PEOPLE_MIN);
+        rest.remove(BookingRule.CONFIRMATIONS_MIN);
+        return new BookingRules(number, scope, rest, terms, since);
+    }
+
     /** Returns when a day opens for reservations, or empty if {@link BookingRule#AHEAD_DAYS_MAX} is not set. */
     public Optional<Instant> releaseTime(Calendar calendar, LocalDate day) {
         return value(BookingRule.AHEAD_DAYS_MAX)

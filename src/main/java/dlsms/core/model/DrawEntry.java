@@ -8,6 +8,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.StableHash;
 import dlsms.core.model.value.UserId;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,9 @@ public record DrawEntry(
         Optional<ReservationId> stoppedBy,
         Optional<LocalPeriod> requested)
         implements DailyDrawRecord {
+
+    /** How long before a draw users can enter it: one week, allowing for a daylight saving change. */
+    public static final Duration ENTRY_WINDOW = Duration.ofDays(7).plusHours(1);
 
     public DrawEntry {
         weekdays = List.copyOf(weekdays);

@@ -83,6 +83,10 @@ public record Seat(
         return isRoom() || details.people() > 1;
     }
 
+    public boolean isForOne() {
+        return details.people() == 1;
+    }
+
     public boolean isAccessible() {
         return details.features().contains(SeatFeature.ACCESSIBLE);
     }

@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.Actor;
+import dlsms.core.model.BookingDay;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NextStep;
 import dlsms.core.model.OfferResult;
@@ -9,6 +10,8 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeriesPreview;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.AccountCommand;
 import dlsms.core.model.command.AllocationCommand;
@@ -47,6 +50,7 @@ import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.draw.DailyDraw;
 import dlsms.core.rules.draw.DrawEntryRules;
+import dlsms.core.rules.eligibility.BookingDays;
 import dlsms.core.rules.eligibility.BookingRuleChecks;
 import dlsms.core.rules.eligibility.Eligibility;
 import dlsms.core.rules.eligibility.PeriodQuotaRules;
@@ -63,6 +67,7 @@ import dlsms.core.rules.reservations.PartyRules;
 import dlsms.core.rules.reservations.PresenceRules;
 import dlsms.core.rules.reservations.ReservationChangeRules;
 import dlsms.core.rules.reservations.ReservationRules;
+import dlsms.core.rules.reservations.SeriesPreviews;
 import dlsms.core.rules.reservations.UndoRules;
 import dlsms.core.rules.settings.CatalogueRules;
 import dlsms.core.rules.settings.CustomTextRules;
@@ -75,6 +80,7 @@ import dlsms.core.rules.settings.TimeRules;
 import dlsms.core.rules.waitlist.OfferChecks;
 import dlsms.core.rules.waitlist.WaitlistRules;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -217,6 +223,26 @@ public final class LibraryRules {
             LibraryState state, Actor actor, Instant now, LibraryCommand.Reserve command) {
         Actor withRights = new StaffRights(id -> Optional.empty()).withRights(state, actor, now, command);
         return OfferChecks.whenAccepting(new RuleContext(state, withRights, now), command);
+    }
+
+    /**
+     * Returns whether and when the given days can be reserved.
+     *
+     * @param scope the area and the group
+     */
+    public static List<BookingDay> bookingDays(LibraryState state, Scope scope, LocalDate first, LocalDate last) {
+        return first.datesUntil(last.plusDays(1))
+                .map(new BookingDays(state, scope)::on)
+                .toList();
+    }
+
+    /** Returns what would become of each date of a series, or a refusal that concerns the whole request. */
+    public SeriesPreview preview(LibraryState state, Actor actor, Instant now, LibraryCommand.ReserveSeveral command) {
+        var context = new RuleContext(state, withRights(state, actor, now, command), now);
+        return Eligibility.checkTermsAccepted(context, command)
+                .or(() -> ReservationRules.checkUser(context, command.user()))
+                .<SeriesPreview>map(SeriesPreview.Refused::new)
+                .orElseGet(() -> new SeriesPreview.Dates(new SeriesPreviews(reservationRules).of(context, command)));
     }
 
     /** Returns the parts of the slot that lie within opening hours, in order. */

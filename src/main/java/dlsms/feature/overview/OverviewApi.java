@@ -21,18 +21,27 @@ import dlsms.feature.seats.SeatProtos;
 import dlsms.feature.settings.BookingRulesApi;
 import dlsms.feature.settings.LibraryApi;
 import dlsms.feature.settings.OpeningHoursApi;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
 import dlsms.service.SearchText;
+import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.IdentityCache;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.Area;
+import dlsms.wire.v1.BookingDay;
 import dlsms.wire.v1.BookingRules;
 import dlsms.wire.v1.GetOverviewRequest;
+import dlsms.wire.v1.ListBookingDaysRequest;
+import dlsms.wire.v1.ListBookingDaysResponse;
 import dlsms.wire.v1.Overview;
 import dlsms.wire.v1.OverviewServiceGrpc;
 import dlsms.wire.v1.PlaceOverview;
 import io.grpc.stub.StreamObserver;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Implements the gRPC service dlsms.v1.OverviewService. */
 public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBase {
@@ -46,6 +55,8 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
             new IdentityCache<>(PlaceViewCache.CACHED_VIEWS_MAX, OverviewApi::toPlaceOverview);
     private final IdentityCache<PlaceView, OwnPlace> ownPlaceCache =
             new IdentityCache<>(PlaceViewCache.CACHED_VIEWS_MAX, OverviewApi::toOwnPlace);
+    private final IdentityCache<DayRange, ListBookingDaysResponse> daysCache =
+            new IdentityCache<>(PlaceViewCache.CACHED_VIEWS_MAX, OverviewApi::toDaysResponse);
 
     private record OwnPlace(Area area, BookingRules rules) {}
 
@@ -64,6 +75,54 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 incoming -> accounts.withUser(
                         incoming.read(), request.getUser(), user -> overviews.load(incoming.read(), user, query)),
                 this::toProto);
+    }
+
+    @Override
+    public void listBookingDays(ListBookingDaysRequest request, StreamObserver<ListBookingDaysResponse> to) {
+        var scope = new Scope(request.getBranch(), request.getArea()).of(request.getGroup());
+        int count = request.getDayCount() == 0 ? PlaceView.DAYS_SHOWN : request.getDayCount();
+        Result<Optional<LocalDate>> from = request.getFromDate().isEmpty()
+                ? Result.ok(Optional.empty())
+                : Inputs.date("from_date", request.getFromDate()).map(Optional::of);
+        Replies.send(
+                to,
+                incoming -> from.then(first -> overviews.listDays(incoming.read(), scope, first, count)),
+                daysCache::get);
+    }
+
+    private static ListBookingDaysResponse toDaysResponse(DayRange range) {
+        var message = ListBookingDaysResponse.newBuilder()
+                .setTimeZone(range.timeZone())
+                .addAllDays(toBookingDays(range));
+        range.rules()
+                .forEach((day, rules) -> message.putBookingRules(day.toString(), BookingRulesApi.message(rules))
+                        .putCheckInTerms(day.toString(), toCheckInTerms(rules)));
+        return message.build();
+    }
+
+    private static List<BookingDay> toBookingDays(DayRange range) {
+        return range.days().stream()
+                .map(day -> toBookingDay(day, range.startOfToday()))
+                .toList();
+    }
+
+    private static BookingDay toBookingDay(dlsms.core.model.BookingDay day, Instant startOfToday) {
+        var message = BookingDay.newBuilder()
+                .setDate(day.date().toString())
+                .setState(BookingDay.State.valueOf(day.state().name()))
+                .setReason(day.reason());
+        day.openPeriods()
+                .forEach(open -> message.addOpenPeriodsBuilder()
+                        .setStartTime(Convert.timestamp(open.start()))
+                        .setEndTime(Convert.timestamp(open.end())));
+        day.releaseTime()
+                .filter(time -> !time.isBefore(startOfToday))
+                .map(Convert::timestamp)
+                .ifPresent(message::setReleaseTime);
+        day.deadline().map(Convert::timestamp).ifPresent(message::setDeadlineTime);
+        day.drawTime().map(Convert::timestamp).ifPresent(message::setDrawTime);
+        day.drawEntryTime().map(Convert::timestamp).ifPresent(message::setDrawEntryTime);
+        return message.build();
     }
 
     private Overview toProto(Overviews.OverviewData found) {
@@ -127,6 +186,7 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 .setArea(view.area().area())
                 .setBookingRules(BookingRulesApi.message(view.rules()))
                 .setCheckInTerms(toCheckInTerms(view.rules()))
+                .addAllBookingDays(toBookingDays(view.days()))
                 .setOpenDays(OpeningHoursApi.days(view.calendar(), view.today(), PlaceView.DAYS_SHOWN));
         catalogue.branches().forEach(each -> message.addBranches(SeatProtos.toBranchProto(each, catalogue.details())));
         catalogue

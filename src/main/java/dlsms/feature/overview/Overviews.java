@@ -19,10 +19,14 @@ import dlsms.feature.reservations.Reservations;
 import dlsms.feature.reservations.Rooms;
 import dlsms.feature.reservations.Waitlist;
 import dlsms.service.Call;
+import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +35,12 @@ import java.util.stream.Stream;
 
 /** Collects the data for a student's start page from one consistent read of the state. Thread-safe. */
 public final class Overviews {
+
+    /** The maximum number of days in one answer of {@link #listDays}. */
+    private static final int LISTED_DAYS_MAX = 62;
+
+    /** How far from today a list of days may begin. No day further ahead than 366 days can be reserved yet. */
+    private static final int FROM_DATE_DISTANCE_DAYS_MAX = 800;
 
     private final Gateway gateway;
     private final NoticeList notices;
@@ -91,12 +101,45 @@ public final class Overviews {
                         .thenApply(result -> result.map(found -> new OverviewData(snapshot, found, outdated)))));
     }
 
+    /**
+     * @param scope the area and the user group; without a group, the caller's own group is used
+     * @param from empty for the current opening day
+     */
+    CompletableFuture<Result<DayRange>> listDays(Call call, Scope scope, Optional<LocalDate> from, int count) {
+        return Inputs.check(
+                        Inputs.place(scope),
+                        from.flatMap(this::checkDistance),
+                        Inputs.between("day_count", count, 1, LISTED_DAYS_MAX))
+                .then(valid -> gateway.read(
+                        call,
+                        state -> findPlace(state, call, scope).map(place -> {
+                            Instant now = gateway.now();
+                            LocalDate first = from.orElseGet(() -> state.rules().effectiveDay(place, now));
+                            return currentViews(state).days(state, place, first, first.plusDays(count - 1L), now);
+                        })))
+                .thenApply(result -> result.flatMap(found -> found));
+    }
+
+    private Optional<Failure> checkDistance(LocalDate from) {
+        long days = ChronoUnit.DAYS.between(LocalDate.ofInstant(gateway.now(), ZoneOffset.UTC), from);
+        return Math.abs(days) <= FROM_DATE_DISTANCE_DAYS_MAX
+                ? Optional.empty()
+                : Optional.of(Inputs.invalid(
+                        "from_date", "from_date is at most " + FROM_DATE_DISTANCE_DAYS_MAX + " days from today"));
+    }
+
+    private static Result<Scope> findPlace(LibraryState state, Call call, Scope scope) {
+        String group =
+                scope.group().isEmpty() ? User.groupOf(state.user(call.actor().user())) : scope.group();
+        return Result.of(state.places().find(scope.of(group)), Refusal.BRANCH_UNKNOWN)
+                .flatMap(place -> Result.of(
+                        Optional.of(place).filter(found -> state.hasPlace(found.of(""))), Refusal.AREA_UNKNOWN));
+    }
+
     private UserState readUserState(LibraryState state, NoticeList.Reader reader, Query query) {
         User user = reader.user();
         Instant now = gateway.now();
-        PlaceViewCache views =
-                cachedViews.filter(known -> known.isCurrent(state)).orElseGet(() -> new PlaceViewCache(state));
-        cachedViews = Optional.of(views);
+        PlaceViewCache views = currentViews(state);
         List<Reservations.Detail> reservations = state.reservationsOf(user.id()).stream()
                 .filter(each -> !AgendaSortKey.of(each, now).isPast())
                 .sorted(Comparator.comparing(each -> AgendaSortKey.of(each, now)))
@@ -122,6 +165,13 @@ public final class Overviews {
         DailyDraws.UserEntries draws = DailyDraws.userEntries(state, Actor.of(user), user.id());
         List<Reservations.Detail> invitations = Rooms.invitations(state, Actor.of(user), user.id());
         return new UserState(reader, reservations, invitations, waiting, draws, loans, ownPlaces, place);
+    }
+
+    private PlaceViewCache currentViews(LibraryState state) {
+        PlaceViewCache views =
+                cachedViews.filter(known -> known.isCurrent(state)).orElseGet(() -> new PlaceViewCache(state));
+        cachedViews = Optional.of(views);
+        return views;
     }
 
     private static Scope areaOf(LibraryState state, WaitlistEntry entry) {

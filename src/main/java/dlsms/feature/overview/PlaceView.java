@@ -9,13 +9,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * An area's opening hours and rules for one user group on one day. Immutable.
  *
  * @param ruleDay the day whose rules apply now
- * @param upcomingRules the rule changes from today on, keyed by the day on which they take effect
+ * @param days the days from {@code ruleDay} on
  * @param otherAreaRules the rules of the branch's other areas, where different from {@code rules}
  */
 record PlaceView(
@@ -25,11 +24,14 @@ record PlaceView(
         LocalDate today,
         LocalDate ruleDay,
         RuleBook.EffectiveRules rules,
-        SortedMap<LocalDate, RuleBook.EffectiveRules> upcomingRules,
+        DayRange days,
         List<BookingRules> otherAreaRules) {
 
-    /** The number of days, today included, for which opening hours and rules are given. */
+    /** The number of days, today included, for which opening hours are given. */
     static final int DAYS_SHOWN = 14;
+
+    /** Covers the day that the common limit of 14 days releases, and the next, on which a stay may end. */
+    private static final int BOOKING_DAYS_SHOWN = 16;
 
     /** @param scope the area and the user group */
     static PlaceView of(LibraryState state, PlaceCatalogue catalogue, Scope scope, Instant now) {
@@ -37,15 +39,7 @@ record PlaceView(
         LocalDate today = calendar.day(now);
         LocalDate ruleDay = state.rules().effectiveDay(scope, now);
         RuleBook.EffectiveRules rules = state.rules().resolve(scope, ruleDay);
-        var later = new TreeMap<LocalDate, RuleBook.EffectiveRules>();
-        RuleBook.EffectiveRules previousRules = rules;
-        for (int days = 0; days < DAYS_SHOWN; days++) {
-            RuleBook.EffectiveRules dayRules = state.rules().resolve(scope, today.plusDays(days));
-            if (!dayRules.sources().equals(previousRules.sources())) {
-                later.put(today.plusDays(days), dayRules);
-            }
-            previousRules = dayRules;
-        }
+        DayRange days = DayRange.of(state, scope, ruleDay, today.plusDays(BOOKING_DAYS_SHOWN - 1L), now);
         List<BookingRules> otherAreaRules = catalogue
                 .areasOf(scope.branch())
                 .map(other -> state.rules()
@@ -53,7 +47,12 @@ record PlaceView(
                 .filter(other -> !other.sources().equals(rules.sources()))
                 .map(RuleBook.EffectiveRules::rules)
                 .toList();
-        return new PlaceView(catalogue, scope.of(""), calendar, today, ruleDay, rules, later, otherAreaRules);
+        return new PlaceView(catalogue, scope.of(""), calendar, today, ruleDay, rules, days, otherAreaRules);
+    }
+
+    /** Returns the rule changes after {@code ruleDay}, keyed by the day on which they take effect. */
+    SortedMap<LocalDate, RuleBook.EffectiveRules> upcomingRules() {
+        return days.rules().tailMap(ruleDay.plusDays(1));
     }
 
     /** Returns whether it is still the same day as when this view was created. */

@@ -4,6 +4,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.state.LibraryState;
 import java.lang.ref.WeakReference;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.LinkedHashMap;
 
 /** Caches the views of places until a seat, a setting or the date changes. Confined to the main loop's thread. */
@@ -17,6 +18,9 @@ final class PlaceViewCache {
     private final long version;
     private final PlaceCatalogue catalogue;
     private final LinkedHashMap<Scope, PlaceView> views = new LinkedHashMap<>();
+    private final LinkedHashMap<RangeKey, DayRange> ranges = new LinkedHashMap<>();
+
+    private record RangeKey(Scope scope, LocalDate first, LocalDate last, LocalDate today) {}
 
     PlaceViewCache(LibraryState state) {
         sourceState = new WeakReference<>(state);
@@ -38,10 +42,22 @@ final class PlaceViewCache {
         if (view == null || !view.isCurrent(state, now)) {
             view = PlaceView.of(state, catalogue, scope, now);
         }
-        views.putLast(scope, view);
-        if (views.size() > CACHED_VIEWS_MAX) {
-            views.pollFirstEntry();
+        return remember(views, scope, view);
+    }
+
+    /** @param scope the area and the user group */
+    DayRange days(LibraryState state, Scope scope, LocalDate first, LocalDate last, Instant now) {
+        var key = new RangeKey(
+                scope, first, last, state.calendars().at(scope.of("")).day(now));
+        DayRange known = ranges.get(key);
+        return remember(ranges, key, known == null ? DayRange.of(state, scope, first, last, now) : known);
+    }
+
+    private static <K, V> V remember(LinkedHashMap<K, V> cache, K key, V value) {
+        cache.putLast(key, value);
+        if (cache.size() > CACHED_VIEWS_MAX) {
+            cache.pollFirstEntry();
         }
-        return view;
+        return value;
     }
 }

@@ -5,6 +5,7 @@ import dlsms.core.model.LocalPeriod;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.SeriesPreview;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LibraryCommand.ReserveSeveral;
@@ -12,6 +13,7 @@ import dlsms.core.model.command.LibraryCommand.SeatTime;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.LibraryRules;
 import dlsms.core.statemachine.CommandAnswer;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -46,15 +48,36 @@ public final class BatchReservations {
 
     public CompletableFuture<Result<List<Reservations.Detail>>> reserve(
             Call call, UserId user, List<SeatTime> requested, Repetition repetition, PartyRequest party) {
-        return Inputs.check(
-                        Inputs.checkMayQueryUser(call, user),
-                        validate(requested, repetition.weeks()),
-                        Inputs.between("interval_weeks", repetition.intervalWeeks(), 1, INTERVAL_WEEKS_MAX),
-                        checkInvitationCount(requested.size() * (long) repetition.weeks(), party))
+        return validate(call, user, requested, repetition, party)
                 .then(valid -> gateway.read(call, state -> repeat(state, requested, repetition)))
                 .thenCompose(result -> result.then(all -> gateway.propose(
                         call, new LibraryCommand.ReserveSeveral(user, all, party), CommandAnswer::outcome)))
                 .thenCompose(writeResult -> withDetails(call, writeResult));
+    }
+
+    /** Returns what would become of each date, without reserving. */
+    CompletableFuture<Result<List<SeriesPreview.Date>>> preview(
+            Call call, UserId user, List<SeatTime> requested, Repetition repetition, PartyRequest party) {
+        var rules = new LibraryRules(gateway.machine().policy());
+        return validate(call, user, requested, repetition, party)
+                .then(valid -> gateway.read(call, state -> {
+                    var command = new ReserveSeveral(user, repeat(state, requested, repetition), party);
+                    return rules.preview(state, call.actor(), gateway.now(), command);
+                }))
+                .thenApply(result -> result.flatMap(preview -> switch (preview) {
+                    case SeriesPreview.Dates(List<SeriesPreview.Date> dates) -> Result.ok(dates);
+                    case SeriesPreview.Refused(Outcome.Rejected refusal) ->
+                        Result.failed(new Failure.Rejected(refusal));
+                }));
+    }
+
+    private static Result<?> validate(
+            Call call, UserId user, List<SeatTime> requested, Repetition repetition, PartyRequest party) {
+        return Inputs.check(
+                Inputs.checkMayQueryUser(call, user),
+                validate(requested, repetition.weeks()),
+                Inputs.between("interval_weeks", repetition.intervalWeeks(), 1, INTERVAL_WEEKS_MAX),
+                checkInvitationCount(requested.size() * (long) repetition.weeks(), party));
     }
 
     CompletableFuture<Result<List<Reservations.Detail>>> withDetails(Call call, Result<Outcome> writeResult) {

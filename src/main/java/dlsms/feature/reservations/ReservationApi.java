@@ -6,6 +6,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatProblem;
+import dlsms.core.model.SeriesPreview;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
@@ -39,6 +40,7 @@ import dlsms.wire.v1.ListReservationsResponse;
 import dlsms.wire.v1.ListSeatReservationsRequest;
 import dlsms.wire.v1.ListSeatReservationsResponse;
 import dlsms.wire.v1.MoveReservationRequest;
+import dlsms.wire.v1.PreviewReservationsResponse;
 import dlsms.wire.v1.ReportSeatProblemRequest;
 import dlsms.wire.v1.Reservation;
 import dlsms.wire.v1.ReservationServiceGrpc;
@@ -188,16 +190,44 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
             UserId user,
             List<LibraryCommand.SeatTime> requested,
             BatchCreateReservationsRequest request) {
-        var repetition = new BatchReservations.Repetition(
-                request.getWeeks() == 0 ? 1 : request.getWeeks(),
-                request.getIntervalWeeks() == 0 ? 1 : request.getIntervalWeeks());
         Call call = incoming.callWithInputHash(request);
         return rooms.invite(
                 call,
                 user,
-                new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer()),
-                party -> batches.reserve(call, user, requested, repetition, party),
+                partyOf(request),
+                party -> batches.reserve(
+                        call.withReason(request.getReason()), user, requested, repetitionOf(request), party),
                 firstOutcome -> batches.withDetails(call, firstOutcome));
+    }
+
+    @Override
+    public void previewReservations(
+            BatchCreateReservationsRequest request, StreamObserver<PreviewReservationsResponse> to) {
+        Replies.send(
+                to,
+                incoming -> Result.mapAll(request.getReservationsList(), ReservationApi::parseSeatTime)
+                        .then(requested -> accounts.withUser(
+                                incoming.read(),
+                                request.getUser(),
+                                user -> preview(incoming.read(), user, requested, request))),
+                ReservationProtos::ofPreview);
+    }
+
+    private CompletableFuture<Result<List<SeriesPreview.Date>>> preview(
+            Call call, UserId user, List<LibraryCommand.SeatTime> requested, BatchCreateReservationsRequest request) {
+        return rooms.dryRunParty(call, user, partyOf(request))
+                .thenCompose(result -> result.then(
+                        dryRun -> batches.preview(call, user, requested, repetitionOf(request), dryRun.party())));
+    }
+
+    private static Rooms.PartyInput partyOf(BatchCreateReservationsRequest request) {
+        return new Rooms.PartyInput(request.getPeople(), request.getGuestsList(), request.getRoomAnswer());
+    }
+
+    private static BatchReservations.Repetition repetitionOf(BatchCreateReservationsRequest request) {
+        return new BatchReservations.Repetition(
+                request.getWeeks() == 0 ? 1 : request.getWeeks(),
+                request.getIntervalWeeks() == 0 ? 1 : request.getIntervalWeeks());
     }
 
     private static Result<LibraryCommand.SeatTime> parseSeatTime(SeatTime requested) {

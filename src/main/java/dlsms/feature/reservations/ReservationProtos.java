@@ -4,11 +4,16 @@ import com.google.protobuf.Timestamp;
 import dlsms.core.model.Actor;
 import dlsms.core.model.NextStep;
 import dlsms.core.model.Policy;
+import dlsms.core.model.SeriesPreview;
 import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.UserId;
+import dlsms.service.Failure;
+import dlsms.service.Problem;
 import dlsms.service.grpc.Convert;
+import dlsms.wire.v1.DatePreview;
 import dlsms.wire.v1.Guest;
 import dlsms.wire.v1.Party;
+import dlsms.wire.v1.PreviewReservationsResponse;
 import dlsms.wire.v1.Reservation;
 import java.time.Instant;
 import java.util.List;
@@ -149,5 +154,22 @@ public final class ReservationProtos {
                                 .orElseGet(() ->
                                         Rooms.placeholder(detail.reservation().party(), guest))));
         return message.build();
+    }
+
+    static PreviewReservationsResponse ofPreview(List<SeriesPreview.Date> dates) {
+        var response = PreviewReservationsResponse.newBuilder();
+        for (SeriesPreview.Date date : dates) {
+            DatePreview.Builder message = response.addDatesBuilder()
+                    .setStartTime(Convert.timestamp(date.period().start()))
+                    .setEndTime(Convert.timestamp(date.period().end()))
+                    .setAllowed(date.refusal().isEmpty())
+                    .setClosureReason(date.closureReason());
+            date.overridden().forEach(refusal -> message.addOverriddenReasons(refusal.name()));
+            date.refusal()
+                    .map(refusal -> Problem.of(new Failure.Rejected(refusal)))
+                    .ifPresent(why ->
+                            message.setReason(why.reason()).setText(why.text()).putAllDetails(why.isoDetails()));
+        }
+        return response.build();
     }
 }

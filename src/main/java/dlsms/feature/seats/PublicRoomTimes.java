@@ -4,9 +4,11 @@ import dlsms.core.hours.Calendar;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.LibraryRules;
+import dlsms.core.rules.eligibility.BookingRuleChecks;
 import dlsms.feature.seats.SharedRead.StateCopy;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -45,7 +47,8 @@ public final class PublicRoomTimes {
 
     record Branch(PlaceDetails details, String timeZone, List<LocalDate> days, List<Room> rooms) {}
 
-    record Room(Seat seat, List<Slot> freePeriods) {}
+    /** @param restrictedDays the days on which a user without a group may not reserve the room */
+    record Room(Seat seat, List<Slot> freePeriods, List<LocalDate> restrictedDays) {}
 
     CompletableFuture<Result<Library>> current() {
         return times.get();
@@ -55,26 +58,30 @@ public final class PublicRoomTimes {
         var roomsByBranch = state.seats().seats().stream()
                 .filter(each -> each.seat().isRoom() && !each.seat().details().retired())
                 .collect(Collectors.groupingBy(each -> each.seat().branch(), TreeMap::new, Collectors.toList()));
+        RuleBook rules = RuleBook.copyOf(state.rules());
         List<Branch> branches = roomsByBranch.keySet().stream()
                 .map(id -> state.details(new Scope(id, "")))
                 .filter(PlaceDetails::hasPublicRoomTimes)
-                .map(details ->
-                        branch(state, details, roomsByBranch.get(details.scope().branch()), now))
+                .map(details -> branch(
+                        state, rules, details, roomsByBranch.get(details.scope().branch()), now))
                 .toList();
         return new Library(state.details(Scope.ALL), branches);
     }
 
-    private static Branch branch(StateCopy state, PlaceDetails details, List<SeatSchedule> rooms, Instant now) {
+    private static Branch branch(
+            StateCopy state, RuleBook rules, PlaceDetails details, List<SeatSchedule> rooms, Instant now) {
         Calendar calendar = state.calendars().at(details.scope());
         LocalDate today = calendar.day(now);
         LocalDate end = today.plusDays(DAYS_SHOWN);
         var shown = new Slot(now.truncatedTo(ChronoUnit.MINUTES), calendar.startOfDay(end));
+        List<LocalDate> days = today.datesUntil(end).toList();
         return new Branch(
                 details,
                 calendar.zone().zone(),
-                today.datesUntil(end).toList(),
+                days,
                 rooms.stream()
-                        .map(room -> new Room(room.seat(), freePeriods(state, room, shown)))
+                        .map(room -> new Room(
+                                room.seat(), freePeriods(state, room, shown), restrictedDays(rules, room.seat(), days)))
                         .toList());
     }
 
@@ -86,6 +93,13 @@ public final class PublicRoomTimes {
                 .flatMap(open -> SeatTimes.freeParts(room, open).stream())
                 .map(PublicRoomTimes::wholeMinutes)
                 .filter(free -> free.length().compareTo(FREE_LENGTH_MIN) >= 0)
+                .toList();
+    }
+
+    private static List<LocalDate> restrictedDays(RuleBook rules, Seat room, List<LocalDate> days) {
+        return days.stream()
+                .filter(day -> BookingRuleChecks.checkGroup(rules.at(Scope.of(room), day))
+                        .isPresent())
                 .toList();
     }
 

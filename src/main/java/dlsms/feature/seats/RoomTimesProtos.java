@@ -34,6 +34,7 @@ final class RoomTimesProtos {
                 .setId(room.seat().number())
                 .setLabel(room.seat().displayName())
                 .setPeople(room.seat().details().people());
+        room.restrictedDays().forEach(day -> message.addRestrictedDays(day.toString()));
         room.freePeriods()
                 .forEach(free -> message.addFreePeriodsBuilder()
                         .setStartTime(Convert.timestamp(free.start()))

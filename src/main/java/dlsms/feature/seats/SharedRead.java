@@ -1,5 +1,6 @@
 package dlsms.feature.seats;
 
+import dlsms.core.model.BookingRules;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.Scope;
 import dlsms.core.model.state.Calendars;
@@ -11,6 +12,7 @@ import dlsms.service.Gateway;
 import dlsms.service.Result;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -27,7 +29,7 @@ final class SharedRead<T> {
     private final BiFunction<StateCopy, Instant, T> compute;
     private Optional<Cached<T>> cached = Optional.empty();
 
-    record StateCopy(Timetable seats, Calendars calendars, PlaceTable<PlaceDetails> places) {
+    record StateCopy(Timetable seats, Calendars calendars, PlaceTable<PlaceDetails> places, List<BookingRules> rules) {
 
         PlaceDetails details(Scope place) {
             return places.get(place).orElseGet(() -> PlaceDetails.empty(0, place));
@@ -50,7 +52,8 @@ final class SharedRead<T> {
                             state -> new StateCopy(
                                     state.timetable(),
                                     state.calendars(),
-                                    state.places().details()))
+                                    state.places().details(),
+                                    List.copyOf(state.rules().all())))
                     .thenCompose(result -> gateway.runAsync(() -> result.map(copy -> compute.apply(copy, now))));
             cached = Optional.of(new Cached<>(new Slot(now, now.plus(CACHE_TTL)), answer));
         }

@@ -96,6 +96,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 .setReservedMinutes(trial.minutes())
                 .setFreedMinutes(trial.freedMinutes());
         trial.unevaluatedRules().forEach(rule -> message.addUntriedRules(rule.field()));
+        trial.desksReached().forEach((rule, count) -> message.putDesksReached(rule.field(), count));
         trial.conflicts()
                 .forEach(conflict -> message.addConflicts(BookingRulesTrial.Conflict.newBuilder()
                         .addAllRules(conflict.rules().stream()

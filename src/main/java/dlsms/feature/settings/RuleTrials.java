@@ -56,6 +56,10 @@ public final class RuleTrials {
 
     private static final int PROPOSALS_MAX = 101;
 
+    /** The rules that are meant for rooms, but also apply to the desks of their place. */
+    private static final List<BookingRule> ROOM_RULES_FOR_DESKS =
+            List.of(BookingRule.APPROVAL_HOURS, BookingRule.TURNOVER_MINUTES);
+
     private final Gateway gateway;
 
     public RuleTrials(Gateway gateway) {
@@ -72,6 +76,7 @@ public final class RuleTrials {
      * @param reasons the number of refusals for each reason
      * @param unevaluatedRules the changed rules that the trial could not evaluate
      * @param conflicts the rules that would allow no reservation
+     * @param desksReached for each proposed rule for rooms, the number of desks to which it would apply
      */
     public record Trial(
             Instant since,
@@ -80,7 +85,8 @@ public final class RuleTrials {
             long freedMinutes,
             SortedMap<Refusal, Integer> reasons,
             List<BookingRule> unevaluatedRules,
-            List<RuleConflicts.Conflict> conflicts) {
+            List<RuleConflicts.Conflict> conflicts,
+            SortedMap<BookingRule, Integer> desksReached) {
 
         public int refusedCount() {
             return reasons.values().stream().mapToInt(Integer::intValue).sum();
@@ -174,15 +180,49 @@ public final class RuleTrials {
                     .forEach(untried::add);
             tried.add(after);
         }
+        SortedMap<BookingRule, Integer> desksReached = countDesksReached(state, tried);
         return Result.mapAll(
                         tried,
                         each -> Inputs.check(
                                 Inputs.checkBranchAccess(call, each.scope().branch())))
                 .map(allowed -> replay(
                         new RuleComparison(
-                                baseline, state, tried, List.copyOf(untried), findConflicts(input, proposals)),
+                                baseline,
+                                state,
+                                tried,
+                                List.copyOf(untried),
+                                findConflicts(input, proposals),
+                                desksReached),
                         reservationsSince(input, since),
                         since));
+    }
+
+    private SortedMap<BookingRule, Integer> countDesksReached(LibraryState state, List<BookingRules> tried) {
+        var counts = new TreeMap<BookingRule, Integer>();
+        for (BookingRule rule : ROOM_RULES_FOR_DESKS) {
+            List<BookingRules> sources =
+                    tried.stream().filter(each -> each.isEnabled(rule)).toList();
+            state.seats().stream()
+                    .filter(seat -> !seat.isShared() && !seat.details().retired())
+                    .filter(desk -> sources.stream().anyMatch(source -> reaches(state, source, rule, desk)))
+                    .forEach(_ -> counts.merge(rule, 1, Integer::sum));
+        }
+        return counts;
+    }
+
+    /** Returns whether the seat gets the rule's value from {@code source} on any day of the coming week. */
+    private boolean reaches(LibraryState state, BookingRules source, BookingRule rule, Seat seat) {
+        if (!source.scope().contains(seat)) {
+            return false;
+        }
+        Scope scope = Scope.of(seat).of(source.scope().group());
+        LocalDate today = state.rules().effectiveDay(scope, gateway.now());
+        return today.datesUntil(today.plusWeeks(1))
+                .filter(source.terms()::appliesOn)
+                .anyMatch(day -> state.rules().at(scope, day).isEnabled(rule)
+                        && state.rules()
+                                .source(rule, scope, day, day.getDayOfWeek())
+                                .equals(Optional.of(source)));
     }
 
     /** Unlike the replay, this applies each proposal on its own dates. */
@@ -207,7 +247,8 @@ public final class RuleTrials {
             LibraryState after,
             List<BookingRules> tried,
             List<BookingRule> untried,
-            List<RuleConflicts.Conflict> conflicts) {}
+            List<RuleConflicts.Conflict> conflicts,
+            SortedMap<BookingRule, Integer> desksReached) {}
 
     private LibraryState buildStateForReplay(TrialInput input) {
         LibraryState state = buildStateWithoutUsers(input);
@@ -311,7 +352,15 @@ public final class RuleTrials {
                 }
             }
         }
-        return new Trial(since, count, minutes, freed, reasons, comparison.untried(), comparison.conflicts());
+        return new Trial(
+                since,
+                count,
+                minutes,
+                freed,
+                reasons,
+                comparison.untried(),
+                comparison.conflicts(),
+                comparison.desksReached());
     }
 
     /** Returns whether the proposed rules apply to the reservation. */

@@ -6,8 +6,8 @@ import { refusalText } from '../shared/api/refusals.js';
 import { formatEnd, libraryNow, parseTime, useZone, formatTimeOrDate } from '../shared/base/times.js';
 import { byName, say } from '../shared/base/words.js';
 import { textContext, isRoom, mergedPeriods, seatLabel } from '../shared/domain/availability.js';
+import { nearestEnd, offeredEnds } from '../shared/domain/booking-times.js';
 import { nextStepOf, nextStepText } from '../shared/domain/next-step.js';
-import { elapsedMillisMax, possibleEnds } from '../shared/domain/slots.js';
 import { digitsForm } from '../shared/ui/digits.js';
 import { displayWidth } from '../shared/ui/seat-plan.js';
 
@@ -25,35 +25,16 @@ const minuteMillis = 60_000;
 const durationHours = [1, 2, 3];
 
 /**
- * Returns a stay's end time, rounded to a quarter hour if the rules allow.
- * @param {number} now
+ * Returns the end of a stay that starts now: the offered end nearest to the desired one or, with fixed slots, the first
+ * that covers it.
+ * @param {import('../shared/domain/booking-times.js').Stay} stay
  * @param {number} millis the desired length
- * @param {Partial<import('dlsms/api').components['schemas']['BookingRules']>} rules
+ * @param {number} limit when the seat's next reservation starts, or the branch closes
  */
-function roundEnd(now, millis, rules) {
-  const quarter = hourMillis / 4;
-  const latestEnd = now + (rules.minutes_max ?? Infinity) * minuteMillis;
-  const roundedEnd = Math.min(Math.round((now + millis) / quarter), Math.floor(latestEnd / quarter)) * quarter;
-  const isAllowed =
-    (rules.length_step_minutes ?? 1) === 1 && roundedEnd - now > (rules.minutes_min ?? 0) * minuteMillis;
-  return isAllowed ? roundedEnd : Math.min(now + millis, latestEnd);
-}
-
-/**
- * Chooses a stay's end time when the rules prescribe fixed slots. Returns the earliest allowed slot end that is at
- * least `millis` from now. If there is none, returns the latest allowed slot end.
- * @param {number} now
- * @param {number} millis the desired length
- * @param {import('dlsms/api').components['schemas']['BookingRules']} rules
- * @param {number} freeUntil when the seat's next reservation starts
- * @param {number} closesAt the closing time, which ends a slot early
- */
-function chooseSlotEnd(now, millis, rules, freeUntil, closesAt) {
-  const ends = (possibleEnds(rules, new Date(now)) ?? []).map((end) => Math.min(end, closesAt));
-  const earliest = now + (rules.minutes_min ?? 0) * minuteMillis;
-  const latest = Math.min(freeUntil, now + elapsedMillisMax(rules, new Date(now), rules.minutes_max ?? 24 * 60));
-  const allowedEnds = ends.filter((end) => end >= earliest && end <= latest);
-  return allowedEnds.find((end) => end >= now + millis) ?? allowedEnds.pop() ?? ends[0] ?? now + millis;
+function chooseEnd(stay, millis, limit) {
+  const desiredEnd = +stay.from + millis;
+  const slotEnd = stay.rules.slots && offeredEnds(stay, limit).find((end) => end >= desiredEnd);
+  return Math.min(slotEnd || nearestEnd(stay, desiredEnd, limit), limit);
 }
 
 /** Maps each kiosk action to its API method. */
@@ -261,14 +242,10 @@ export class KioskVisit {
     const now = libraryNow().getTime();
     const query = new URLSearchParams({ area: seat.area ?? '' });
     const rules = await this.ask(`/v1/branches/${encodeURIComponent(this.branch)}/bookingRules?${query}`);
-    const millis = this.hours * hourMillis;
     const freeUntil = seat.available_until ? parseTime(seat.available_until).getTime() : Infinity;
-    const closesAt = this.openPeriods.find((each) => each.start <= now && now < each.end)?.end ?? Infinity;
-    const end = Math.min(
-      rules.slots ? chooseSlotEnd(now, millis, rules, freeUntil, closesAt) : roundEnd(now, millis, rules),
-      freeUntil,
-      closesAt,
-    );
+    const closing = this.openPeriods.find((each) => each.start <= now && now < each.end)?.end ?? Infinity;
+    const stay = { from: new Date(now - (now % minuteMillis)), isNow: true, rules, closing };
+    const end = chooseEnd(stay, this.hours * hourMillis, Math.min(freeUntil, closing));
     const newReservation = await this.post(`/v1/seats/${seat.id}:sitDown`, {
       end_time: new Date(end).toISOString(),
       code,

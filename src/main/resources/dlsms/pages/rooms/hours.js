@@ -1,8 +1,8 @@
 /** Divides a room's free periods into the hours that a visitor can tap. */
 
 import { parseTime, toInstant } from '../shared/base/times.js';
+import { timesOfDay } from '../shared/domain/booking-times.js';
 import { daysAfter } from '../shared/domain/slots.js';
-import { timesOfDay } from '../shared/domain/starts.js';
 
 /** @typedef {{from: number, until: number}} Part */
 

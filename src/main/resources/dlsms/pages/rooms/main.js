@@ -112,9 +112,11 @@ function timelines(rooms, day, dayName = '') {
   }
   const start = Math.min(...allParts.map((each) => each.from));
   const millis = Math.max(...allParts.map((each) => each.until)) - start;
+  const isRestricted = (/** @type {Room} */ room) => room.restricted_days?.includes(day); // older nodes omit it
   const link = (/** @type {Room} */ room, /** @type {Part} */ { from, until }) => {
     const [fromText, untilText] = [from, until].map((each) => formatClock(new Date(each)));
-    const label = roomsText('free-time', { seat: room.label, day: dayName, from: fromText, until: untilText });
+    const time = roomsText('free-time', { seat: room.label, day: dayName, from: fromText, until: untilText });
+    const label = isRestricted(room) ? `${time}. ${roomsText('restricted')}` : time;
     return html`<a class="free" href=${roomLink(room.id, from, until)} aria-label=${label} title=${label}
       .style=${`--from:${(from - start) / millis};--length:${(until - from) / millis}`}
       >${until - from < labelledMillisMin ? nothing : fromText.replace(/\s/g, ' ')}</a>`;
@@ -124,7 +126,8 @@ function timelines(rooms, day, dayName = '') {
       ({ room, parts }) => html`
       <li data-seat=${room.id}>
         <h3>${say('seats.seat', { seat: room.label, context: 'room' })}
-          <small>${sayCount('room.up-to', room.people)}${parts.length ? '' : ` · ${roomsText('taken')}`}</small></h3>
+          <small>${sayCount('room.up-to', room.people)}${parts.length ? '' : ` · ${roomsText('taken')}`}</small>
+          ${isRestricted(room) ? html`<small class="restricted">${roomsText('restricted')}</small>` : nothing}</h3>
         <div class="timeline">${parts.map((each) => link(room, each))}</div></li>`,
     )}</ul></div>
     <p class="legend small" aria-hidden="true">

@@ -27,8 +27,6 @@ const isSheetOpen = () =>
 const timeToStore = () => ({
   start: selection.start,
   minutes: selection.minutes,
-  weeks: selection.weeks,
-  intervalWeeks: selection.intervalWeeks,
   together: selection.together,
   area: place.area,
 });
@@ -65,7 +63,6 @@ export function restoreTime() {
   if (chosenTime) {
     selection.chooseStart(new Date(chosenTime.start));
     selection.chooseMinutes(chosenTime.minutes);
-    selection.chooseRepetition(chosenTime);
     selection.chooseTogether(chosenTime.together);
     place.chooseArea(chosenTime.area);
   }

@@ -9,7 +9,6 @@ import '../shared/ui/prompts.js';
 import { leaveSheet, recordView, restoreTime } from './history.js';
 import { accountTab } from './account/me.js';
 import { signInPage } from './account/sign-in.js';
-import { loansPage } from './loans/loans.js';
 import { syncPushSubscription } from './messages/phone.js';
 import { scannedSeatPage } from './presence/desk.js';
 import { digitsPage, arrivalPage } from './presence/here.js';
@@ -25,6 +24,7 @@ import { loanAttentionCount } from './state/loan-data.js';
 import * as mine from './state/mine.js';
 import { goToTab, openFromUrl } from './state/navigation.js';
 import { cachePages, showOfflineData } from './state/offline.js';
+import { onDemand, setViewLoader } from './state/on-demand.js';
 import * as place from './state/place.js';
 import { isDigitsFormShown, scanNote, handleScanUrl } from './state/proof.js';
 import { placeRefusal, refusalSlot } from './state/refusal.js';
@@ -35,6 +35,7 @@ import * as session from './state/session.js';
 import { newsCount } from './state/unread-notices.js';
 
 watchActivity();
+setViewLoader(() => import('./extras.js'));
 
 const minute = 60_000;
 
@@ -45,6 +46,12 @@ const slowResponseMillis = 1_500;
 const backgroundDelayMillis = 2_000;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
+
+const loansPage = () =>
+  onDemand(
+    (views) => views.loansPage(),
+    (status) => html`<main class="reads"><h1>${say('nav.loans')}</h1>${status}</main>`,
+  );
 
 const pages = { seats: seatsTab, mine: mySeatsTab, scan: scanTab, me: accountTab, here: arrivalPage, loans: loansPage };
 

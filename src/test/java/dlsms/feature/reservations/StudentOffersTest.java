@@ -39,7 +39,8 @@ class StudentOffersTest {
         browser.find(".any"); // the entry is for another day than the plan shows
         browser.press("select.branch option[value='Main Library']");
         browser.press(".when");
-        browser.press("select[name=day] option:nth-child(3)");
+        StudentFixture.chooseDay(browser, 3);
+        browser.press(".asks .finish");
         alice.staff("/v1/reservations/" + taken.getAsJsonObject().get("id") + ":cancel", "{}");
         browser.await(".offer", "is available: ");
         browser.await(".offer", "Engineering Library");

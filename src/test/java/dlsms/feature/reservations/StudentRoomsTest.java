@@ -225,9 +225,9 @@ class StudentRoomsTest {
         alice.signIn("/");
         browser.press(".when");
         browser.find(".days-near .chip:first-child:disabled");
-        browser.press("[name=day] option[value='" + day.minusDays(1) + "']");
+        StudentFixture.chooseDay(browser, day.minusDays(1));
         browser.awaitThat(STARTS.formatted(2));
-        browser.press("[name=day] option[value='" + day + "']");
+        StudentFixture.chooseDay(browser, day);
         browser.awaitThat(STARTS.formatted(3));
         browser.press("[name=start] option:first-child");
         browser.press(".when");
@@ -236,6 +236,7 @@ class StudentRoomsTest {
         browser.press(".retime");
         browser.press("[name=end] option:nth-child(2):last-child");
         alice.check("slots");
+        browser.press(".asks .main");
         browser.press(".sheet .main");
         browser.await(".mine", "Seat 41");
         assertThat(reserved("start_time"))
@@ -251,7 +252,9 @@ class StudentRoomsTest {
         setRules("{\"only_for_now\":true,\"length_step_minutes\":45}");
         alice.signIn("/");
         browser.press(".when");
-        browser.find(".asks .tomorrow:disabled");
+        browser.press(".asks .tomorrow");
+        browser.await(".barred", "can’t be reserved in advance");
+        browser.press(".asks .now");
         browser.awaitThat("const ends = document.querySelector('[name=end]').options;"
                 + "return ends[1].value - ends[0].value === 45 * 60_000");
         browser.press("[name=end] option:nth-child(2)");

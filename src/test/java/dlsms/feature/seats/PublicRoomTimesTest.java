@@ -84,6 +84,20 @@ class PublicRoomTimesTest extends SingleNodeTestBase {
     }
 
     @Test
+    void roomForSomeGroupsIsMarkedOnThoseDaysWithoutNamingThem() {
+        publish(true);
+        staff.ok("POST /v1/bookingRules:set", "{'groups_excluded':'alumni'}");
+        staff.ok(
+                "POST /v1/bookingRules:set",
+                "{'branch':'Main Library','first_day':'%s','last_day':'%s','groups_only':'faculty'}"
+                        .formatted(today.plusDays(1), today.plusDays(2)));
+
+        assertThat(freshTimes().toString())
+                .contains("\"restricted_days\":[\"%s\",\"%s\"]".formatted(today.plusDays(1), today.plusDays(2)))
+                .doesNotContain("faculty", "alumni");
+    }
+
+    @Test
     void studentCannotTurnItOn() {
         assertThat(JsonCalls.student(node, "ann").outcome(UPDATE_BRANCH, "{'public_room_times':true}"))
                 .isEqualTo("NOT_ALLOWED");
@@ -106,7 +120,8 @@ class PublicRoomTimesTest extends SingleNodeTestBase {
                 .hasSize(7)
                 .startsWith(period(0, "09:00", "20:00"), period(1, "08:00", "20:00"), period(2, "08:00", "20:00"))
                 .endsWith(period(6, "08:00", "20:00"));
-        assertThat(room().keySet()).containsExactlyInAnyOrder("id", "label", "people", "free_periods");
+        assertThat(room().keySet())
+                .containsExactlyInAnyOrder("id", "label", "people", "free_periods", "restricted_days");
     }
 
     @Test

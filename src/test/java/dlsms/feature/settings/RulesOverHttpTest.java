@@ -73,6 +73,22 @@ class RulesOverHttpTest extends SingleNodeTestBase {
         }
     }
 
+    @Test
+    void trialCountsTheDesksThatARuleForRoomsReaches() {
+        seat("Hall");
+        seat("Hall");
+        seat("Exempt");
+        staff("/v1/branches/Lane/seats", "{\"area\":\"Hall\",\"people\":6}");
+        staff("/v1/bookingRules:set", "{\"branch\":\"Lane\",\"area\":\"Exempt\",\"approval_hours\":0}");
+
+        String proposal = "{'booking_rules':{'branch':'Lane','people_min':3,'approval_hours':4,'turnover_minutes':5}}";
+        JsonObject desks =
+                staff("/v1/bookingRules:try", proposal.replace('\'', '"')).getAsJsonObject("desks_reached");
+        assertThat(desks.keySet()).containsOnly("approval_hours", "turnover_minutes");
+        assertThat(desks.get("approval_hours").getAsInt()).isEqualTo(2);
+        assertThat(desks.get("turnover_minutes").getAsInt()).isEqualTo(3);
+    }
+
     private JsonObject staff(String path, String body) {
         return json(node.send(post(node.byStaff(path), body)));
     }

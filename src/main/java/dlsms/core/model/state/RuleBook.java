@@ -3,6 +3,7 @@ package dlsms.core.model.state;
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
+import dlsms.core.model.Policy;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
@@ -93,6 +94,14 @@ public final class RuleBook {
         var copy = new RuleBook(state);
         copy.byNumber.putAll(byNumber);
         rules.ifPresentOrElse(copy::put, () -> copy.remove(number));
+        return copy;
+    }
+
+    /** Returns a book that another thread can use. It can look up rules only by day, because it has no calendars. */
+    public static RuleBook copyOf(Collection<BookingRules> records) {
+        var copy = new RuleBook(new LibraryState(Policy.DEFAULT));
+        records.forEach(each -> copy.byNumber.put(each.number(), each));
+        copy.rebuildIndex();
         return copy;
     }
 

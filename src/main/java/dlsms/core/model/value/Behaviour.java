@@ -424,7 +424,9 @@ public enum Behaviour {
     /** The description of a seat report is stored with its author, and erased with the author's account. */
     REPORT_AUTHORS(Level.SIX),
     /** A user gets a message, and their calendar an update, if rules or other people change their next step. */
-    NEXT_STEP_NOTICES(Level.SIX);
+    NEXT_STEP_NOTICES(Level.SIX),
+    /** The rules that need several people don't apply to a seat for one. */
+    SINGLE_SEATS_NEED_NO_PARTY(Level.SIX);
 
     private final Level level;
 

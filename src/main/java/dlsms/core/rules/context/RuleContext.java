@@ -78,7 +78,10 @@ public record RuleContext(LibraryState state, Actor actor, Instant now, Instant 
 
     /** Returns the booking rules for a user at a seat. */
     public BookingRules rules(Seat seat, UserId user) {
-        return state.rules().at(Scope.of(seat).of(User.groupOf(state.user(user))), start);
+        BookingRules rules = state.rules().at(Scope.of(seat).of(User.groupOf(state.user(user))), start);
+        return seat.isForOne() && rules.needsParty() && has(Behaviour.SINGLE_SEATS_NEED_NO_PARTY)
+                ? rules.withoutPartyRules()
+                : rules;
     }
 
     /** Returns the booking rules that the actor must follow. Staff are exempt from all of them. */

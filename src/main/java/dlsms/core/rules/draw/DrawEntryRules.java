@@ -26,7 +26,6 @@ import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.eligibility.Eligibility;
 import dlsms.core.rules.penalties.NoShowRules;
 import dlsms.core.rules.seating.SeatPreferences;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -42,9 +41,6 @@ public final class DrawEntryRules {
 
     private static final int ENTRIES_MAX = 50_000;
     private static final int ENTRIES_PER_USER_MAX = 20;
-
-    /** How long before a draw users can enter it: one week, allowing for a daylight saving change. */
-    private static final Duration ENTRY_WINDOW = Duration.ofDays(7).plusHours(1);
 
     /**
      * The maximum number of days for which an entry repeats. A forgotten entry is normally stopped by its first
@@ -85,7 +81,7 @@ public final class DrawEntryRules {
                     new Outcome.Changed(entry),
                     LibraryEvent.Changed.updated(Cause.DRAW_ENTERED, existingEntry.get(), entry));
         }
-        Instant opensAt = book.dueTime(draft.area(), draft.day()).minus(ENTRY_WINDOW);
+        Instant opensAt = book.dueTime(draft.area(), draft.day()).minus(DrawEntry.ENTRY_WINDOW);
         if (context.now().isBefore(opensAt)) {
             return Decision.of(Refusal.DRAW_NOT_OPEN_YET.rejected().retryableFrom(opensAt));
         }

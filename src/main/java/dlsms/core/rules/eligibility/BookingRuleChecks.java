@@ -92,8 +92,12 @@ public final class BookingRuleChecks {
     public static Optional<Outcome.Rejected> check(
             BookingRules rules, LibraryState state, Scope place, Slot slot, Instant now) {
         Calendar calendar = state.calendars().at(place.of(""));
-        return checkGroup(rules)
-                .or(() -> SlotRules.check(state, rules, calendar, slot, now))
+        return checkGroup(rules).or(() -> checkSlotAndLength(rules, state, calendar, slot, now));
+    }
+
+    static Optional<Outcome.Rejected> checkSlotAndLength(
+            BookingRules rules, LibraryState state, Calendar calendar, Slot slot, Instant now) {
+        return SlotRules.check(state, rules, calendar, slot, now)
                 .or(() -> checkLengthAndStart(rules, state, calendar, slot, now));
     }
 

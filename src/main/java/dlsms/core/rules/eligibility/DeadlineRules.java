@@ -1,5 +1,6 @@
 package dlsms.core.rules.eligibility;
 
+import dlsms.core.hours.Calendar;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Outcome;
@@ -78,6 +79,16 @@ public final class DeadlineRules {
                     ? Optional.of(Refusal.TOO_LATE_TO_RESERVE.rejected(minutes).retryableFrom(earliestStart))
                     : Optional.empty();
         });
+    }
+
+    /** Returns the last moment at which a start meets the required notice, or empty if the rules require none. */
+    static Optional<Instant> latestRequestTime(BookingRules rules, Calendar calendar, Instant start) {
+        Optional<Instant> byDays = rules.positiveValue(BookingRule.RESERVE_BEFORE_DAYS)
+                .map(days -> calendar.startOfDay(calendar.day(start).minusDays(days - 1L))
+                        .minusSeconds(1));
+        Optional<Instant> byMinutes = rules.positiveValue(BookingRule.RESERVE_BEFORE_MINUTES)
+                .map(minutes -> start.minus(Duration.ofMinutes(minutes)));
+        return Stream.concat(byDays.stream(), byMinutes.stream()).min(Instant::compareTo);
     }
 
     /**

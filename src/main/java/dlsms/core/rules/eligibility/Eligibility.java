@@ -83,6 +83,14 @@ public final class Eligibility {
                 : findFirstRefusal(attempt, each -> each.exemptsStaff() && each != Requirement.DRAW_OVER);
     }
 
+    /** Returns a refusal for each requirement that the request doesn't meet. */
+    public static Stream<Outcome.Rejected> listRefusals(RuleContext context, Seat seat, SeatRequest request) {
+        BookingAttempt attempt = BookingAttempt.of(context, seat, request);
+        return Stream.of(REQUIREMENTS_BY_PATH.get(attempt.path()))
+                .filter(each -> each.appliesTo(attempt))
+                .flatMap(each -> check(each, attempt).stream());
+    }
+
     private static Optional<Outcome.Rejected> findFirstRefusal(BookingAttempt attempt, Predicate<Requirement> filter) {
         for (Requirement requirement : REQUIREMENTS_BY_PATH.get(attempt.path())) {
             Optional<Outcome.Rejected> refusal = filter.test(requirement) && requirement.appliesTo(attempt)

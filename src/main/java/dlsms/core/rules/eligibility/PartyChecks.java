@@ -32,9 +32,7 @@ public final class PartyChecks {
             return Optional.empty();
         }
         BookingRules rules = context.enforcedRules(seat, request.user());
-        boolean hasPartyRules = rules.value(BookingRule.PEOPLE_MIN).orElse(1) > 1
-                || rules.isEnabled(BookingRule.CONFIRMATIONS_MIN)
-                || rules.isEnabled(BookingRule.APPROVAL_HOURS);
+        boolean hasPartyRules = rules.needsParty() || rules.isEnabled(BookingRule.APPROVAL_HOURS);
         if (!hasPartyRules && requestedParty.isAlone()) {
             return Optional.empty();
         }

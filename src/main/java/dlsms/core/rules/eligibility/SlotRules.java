@@ -80,7 +80,7 @@ public final class SlotRules {
      * Returns the fixed slots near a moment, in order. From level 3 on, the open parts of a partly closed slot are
      * included. For example, if the library closes at 16:00, the slot 14:00-18:00 also yields 14:00-16:00.
      */
-    private static List<Slot> fixedSlots(LibraryState state, String text, Calendar calendar, Instant moment) {
+    static List<Slot> fixedSlots(LibraryState state, String text, Calendar calendar, Instant moment) {
         List<Slot> fullSlots = periodsAround(text, calendar, moment);
         return !state.has(Behaviour.PARTLY_OPEN_FIXED_SLOTS)
                 ? fullSlots

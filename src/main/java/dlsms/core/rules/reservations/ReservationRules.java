@@ -101,21 +101,33 @@ public final class ReservationRules {
         }
         List<Reservation> created = new ArrayList<>();
         for (LibraryCommand.SeatTime item : command.items()) {
-            SeatRequest request = requestFor
-                    .apply(context.effectiveSlot(item.seat(), item.slot()))
-                    .withUncommitted(created);
-            Reservation next = NewReservations.build(context, item.seat(), request);
-            Optional<Outcome.Rejected> refused =
-                    check(context, item.seat(), request).or(() -> checkNotOverdue(context, next));
+            Optional<Outcome.Rejected> refused = addToBatch(context, item, requestFor, created);
             if (refused.isPresent()) {
                 return Decision.of(refused.get().withItem(created.size() + 1));
             }
-            created.add(Parties.withPartyAndAnswer(context, next, command.party()));
         }
         List<Reservation> series = asSeries(context, created);
         return new Decision(
                 new Outcome.ReservedSeveral(series),
                 creationEvents(context, Cause.RESERVED, series, new PartialDecision()));
+    }
+
+    /** Adds the item's reservation to those that the same command has made, or returns why it can't be made. */
+    Optional<Outcome.Rejected> addToBatch(
+            RuleContext context,
+            LibraryCommand.SeatTime item,
+            Function<Slot, SeatRequest> requestFor,
+            List<Reservation> created) {
+        SeatRequest request = requestFor
+                .apply(context.effectiveSlot(item.seat(), item.slot()))
+                .withUncommitted(created);
+        Reservation next = NewReservations.build(context, item.seat(), request);
+        Optional<Outcome.Rejected> refused =
+                check(context, item.seat(), request).or(() -> checkNotOverdue(context, next));
+        if (refused.isEmpty()) {
+            created.add(Parties.withPartyAndAnswer(context, next, request.party()));
+        }
+        return refused;
     }
 
     private static List<Reservation> asSeries(RuleContext context, List<Reservation> created) {
@@ -142,16 +154,22 @@ public final class ReservationRules {
      * {@link Eligibility}.
      */
     static Optional<Outcome.Rejected> check(RuleContext context, SeatId id, SeatRequest request) {
-        if (!context.actor().mayActFor(request.user())) {
-            return Optional.of(Refusal.NOT_ALLOWED.rejected());
-        }
-        if (!context.hasAccount(request.user())) {
-            return Optional.of(Refusal.USER_UNKNOWN.rejected());
+        Optional<Outcome.Rejected> userRefusal = checkUser(context, request.user());
+        if (userRefusal.isPresent()) {
+            return userRefusal;
         }
         Optional<Seat> seat = context.state().seat(id);
         return seat.isEmpty()
                 ? Optional.of(Refusal.SEAT_UNKNOWN.rejected())
                 : Eligibility.checkAll(context, seat.get(), request);
+    }
+
+    /** Checks that the actor may reserve for the user, and that the user exists. */
+    public static Optional<Outcome.Rejected> checkUser(RuleContext context, UserId user) {
+        if (!context.actor().mayActFor(user)) {
+            return Optional.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        return context.hasAccount(user) ? Optional.empty() : Optional.of(Refusal.USER_UNKNOWN.rejected());
     }
 
     public Decision checkIn(RuleContext context, LibraryCommand.CheckIn command) {

@@ -48,6 +48,14 @@ const texts = textsAddress && import(textsAddress).catch(() => import(linkedText
  */
 export const loadSection = async (name) => (texts && (await texts).default[name]) || importSection(name);
 
+/**
+ * Loads a section that is a group of its own. Its address names the release, so during an upgrade a proxy finds a node
+ * that has it.
+ * @param {string} name @returns {Promise<Section>}
+ */
+export const loadGroupSection = async (name) =>
+  (await import(`${textsAddress}`.replace(/[^/]+(?=\/[^/]+$)/, name))).default[name];
+
 /** Browsers remember a failed import, so a retry needs another URL. */
 let retryQuery = '';
 

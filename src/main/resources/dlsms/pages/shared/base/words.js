@@ -101,15 +101,23 @@ export const say = (text, values = {}) => translate(texts, text, values);
 export const sayCount = (text, count, values = {}) => say(text, { count, ...values });
 
 /**
- * Returns the equivalent of {@link say} for another section.
+ * The equivalent of {@link say} for another section.
+ * @template {keyof English} Name
+ * @typedef {(text: TextOf<Name>, values?: Values) => string} Translator
+ */
+
+/** @param {import('./language.js').Section} section @returns {(text: unknown, values?: Values) => string} */
+export const translatorOf =
+  (section) =>
+  (text, values = {}) =>
+    translate(section.texts, String(text), values, section.englishPlurals);
+
+/**
  * @template {keyof English} Name
  * @param {Name} name
- * @returns {Promise<(text: TextOf<Name>, values?: Values) => string>}
+ * @returns {Promise<Translator<Name>>}
  */
-export async function loadTexts(name) {
-  const section = await loadSection(name);
-  return (text, values = {}) => translate(section.texts, String(text), values, section.englishPlurals);
-}
+export const loadTexts = async (name) => translatorOf(await loadSection(name));
 
 /**
  * Returns a name or text in the user's language or its base language, if there is one.

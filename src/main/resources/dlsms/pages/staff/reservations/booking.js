@@ -1,13 +1,24 @@
 /** Lets staff reserve a seat for a user: now, for later, or repeated every week or two. */
 
-import { html } from '../../lib/lit-html.js';
+import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { isoDate, endAfter, formatEnd, libraryNow, toInstant, parseTime, isoTime } from '../../shared/base/times.js';
-import { say } from '../../shared/base/words.js';
+import {
+  isoDate,
+  endAfter,
+  formatEnd,
+  libraryNow,
+  toInstant,
+  parseTime,
+  isoTime,
+  formatWeekday,
+  weekdayOf,
+  weekdays,
+} from '../../shared/base/times.js';
+import { say, sayCount } from '../../shared/base/words.js';
 import { isReported, isRoom } from '../../shared/domain/availability.js';
+import { periodOn, seriesDates, toggleWeekday } from '../../shared/domain/series.js';
 import {
   checkbox,
-  field,
   form,
   turnoverWarning,
   unavailableReason,
@@ -30,6 +41,7 @@ import {
 import * as feedback from '../common/feedback.js';
 import { choosePerson, chosenPerson, personPicker } from '../common/user-picker.js';
 import { closeSeatButton } from '../seats/seat-forms.js';
+import { BookingPreview } from './booking-preview.js';
 
 /** @typedef {import('../common/desk.js').User} User */
 /** @typedef {import('../common/desk.js').Seat} Seat */
@@ -45,7 +57,7 @@ import { closeSeatButton } from '../seats/seat-forms.js';
  */
 
 const hour = 3_600_000;
-const weeksMax = 20;
+const datesMax = 100;
 
 const state = {
   seat: 0,
@@ -55,6 +67,13 @@ const state = {
   from: '',
   until: '',
   isNow: true,
+  /** Whether the user checks in at once. */
+  isHere: false,
+  dateCount: 1,
+  intervalWeeks: 1,
+  /** @type {readonly string[]} the weekdays of a series; empty for that of its first date */
+  weekdays: [],
+  preview: new BookingPreview(),
 };
 
 /** @param {Wish} prefill */
@@ -69,6 +88,11 @@ export function openBookingForm(prefill) {
     from: isoTime(from),
     until: isoTime(until),
     isNow: isToday && !prefill.from,
+    isHere: false,
+    dateCount: 1,
+    intervalWeeks: 1,
+    weekdays: [],
+    preview: new BookingPreview(),
   });
   const usableSeats = freeSeats().filter((seat) => !isReported(seat, start()));
   state.seat ||=
@@ -132,15 +156,69 @@ const fieldSetter = (name) => (/** @type {Event} */ event) => {
   show();
 };
 
+/** @param {Partial<typeof state>} changes */
+function change(changes) {
+  Object.assign(state, changes);
+  show();
+}
+
+const chosenWeekdays = () => (state.weekdays.length ? state.weekdays : [weekdayOf(state.date)]);
+
+const isSeries = () => !state.isNow && state.dateCount > 1 && state.dateCount <= datesMax;
+
+/** Returns the reservations that the form describes. "Now" is the start of the minute, so that it changes seldom. */
+function requestedItems() {
+  if (!state.date) {
+    return [];
+  }
+  const period = { from: new Date(+start() - (+start() % 60_000)), until: end() };
+  const pattern = { weekdays: chosenWeekdays(), intervalWeeks: state.intervalWeeks };
+  return (isSeries() ? seriesDates(state.date, pattern, state.dateCount) : [state.date]).map((date) => ({
+    seat_id: state.seat,
+    ...periodOn(period, state.date, date),
+  }));
+}
+
+function previewRequest() {
+  const user = chosenPerson();
+  return user && state.date && state.from && state.until
+    ? { user: String(user.id), reservations: requestedItems(), isWalkIn: state.isNow && state.isHere }
+    : undefined;
+}
+
+const checkInBox = () =>
+  checkbox(say('staff.sits-down'), 'here', state.isHere, () => change({ isHere: !state.isHere }));
+
 const repetitionFields = () => html`
-  ${field(say('staff.dates'), 'weeks', 1, { type: 'number', least: 1, most: weeksMax })}
-  ${select(say('several.repeat'), 'interval_weeks', [
-    { id: 1, text: say('staff.every-week') },
-    { id: 2, text: say('staff.every-two-weeks') },
-  ])}`;
+  <div class="pair">
+    <label class="field">${say('staff.dates')}
+      <input name="weeks" type="number" min="1" max=${datesMax} value="1" autocomplete="off"
+        @input=${(/** @type {Event} */ event) => change({ dateCount: Number(inputValue(event)) })}></label>
+    ${select(
+      say('several.repeat'),
+      'interval_weeks',
+      [
+        { id: 1, text: say('staff.every-week') },
+        { id: 2, text: say('staff.every-two-weeks') },
+      ],
+      state.intervalWeeks,
+      (event) => change({ intervalWeeks: Number(inputValue(event)) }),
+    )}
+  </div>
+  ${isSeries() && state.date ? weekdayChips() : nothing}`;
+
+const weekdayChips = () => html`
+  <div class="series-weekdays" role="group" aria-label=${say('staff.series-weekdays')}>${weekdays.map(
+    (weekday, at) => html`
+    <button type="button" class="chip" value=${weekday} aria-pressed=${chosenWeekdays().includes(weekday)}
+      @click=${() => change({ weekdays: toggleWeekday(chosenWeekdays(), weekday) })}
+      >${formatWeekday(at + 1, 'short')}</button>`,
+  )}</div>`;
 
 function view() {
   const choices = freeSeats();
+  state.seat ||= choices[0]?.id ?? 0; // no seat was known or free when the form opened
+  state.preview.follow(previewRequest());
   const chosenSeat = desk.live?.seats.get(state.seat);
   const isTaken = chosenSeat && !choices.includes(chosenSeat);
   const [from, until] = [start(), end()];
@@ -181,38 +259,47 @@ function view() {
         @change=${fieldSetter('from')}></label>
       <label class="field">${say('staff.until')} <input type="time" name="until" required .value=${state.until}
         @change=${fieldSetter('until')}></label></div>
-    ${state.isNow ? checkbox(say('staff.sits-down'), 'here') : repetitionFields()}
+    ${state.isNow ? checkInBox() : repetitionFields()}
+    <div role="status">${state.preview.render(requestedItems())}</div>
     ${reasonField()}`,
-    { text: say('staff.book'), send },
+    { text: say(state.preview.isClosed ? 'staff.book-closed' : 'staff.book'), send },
     state.wasSeatChosen ? closeSeatButton(state.seat) : undefined,
   );
 }
 
 /** @param {Record<string, string>} values */
 async function send(values) {
-  const user = chosenPerson();
-  if (!user) {
+  const request = previewRequest();
+  if (!request) {
     feedback.showProblem(say('staff.whom-missing'));
     return;
   }
-  const seat = Number(values.seat);
-  const times = { start_time: start().toISOString(), end_time: end().toISOString() };
-  if (state.isNow && values.here) {
-    await ask(`/v1/seats/${seat}:sitDown`, { verb: 'POST', body: { user: String(user.id), end_time: times.end_time } });
-  } else if (Number(values.weeks ?? 1) < 2) {
-    const body = { user: String(user.id), seat_id: seat, ...times, reason: values.reason };
-    await ask('/v1/reservations', { verb: 'POST', body });
+  const name = chosenPerson()?.name ?? '';
+  if (!(await state.preview.confirm(request))) {
+    return;
+  }
+  const items = state.preview.chosen(request.reservations);
+  if (!items.length) {
+    feedback.showProblem(say('staff.dates-missing'));
+    return;
+  }
+  const { user } = request;
+  const [{ seat_id: seat, end_time: until }] = items;
+  if (request.isWalkIn) {
+    await ask(`/v1/seats/${seat}:sitDown`, { verb: 'POST', body: { user, end_time: until } });
+  } else if (items.length === 1) {
+    const item = state.isNow ? { ...items[0], start_time: start() } : items[0];
+    await ask('/v1/reservations', { verb: 'POST', body: { user, ...item, reason: values.reason } });
   } else {
-    const body = {
-      user: String(user.id),
-      reservations: [{ seat_id: seat, ...times }],
-      weeks: Number(values.weeks),
-      // During an upgrade, older nodes refuse this field, so it is sent only if it is needed.
-      interval_weeks: values.interval_weeks === '2' ? 2 : undefined,
-    };
+    // Nodes before release 1.2 refuse the reason, so it is sent only if there is one.
+    const body = { user, reservations: items, reason: values.reason || undefined };
     await ask('/v1/reservations:batchCreate', { verb: 'POST', body });
   }
-  feedback.confirm(sayOfSeat('staff.said-booked', seat, { name: user.name ?? '', time: formatEnd(end()) }));
+  feedback.confirm(
+    items.length > 1
+      ? sayCount('staff.said-series', items.length, { name })
+      : sayOfSeat('staff.said-booked', seat, { name, time: formatEnd(until) }),
+  );
   dismissDialog();
   desk.page?.seatsChanged?.();
 }

@@ -6,6 +6,7 @@ import { formatDate, isoDate, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { ruleLists } from '../../shared/domain/rule-texts.js';
 import { show } from '../common/desk.js';
+import { refusalLabel } from '../common/refusal-labels.js';
 import { catalogue, ruleLabel, ruleNames, valueError } from '../common/rule-catalogue.js';
 import { runTrial } from './rule-changes.js';
 import {
@@ -20,46 +21,7 @@ import {
   unsavedEdits,
 } from './rule-draft.js';
 
-/** @typedef {import('../../shared/base/words.js').Text} Text */
-
 const debounceMillis = 400;
-
-/** Maps the API's refusal reasons to text keys. */
-const refusalTextKeys = /** @type {Record<string, Text>} */ ({
-  TOO_SHORT: 'staff.because-short',
-  LONGER_THAN_ALLOWED: 'staff.because-long',
-  START_BETWEEN_STEPS: 'staff.because-start',
-  NOT_OPEN_YET: 'staff.because-early',
-  DAY_NOT_OPEN_YET: 'staff.because-early',
-  DAY_TOO_LONG: 'staff.because-day',
-  DAY_HAS_ENOUGH: 'staff.because-day',
-  WEEK_TOO_LONG: 'staff.because-week',
-  WEEK_HAS_ENOUGH: 'staff.because-week',
-  TOO_MANY_OPEN: 'staff.because-many',
-  OPEN_TOO_LONG: 'staff.because-held',
-  HAS_SEAT_THEN: 'staff.because-two',
-  PAUSED: 'staff.because-paused',
-  NOT_A_SLOT: 'staff.because-slot',
-  LENGTH_BETWEEN_STEPS: 'staff.because-length',
-  TOO_LATE_TO_RESERVE: 'staff.because-late',
-  ONLY_FOR_NOW: 'staff.because-early',
-  RESERVATION_NEEDED: 'staff.because-sat',
-  MONTH_TOO_LONG: 'staff.because-month',
-  MONTH_HAS_ENOUGH: 'staff.because-month',
-  TERM_TOO_LONG: 'staff.because-term',
-  TERM_HAS_ENOUGH: 'staff.because-term',
-  ONLY_FOR_GROUPS: 'staff.because-group',
-  NOT_FOR_GROUP: 'staff.because-group',
-  PAUSED_HERE: 'staff.because-paused',
-  TOO_LATE_FOR_DAY: 'staff.because-late',
-  GAP_TOO_SHORT: 'staff.because-gap',
-  SEAT_TURNOVER: 'staff.because-turnover',
-  EXTENDED_ENOUGH: 'staff.because-extended',
-  TOO_FEW_PEOPLE: 'staff.because-few',
-  TOO_FEW_GUESTS: 'staff.because-few',
-  TOO_LATE_TO_CHECK_IN: 'staff.because-arrival',
-  ONLY_SITTING_DOWN: 'staff.because-reserved',
-});
 
 /**
  * The latest trial, with the edits for which it was requested.
@@ -101,8 +63,18 @@ export function trialView() {
   if (!trial) {
     return html`<p class="small">${error ?? say('rules.trying')}</p>`;
   }
-  return html`${trial.conflicts?.map(conflictWarning)}${effectView(trial)}`;
+  return html`${trial.conflicts?.map(conflictWarning)}${desksWarning(trial)}${effectView(trial)}`;
 }
+
+/**
+ * Says which rules for rooms also reach desks.
+ * @param {import('../common/desk.js').Schemas['BookingRulesTrial']} trial
+ */
+const desksWarning = (trial) =>
+  Object.entries(trial.desks_reached ?? {}).map(
+    ([rule, count]) =>
+      html`<p class="warning desks-reached">${sayCount('rules.reaches-desks', count, { rule: ruleLabel(rule) })}</p>`,
+  );
 
 /** @param {import('../common/desk.js').Schemas['BookingRulesTrial']['conflicts'][number]} conflict */
 const conflictWarning = ({ rules, day, ...scope }) => html`
@@ -128,7 +100,7 @@ function effectView(trial) {
       refusedCount
         ? html`<ul>${trial.reasons?.map(
             (each) => html`
-      <li>${say(refusalTextKeys[each.reason ?? ''] ?? 'staff.because-other')} <b>${each.count}</b></li>`,
+      <li>${refusalLabel(each.reason)} <b>${each.count}</b></li>`,
           )}</ul>`
         : nothing
     }

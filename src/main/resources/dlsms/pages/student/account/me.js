@@ -17,10 +17,10 @@ import { whenLoaded } from '../../shared/ui/view-state.js';
 import { attempt } from '../actions/attempt.js';
 import { messageSettings, settingsRead, setEmailLanguage } from '../messages/messages.js';
 import { turnOffPush, pushSettingsCard } from '../messages/phone.js';
-import { myDataView } from '../privacy/my-data.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { areaOf } from '../state/names.js';
+import { onDemand } from '../state/on-demand.js';
 import * as place from '../state/place.js';
 import { createReader, loadingStatus } from '../state/reads.js';
 import { show } from '../state/render.js';
@@ -211,7 +211,7 @@ export function accountTab() {
       }
       ${section('subscription', say('me.calendar'), calendar)}
       ${termsCard()}
-      ${section('my-data', say('me.data'), myDataView)}
+      ${section('my-data', say('me.data'), (subject) => onDemand(({ myDataView }) => myDataView(subject)))}
       ${feedback.statusMessage ? html`<p class="done">${feedback.statusMessage}</p>` : nothing}
       <button class="wide sign-out" @click=${signOut}>${say('sign-out')}</button>
       <button class="quiet" @click=${signOutEverywhere}>${say('me.everywhere')}</button>

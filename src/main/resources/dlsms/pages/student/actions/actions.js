@@ -139,8 +139,7 @@ async function createBatch(batch, people) {
 }
 
 /**
- * Returns a refusal handler that offers an earlier end time. The offer is made only for a single reservation, because
- * the API can't check in advance whether a batch would be accepted.
+ * Returns a refusal handler that offers an earlier end time. The offer is made only for a single reservation.
  * @param {Wanted[]} all @param {People | undefined} people @param {(shorter: Wanted) => void} retry
  */
 const offerEarlierEndOnRefusal = ([first, ...rest], people, retry) =>

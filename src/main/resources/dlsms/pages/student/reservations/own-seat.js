@@ -32,7 +32,7 @@ export const tooSmallNote = (seat) =>
 const canMoveToKind = (ownReservation, seat) =>
   ownReservation.party
     ? hasSpace(seat, ownReservation)
-    : peopleMin(rulesAtRequestedStart()) === 1 && (ownReservation.group_room || !isRoom(seat));
+    : peopleMin(seat, rulesAtRequestedStart()) === 1 && (ownReservation.group_room || !isRoom(seat));
 
 /**
  * Decides what to do if a new reservation overlaps the user's existing ones. If the user wants a seat now, their

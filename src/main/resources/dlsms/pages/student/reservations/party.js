@@ -26,15 +26,19 @@ const answerTextKeys = /** @type {const} */ ({
   DECLINED: 'party.declined',
 });
 
-/** @param {BookingRules} rules */
-export const peopleMin = (rules) => Math.max(rules.people_min ?? 1, (rules.confirmations_min ?? 0) + 1);
+/**
+ * The rules that need several people don't apply to a seat for one.
+ * @param {Seat | undefined} seat @param {BookingRules} rules
+ */
+export const peopleMin = (seat, rules) =>
+  seat?.people === 1 ? 1 : Math.max(rules.people_min ?? 1, (rules.confirmations_min ?? 0) + 1);
 
 /**
  * Whether reserving this seat requires the form for the number of people and the guests.
  * @param {Seat | undefined} seat
  * @param {BookingRules} rules
  */
-export const asksForPeople = (seat, rules) => isRoom(seat) || peopleMin(rules) > 1;
+export const asksForPeople = (seat, rules) => isRoom(seat) || peopleMin(seat, rules) > 1;
 
 /** @param {BookingRules} rules */
 export const approvalHint = (rules) =>
@@ -48,7 +52,7 @@ export const approvalWarning = ({ party }) =>
   party?.approved ? html`<p class="small loses-approval" role="note">${say('party.loses-approval')}</p>` : nothing;
 
 /** @param {HTMLFormElement} form @returns {People} */
-function partyFromForm(form) {
+export function partyFromForm(form) {
   const data = new FormData(form);
   const guests = [
     ...new Set(
@@ -82,8 +86,8 @@ export function peopleForm({ seat, rules, known: initialParty }, button, send) {
     event.preventDefault();
     send(partyFromForm(/** @type {HTMLFormElement} */ (event.target)));
   };
-  const partySizeMin = peopleMin(rules);
-  const confirmationsNeeded = rules.confirmations_min ?? 0;
+  const partySizeMin = peopleMin(seat, rules);
+  const confirmationsNeeded = partySizeMin > 1 ? (rules.confirmations_min ?? 0) : 0;
   return html`
     <form class="people" @submit=${submit}>
       <label class="count">${say('party.people')}

@@ -64,7 +64,6 @@ export function nearestSeatSuggestion({ seat }, wish, area) {
     asksForPeople(nearestSeat.seat, rulesAtRequestedStart())
     || selection.changing
     || selection.together > 1
-    || selection.weeks > 1
     || isWalkInOnly(rulesAtRequestedStart())
       ? choose(nearestSeat)
       : reserve(nearestSeat.seat, wish.from, until);

@@ -11,12 +11,13 @@ import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { seatTextValues } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
+import { onDemand } from '../state/on-demand.js';
 import * as place from '../state/place.js';
 import { refusalSlot } from '../state/refusal.js';
 import { show } from '../state/render.js';
 import { isPlanningAhead, openingDay, drawEntryOn } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
-import { requestedSeatCount } from './series-controls.js';
+import { requestedSeatCount } from './together.js';
 import { timeSheet } from './when.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
@@ -26,8 +27,18 @@ import { timeSheet } from './when.js';
 export const timePicker = (wish, chosenSeat) =>
   selection.isPickingTime ? timeSheet(wish, closeSheet, chosenSeat) : nothing;
 
+/** @param {selection.Series} series */
+const seriesView = (series) =>
+  html`<div class="alone">${onDemand(({ seriesSheet }) => seriesSheet(series, closeSheet))}</div>`;
+
 /** Closes the topmost sheet, and returns the focus to the control that opens it. */
 export function closeSheet() {
+  if (selection.series) {
+    selection.chooseSeries(undefined);
+    show();
+    requestAnimationFrame(() => /** @type {HTMLElement | null} */ (document.querySelector('.repeat'))?.focus());
+    return;
+  }
   const opener = document.querySelector(
     selection.isPickingTime
       ? '.when'
@@ -60,6 +71,7 @@ export function dock(wish, area, reserveControls) {
     <div class="dock ${chosenSeat || selection.isPickingTime ? 'raised' : ''}">
       ${selection.changing ? changeBanner(selection.changing) : nothing}
       ${timePicker(wish, chosenSeat)}
+      ${chosenSeat && selection.series ? seriesView(selection.series) : nothing}
       ${feedback.outcome?.isTrue() && !chosenSeat ? html`<p class="outcome">${feedback.outcome.text}</p>` : nothing}
       ${userCard ?? reserveControls}
       ${chosenReservation ? reservationCard(chosenReservation) : nothing}

@@ -13,7 +13,7 @@ import { favourites } from './choice.js';
 import { areaDescription } from './pictures.js';
 import { sizeFilter } from './rooms.js';
 import { selectValue } from './select-value.js';
-import { seatCountFilter } from './series-controls.js';
+import { seatCountFilter } from './together.js';
 
 export function toggleTimePicker() {
   if (selection.isPickingTime) {

@@ -38,6 +38,7 @@ import * as selection from '../state/selection.js';
 import { noFreeSeatView, noAdjacentSeatsView } from './alternatives.js';
 import { withLaterFreeTime } from './busy-seats.js';
 import { bestSeat, favourites, nearestTo, adjacentFreeSeats } from './choice.js';
+import { requestedDayNotes } from './day-notes.js';
 import { dock } from './dock.js';
 import { drawPage, isDrawClosed } from './draw-entry.js';
 import { seatsHeader } from './header.js';
@@ -45,8 +46,8 @@ import { reachedLimit } from './limits.js';
 import { seatList } from './list.js';
 import { PanZoom } from './moves.js';
 import { requestedRoomSize } from './rooms.js';
-import { requestedSeatCount, requestedWeeks } from './series-controls.js';
 import { anySeatSheet, barredSheet, seatSheet, walkInOnlySheet, offlineSheet } from './sheet.js';
+import { requestedSeatCount } from './together.js';
 
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
@@ -160,7 +161,6 @@ function anySeatCandidates(wish, area, proposedSeats) {
   if (
     selection.chosen
     || selection.changing
-    || requestedWeeks() > 1
     || selection.features.has('favourite')
     || !area.some(({ seat, fits }) => fits && !asksForPeople(seat, rules))
   ) {
@@ -213,7 +213,7 @@ export function seatsTab() {
   const seats = areaSeats(wish);
   const drawTime = requestedDayDrawTime();
   awaitResults();
-  const hasOpenDraw = drawTime && !isDrawClosed(wish);
+  const hasOpenDraw = drawTime && !requestedDayNotes().refusal && !isDrawClosed(wish);
   return html`
     ${seatsHeader(wish, kindOf(seats), !hasOpenDraw)}
     ${hasOpenDraw ? drawPage(wish, seats, drawTime) : seatsPage(wish, seats, place.live.mayBeStale())}`;
@@ -246,7 +246,10 @@ function seatsPage(wish, seats, isStale) {
   const limit =
     isWalkIn || isStale || selection.changing || mayAvoidQuota ? undefined : reachedLimit(proposal?.[0], wish);
   const warning = feedback.notice || hasOverlappingReservation(wish) ? undefined : limit?.warning;
-  const restriction = selection.changing ? undefined : (reasonCannotReserve(rulesAtRequestedStart()) ?? limit?.refusal);
+  const day = requestedDayNotes();
+  const restriction = selection.changing
+    ? undefined
+    : (reasonCannotReserve(rulesAtRequestedStart()) ?? day.refusal ?? limit?.refusal);
   const shownRestriction = hasSeatOfferOrDrawEntry(wish) || selection.chosen ? undefined : restriction;
   const alternatives =
     isStale || shownRestriction || group.length
@@ -291,7 +294,7 @@ function seatsPage(wish, seats, isStale) {
           <button aria-label=${say('seats.closer')} @click=${() => panZoom?.zoomIn()}>+</button>
         </div>
       </div>
-      ${dock(wish, seats, html`${alternatives}${warning}${lastSheet}`)}
+      ${dock(wish, seats, html`${day.note}${alternatives}${warning}${lastSheet}`)}
     </main>`;
 }
 

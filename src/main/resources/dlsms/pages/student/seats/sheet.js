@@ -10,7 +10,14 @@ import { isWalkInOnly } from '../../shared/domain/slots.js';
 import { seatStateText } from '../../shared/ui/seat-plan.js';
 import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../actions/actions.js';
 import { hasSpace, moveOffer, resolveOverlap, tooSmallNote } from '../reservations/own-seat.js';
-import { approvalHint, approvalWarning, asksForPeople, peopleForm, peopleMin } from '../reservations/party.js';
+import {
+  approvalHint,
+  approvalWarning,
+  asksForPeople,
+  partyFromForm,
+  peopleForm,
+  peopleMin,
+} from '../reservations/party.js';
 import { waitlistCards } from '../reservations/waits.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
@@ -24,7 +31,6 @@ import { dayAxis, dayBar } from './day.js';
 import { toggleTimePicker } from './header.js';
 import { roomDetails } from './pictures.js';
 import { featuresOf, seatTitle } from './rooms.js';
-import { repetitionText, weeklyReservations, requestedWeeks } from './series-controls.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
@@ -49,11 +55,11 @@ export function seatSheet(group, wish, area, restriction) {
   const commonFeatures = featuresOf(seat).filter((feature) => seats.every((each) => each.features.includes(feature)));
   const details = [...commonFeatures.map(featureName), seatStateText(seatState)].join(' · ');
   const isFree = canReserve({ now: seatState }, wish);
-  if (!isOpen && isFree && isRoom(seat) && !selection.changing && peopleMin(rulesAtRequestedStart()) === 1) {
+  if (!isOpen && isFree && isRoom(seat) && !selection.changing && peopleMin(seat, rulesAtRequestedStart()) === 1) {
     return roomBar(seat, wish.from, endForSeat(wish, seatState));
   }
   const until = isFree ? endForSeat(wish, seatState) : wish.until;
-  const overlapResult = seats.length > 1 || requestedWeeks() > 1 ? { until } : resolveOverlap(seat, wish.from, until);
+  const overlapResult = seats.length > 1 ? { until } : resolveOverlap(seat, wish.from, until);
   const isBarred = seatState.kind !== 'yours' && Boolean(restriction) && !overlapResult.old;
   const needsAlternative = !isFree ? seatState.kind !== 'yours' : seatState.kind === 'short' && feedback.notice;
   return html`
@@ -130,7 +136,21 @@ export function openSheet({ id }) {
   show();
 }
 
-const weeksNote = () => (requestedWeeks() > 1 ? html`<p class="weeks">${repetitionText()}</p>` : nothing);
+/** @param {Seat[]} seats @param {Date} from @param {Date} until */
+const requestsFor = (seats, from, until) => seats.map(({ id }) => ({ seat_id: id, start_time: from, end_time: until }));
+
+/** Renders the button that opens the series sheet. @param {Seat[]} seats @param {Date} from @param {Date} until */
+function repeatButton(seats, from, until) {
+  const open = () => {
+    const form = /** @type {HTMLFormElement | null} */ (document.querySelector('.sheet form.people'));
+    if (form?.reportValidity() ?? true) {
+      selection.closeTimePicker();
+      selection.chooseSeries({ seats, from, until, people: form ? partyFromForm(form) : undefined });
+      show();
+    }
+  };
+  return html`<button class="quiet repeat" aria-haspopup="dialog" @click=${open}>${say('several.repeat')}</button>`;
+}
 
 /**
  * Renders the button that reserves the suggested room. It is used only if the rules require no guests. If the
@@ -139,10 +159,10 @@ const weeksNote = () => (requestedWeeks() > 1 ? html`<p class="weeks">${repetiti
  */
 const roomBar = (seat, from, until) => html`
   <section class="sheet suggested" aria-label=${seatTitle(seat)}>
-    ${approvalHint(rulesAtRequestedStart())}${weeksNote()}
+    ${approvalHint(rulesAtRequestedStart())}
     <button class="main wide"
       @click=${() =>
-        rulesAtRequestedStart().room_question ? openSheet(seat) : reserveAll(weeklyReservations([seat], from, until))}>
+        rulesAtRequestedStart().room_question ? openSheet(seat) : reserveAll(requestsFor([seat], from, until))}>
       ${say('room.reserve', { seat: seatLabel(seat), when: formatPeriod(from, until) })}</button>
     <button class="quiet more" @click=${() => openSheet(seat)}>${say('party.begin')}</button>
   </section>`;
@@ -160,7 +180,7 @@ export function anySeatSheet(group, wish, freeSeats) {
   const send = () =>
     reserveAny(
       { start_time: from, end_time: until, preferences: anySeatPreferences(freeSeats, count), together: count },
-      weeklyReservations(
+      requestsFor(
         group.map((each) => each.seat),
         from,
         until,
@@ -261,16 +281,20 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
     ? say('seats.reserve', { when: formatPeriod(from, until) })
     : say('seats.reserve-now', { time: formatEnd(until) });
   const send = (/** @type {import('../reservations/party.js').People | undefined} */ people) =>
-    reserveAll(weeklyReservations(seats, from, until), people);
+    reserveAll(requestsFor(seats, from, until), people);
   return html`
     ${approvalHint(rules)}
-    ${weeksNote()}
     ${
       isShared
         ? peopleForm({ seat, rules }, text, send)
         : html`<button class="main wide" @click=${() => send(undefined)}>${text}</button>`
     }
-    ${nextStepNote(seat, from, until)}`;
+    ${
+      isOpen && selection.start
+        ? html`<div class="row"><div class="grow">${nextStepNote(seat, from, until)}</div>
+      ${repeatButton(seats, from, until)}</div>`
+        : nextStepNote(seat, from, until)
+    }`;
 }
 
 /** Says what the user will have to do after reserving. @param {Seat} seat @param {Date} from @param {Date} until */

@@ -1,9 +1,10 @@
-/** The time picker, a sheet with buttons for the day and drop-down lists for the times. */
+/** The time picker: buttons for the nearest days, a calendar for the others, and drop-down lists for the times. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatClock, isoDate, libraryNow, toInstant, formatShortDay, isoTime } from '../../shared/base/times.js';
+import { formatClock, formatShortDay, isoDate, libraryNow, toInstant, isoTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { daysAfter } from '../../shared/domain/slots.js';
+import { onDemand } from '../state/on-demand.js';
 import { show } from '../state/render.js';
 import {
   canReserve,
@@ -11,29 +12,33 @@ import {
   endForSeat,
   endChoices,
   durationLabel,
+  openingDay,
   possibleDurations,
-  possibleStarts,
   setStart,
+  startChoices,
 } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
 import { selectValue } from './select-value.js';
-import { weeksPicker } from './series-controls.js';
 
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
-/** @typedef {Map<string, Date[]>} Days the allowed start times by date */
 
 /** The default start time when the user switches to another day. */
 const defaultStartTime = '08:00';
 
-/** @param {string} day @param {Days} days */
-function startOn(day, days) {
-  const isToday = day === isoDate(libraryNow());
+/** Chooses a day, and keeps the time of day if it has that start. @param {string} date */
+function startOn(date) {
+  const today = isoDate(libraryNow());
   const preferredStart = toInstant(
-    day,
-    selection.start && isoDate(selection.start) !== isoDate(libraryNow()) ? isoTime(selection.start) : defaultStartTime,
+    date,
+    selection.start && isoDate(selection.start) !== today ? isoTime(selection.start) : defaultStartTime,
   );
-  const dayStarts = days.get(day) ?? [];
-  setStart((isToday ? undefined : dayStarts.find((each) => each >= preferredStart)) ?? dayStarts[0]);
+  const starts = startChoices(date);
+  // A day without starts gets a time that can't belong to the night before.
+  setStart(
+    (date === today ? undefined : starts.find((each) => each >= preferredStart))
+      ?? starts[0]
+      ?? toInstant(date, date === today ? '23:59' : '12:00'),
+  );
 }
 
 /**
@@ -48,41 +53,29 @@ export function timeSheet(wish, close, chosenSeat) {
   }
   const seatState = chosenSeat && canReserve(chosenSeat, wish) ? chosenSeat.now : undefined;
   const until = seatState ? endForSeat(wish, seatState) : wish.until;
-  const days = possibleStarts();
   const today = isoDate(libraryNow());
-  const dayButton = (/** @type {'today' | 'tomorrow'} */ name, /** @type {string} */ day) => html`
-    <button class=${`chip ${name}`} aria-pressed=${
-      !!selection.start && isoDate(selection.start) === day
-    } ?disabled=${!days.has(day)}
-      @click=${() => startOn(day, days)}>${say(`when.${name}`)}</button>`;
+  const tomorrow = daysAfter(today, 1);
+  const date = [today, openingDay(wish.from)].sort()[1];
+  const hasCalendar = selection.isPickingDay || date > tomorrow;
+  const chip = (/** @type {'now' | 'today' | 'tomorrow' | 'later'} */ name, isOn = false, choose = show) => html`
+    <button class=${`chip ${name}`} aria-pressed=${name === 'later' ? hasCalendar : isOn && !hasCalendar}
+      ?disabled=${name === 'now' && !canStartNow()} @click=${() => {
+        selection.showCalendar(name === 'later');
+        choose();
+      }}>${say(`when.${name}`)}</button>`;
+  const times = timeSelects({ ...wish, until }, date);
   return html`
-    <div class="asks" role="dialog" aria-labelledby="when-title" tabindex="-1">
-      <div class="row"><h2 class="grow" id="when-title">${say('when.title')}</h2>
-        <button class="quiet finish" @click=${close}>${say('when.done')}</button></div>
-      <div class="days-near">
-        <button class="chip" aria-pressed=${!selection.start} ?disabled=${!canStartNow()}
-          @click=${() => setStart(undefined)}>${say('when.now')}</button>
-        ${dayButton('today', today)}${dayButton('tomorrow', daysAfter(today, 1))}${laterDays(isoDate(wish.from), days)}
+    <div class="asks ${hasCalendar ? 'alone' : ''}" role="dialog" aria-labelledby="when-title" tabindex="-1">
+      <div class=${hasCalendar ? 'unseen' : 'row'}><h2 class="grow" id="when-title">${say('when.title')}</h2>
+        ${hasCalendar ? nothing : html`<button class="quiet finish" @click=${close}>${say('when.done')}</button>`}
       </div>
-      ${timeSelects({ ...wish, until }, days)}
+      <div class="days-near">
+        ${chip('now', !selection.start, () => setStart(undefined))}
+        ${chip('today', Boolean(selection.start) && date === today, () => startOn(today))}
+        ${chip('tomorrow', date === tomorrow, () => startOn(tomorrow))}${chip('later')}
+      </div>
+      ${hasCalendar ? onDemand(({ calendar }) => calendar({ date, choose: startOn, close }, times)) : times}
     </div>`;
-}
-
-/** Renders the list of the days after tomorrow. @param {string} chosenDay @param {Days} days */
-function laterDays(chosenDay, days) {
-  const laterDates = [...days.keys()].filter((day) => day > daysAfter(isoDate(libraryNow()), 1));
-  const isChosen = laterDates.includes(chosenDay);
-  return laterDates.length
-    ? html`
-    <select name="day" class="chip ${isChosen ? 'chosen' : ''}" aria-label=${say('when.day')}
-        @change=${(/** @type {Event} */ e) => startOn(selectValue(e), days)}>
-      <option value="" disabled .selected=${!isChosen}>${say('when.later')}</option>
-      ${laterDates.map(
-        (day) => html`
-        <option value=${day} .selected=${day === chosenDay}>${formatShortDay(toInstant(day, '12:00'))}</option>`,
-      )}
-    </select>`
-    : nothing;
 }
 
 /**
@@ -105,17 +98,23 @@ export function durationChips(wish, seatState) {
 }
 
 /** @param {Date} at @param {Date | undefined} chosenTime */
-const option = (at, chosenTime) =>
-  html`<option value=${at.getTime()} .selected=${at.getTime() === chosenTime?.getTime()}>${formatClock(at)}</option>`;
+const option = (at, chosenTime, text = formatClock(at)) =>
+  html`<option value=${at.getTime()} .selected=${at.getTime() === chosenTime?.getTime()}>${text}</option>`;
 
 /**
  * Renders drop-down lists for the start and end.
  * @param {Wish} wish
- * @param {Days} days
+ * @param {string} date
  */
-function timeSelects(wish, days) {
-  const [today, chosenDay] = [isoDate(libraryNow()), isoDate(wish.from)];
-  const starts = new Set([...(days.get(chosenDay) ?? []), selection.start ?? []].flat().map(Number)); // may be off-step
+function timeSelects(wish, date) {
+  const dayStarts = startChoices(date);
+  if (selection.start && !dayStarts.length && !selection.changing) {
+    return nothing;
+  }
+  const starts = new Set([...dayStarts, selection.start ?? []].flat().map(Number)); // may be off-step
+  const midnight = toInstant(daysAfter(date, 1), '00:00');
+  const startOption = (/** @type {Date} */ at) =>
+    option(at, selection.start, at < midnight ? undefined : `${formatShortDay(at)}, ${formatClock(at)}`);
   const chooseStart = (/** @type {Event} */ e) =>
     setStart(selectValue(e) ? new Date(Number(selectValue(e))) : undefined);
   const chooseEnd = (/** @type {Event} */ e) => {
@@ -127,17 +126,16 @@ function timeSelects(wish, days) {
       <label>${say('when.start')}
         <select name="start" @change=${chooseStart}>
           ${
-            chosenDay === today && canStartNow()
+            date === isoDate(libraryNow()) && canStartNow()
               ? html`
             <option value="" .selected=${!selection.start}>${say('when.now')}</option>`
               : nothing
           }
-          ${[...starts].sort((one, other) => one - other).map((each) => option(new Date(each), selection.start))}
+          ${[...starts].sort((one, other) => one - other).map((each) => startOption(new Date(each)))}
         </select></label>
       <label>${say('when.end')}
         <select name="end" @change=${chooseEnd}>
           ${endChoices(wish).map((each) => option(each, wish.until))}
         </select></label>
-      ${weeksPicker()}
     </div>`;
 }

@@ -16,9 +16,9 @@ import {
 } from '../../shared/domain/availability.js';
 import { noticeText } from '../../shared/domain/notice-texts.js';
 import { linkedRoom } from '../../shared/domain/room-link.js';
-import { daysAfter, slotAt } from '../../shared/domain/slots.js';
-import { daysAheadMax } from '../../shared/domain/starts.js';
+import { slotAt } from '../../shared/domain/slots.js';
 import { useLibraryExceptLogo } from '../../shared/ui/library.js';
+import { useDays } from './days.js';
 import * as feedback from './feedback.js';
 import * as mine from './mine.js';
 import {
@@ -30,7 +30,7 @@ import {
   knowsSeatName,
 } from './names.js';
 import { saveForOffline } from './offline.js';
-import { askOverview, fetchOpenDays, branchPath } from './overview.js';
+import { askOverview, branchPath } from './overview.js';
 import * as place from './place.js';
 import { show } from './render.js';
 import { adjustStart, endForSeat, notBeforeNow, requestedPeriod, rulesForStart } from './requested-period.js';
@@ -177,7 +177,7 @@ function requestLinkedPeriod(room, start, end) {
   const isStartKept = selection.start
     ? selection.start >= earliest && selection.start <= start
     : earliest <= libraryNow();
-  return isStartKept && (slot ? until >= end : +until === +end);
+  return isStartKept && wish.closing >= until && (slot ? until >= end : +until === +end);
 }
 
 const retryMillis = 1_500;
@@ -424,7 +424,7 @@ export function showSeatOnPlan({ branch, area, seat_id: seat, start_time: start,
   if (isLater) {
     selection.chooseMinutes((parseTime(end).getTime() - parseTime(start).getTime()) / 60_000);
   }
-  place.setOpenPeriods(undefined); // the loaded hours may not cover that day
+  place.setDays(undefined); // the loaded days may not cover that day
   requestedPlace = '';
   if (branch !== place.branch) {
     watchBranch(branch, area);
@@ -518,8 +518,9 @@ async function loadPlace(source, needsLatest) {
   }
 }
 
-/** @param {import('dlsms/api').components['schemas']['PlaceOverview']} overview */
-async function usePlace({ branch, area, areas, open_days: nearDays, ...loaded }) {
+/** @param {import('dlsms/api').components['schemas']['PlaceOverview']} loaded */
+async function usePlace(loaded) {
+  const { branch, area, areas, open_days: nearDays } = loaded;
   useZone(nearDays.time_zone);
   localStorage.setItem(zoneKey, nearDays.time_zone);
   rememberAreas(branch, areas);
@@ -530,25 +531,6 @@ async function usePlace({ branch, area, areas, open_days: nearDays, ...loaded })
   }
   place.setAreas(areas);
   place.chooseArea(area);
-  const todaysRules = { ...loaded.booking_rules, checkIn: loaded.check_in_terms };
-  const laterRules = Object.entries(loaded.later_rules).map(([day, each]) => [
-    day,
-    { ...each, checkIn: loaded.later_check_in_terms?.[day] },
-  ]);
-  place.setRules(todaysRules, Object.fromEntries(laterRules));
   [requestedPlace, placeRequestedAt] = [placeAndDateKey(), Date.now()];
-  // The overview has two weeks of opening hours. If the chosen start or the day of the next daily draw is later, also
-  // load the hours around that day.
-  const firstUnloadedDay = daysAfter(isoDate(libraryNow()), daysAheadMax + 1);
-  const nextDrawDay = place.rules.daily_draw
-    ? daysAfter(isoDate(libraryNow()), (place.rules.ahead_days_max ?? 0) + 1)
-    : '';
-  const day =
-    [selection.start ? isoDate(selection.start) : '', nextDrawDay].find((each) => each >= firstUnloadedDay) ?? '';
-  const laterDays = day
-    ? (await fetchOpenDays(branch, area, [firstUnloadedDay, daysAfter(day, -6)].sort()[1])).days
-    : [];
-  if (place.rules === todaysRules) {
-    place.setOpenPeriods([...nearDays.days, ...laterDays].flatMap((each) => each.open_periods ?? []));
-  }
+  await useDays(loaded);
 }

@@ -1,7 +1,6 @@
 /** Requests the overview, which has all data of the seat page except the seats. */
 
 import { ask, resetLogIndex, Problem } from '../../shared/api/api.js';
-import { daysAheadMax } from '../../shared/domain/starts.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Overview']} Overview */
 /** @typedef {{branch?: string, area?: string, prefer_reserved?: boolean, own_only?: boolean}} Query */
@@ -89,12 +88,9 @@ async function loadPlace(requestedPlace) {
   }
   const { areas } = await ask(`${branchPath(branch)}/areas`);
   const area = pick(areas, requestedPlace.area);
-  const [rules, days] = await Promise.all([loadRules({ branch, area }), fetchOpenDays(branch, area)]);
+  const [rules, days] = await Promise.all([
+    loadRules({ branch, area }),
+    ask(`${branchPath(branch)}/openDays?day_count=14&area=${encodeURIComponent(area)}`),
+  ]);
   return { library, branches, branch, areas, area, booking_rules: rules, open_days: days, later_rules: {} };
 }
-
-/** @param {string} branch @param {string} area @param {string} from the first date, or empty for today */
-export const fetchOpenDays = (branch, area, from = '') =>
-  ask(
-    `${branchPath(branch)}/openDays?day_count=${daysAheadMax + 1}&area=${encodeURIComponent(area)}&from_date=${from}`,
-  );

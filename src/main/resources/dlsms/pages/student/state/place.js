@@ -1,6 +1,7 @@
 /** The store of the branch and the area that the user is looking at: their seats, rules and opening hours. */
 
 /** @typedef {import('./types.js').Schemas['Branch']} Branch */
+/** @typedef {import('./types.js').Schemas['BookingDay']} BookingDay */
 /** @typedef {import('./types.js').Area} Area */
 /** @typedef {import('../../shared/api/live.js').LiveSeats} LiveSeats */
 /** @typedef {import('../../shared/domain/availability.js').Period} Period */
@@ -21,7 +22,12 @@ export let area = '';
  */
 export let live;
 /**
- * The area's opening periods, or undefined if not loaded yet.
+ * The area's days from today on, as far as they are needed, or undefined if not loaded yet.
+ * @type {readonly BookingDay[] | undefined}
+ */
+export let days;
+/**
+ * The opening periods of `days`.
  * @type {readonly Period[] | undefined}
  */
 export let openPeriods;
@@ -46,7 +52,7 @@ export function chooseBranch(id) {
   watch(undefined);
   branch = id;
   areas = [];
-  openPeriods = undefined;
+  setDays(undefined);
   setRules({}, {});
 }
 
@@ -72,7 +78,11 @@ export function setRules(today, later) {
   laterRules = later;
 }
 
-/** @param {Period[] | undefined} periods */
-export function setOpenPeriods(periods) {
-  openPeriods = periods;
+/** @param {BookingDay[] | undefined} loadedDays */
+export function setDays(loadedDays) {
+  days = loadedDays;
+  openPeriods = days?.flatMap((each) => each.open_periods);
 }
+
+/** Returns the date of the last day that is loaded. */
+export const lastDate = () => days?.[days.length - 1].date ?? '';

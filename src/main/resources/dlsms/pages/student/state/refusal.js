@@ -26,8 +26,7 @@ export const currentSelection = () =>
     selection.start,
     selection.minutes,
     selection.together,
-    selection.weeks,
-    selection.intervalWeeks,
+    Boolean(selection.series),
     guestFormEdits,
     ...selection.features,
   ].join();

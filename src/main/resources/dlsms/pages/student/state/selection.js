@@ -1,7 +1,10 @@
 /** The store of what the user has chosen: the time, the filters, the seat and the open sheet. */
 
 /** @typedef {import('./types.js').Reservation} Reservation */
-/** @typedef {{weeks: number, intervalWeeks: number}} Repetition */
+/**
+ * The reservation that is to be repeated.
+ * @typedef {{seats: import('./types.js').Seat[], from: Date, until: Date, people?: import('./types.js').People}} Series
+ */
 
 const defaultMinutes = 120;
 
@@ -12,10 +15,6 @@ const defaultMinutes = 120;
 export let start;
 /** The requested duration. 0 means until closing time or the seat's next reservation. */
 export let minutes = defaultMinutes;
-/** The number of weeks in which to reserve. */
-export let weeks = 1;
-/** 1 if those weeks are consecutive, or 2 for every second week. */
-export let intervalWeeks = 1;
 
 /** @type {ReadonlySet<string>} */
 export let features = new Set();
@@ -36,6 +35,13 @@ export let chosen;
 export let changing;
 /** Whether the time picker is open. */
 export let isPickingTime = false;
+/** Whether the user has asked for the time picker's calendar. */
+export let isPickingDay = false;
+/**
+ * The series whose sheet is open.
+ * @type {Series | undefined}
+ */
+export let series;
 /** The card whose further actions are shown. This is the name that the card passed to `refusalSlot`. */
 export let openCard = '';
 /**
@@ -54,9 +60,9 @@ export function chooseMinutes(duration) {
   minutes = duration;
 }
 
-/** @param {Repetition} repetition */
-export function chooseRepetition(repetition) {
-  ({ weeks, intervalWeeks } = repetition);
+/** @param {Series | undefined} first */
+export function chooseSeries(first) {
+  series = first;
 }
 
 /** @param {string} feature */
@@ -87,16 +93,24 @@ export function clearFilters() {
 /** @param {number | undefined} id */
 export function chooseSeat(id) {
   chosen = id;
+  series = undefined;
 }
 
 export const clearSeat = () => chooseSeat(undefined);
 
 export function openTimePicker() {
   isPickingTime = true;
+  series = undefined;
+}
+
+/** @param {boolean} isOpen */
+export function showCalendar(isOpen) {
+  isPickingDay = isOpen;
 }
 
 export function closeTimePicker() {
   isPickingTime = false;
+  isPickingDay = false;
 }
 
 /** @param {Reservation | undefined} reservation */
@@ -118,10 +132,9 @@ export function chooseView(kind, asList) {
   isList = { ...isList, [kind]: asList };
 }
 
-/** Prepares for the next reservation, which is for one seat on one date. */
+/** Prepares for the next reservation, which is for one seat. */
 export function finishReserving() {
   together = 1;
-  weeks = 1;
   closeTimePicker();
 }
 
@@ -129,6 +142,7 @@ export function finishReserving() {
 export function leaveView() {
   closeTimePicker();
   closeCard();
+  series = undefined;
   if (changing) {
     resetTime();
   }

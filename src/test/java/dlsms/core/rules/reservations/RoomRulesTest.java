@@ -15,6 +15,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PresenceCommand;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
@@ -61,6 +62,19 @@ class RoomRulesTest {
         assertThat(library.notifiedEntries()).containsExactly(waiter.id());
         assertThat(ann.details().noShows()).isEmpty();
         assertThat(ann.details().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void rulesThatNeedSeveralPeopleSpareASeatForOneFromLevelSixOn() {
+        String rules = "{people_min: 3, confirmations_min: 1}";
+        campus.sets(rules);
+        assertThat(accepted(ann.reserves(Campus.DESK, afternoon)).isPending()).isFalse();
+        refused(Refusal.TOO_FEW_GUESTS, ben.reserves(ROOM, afternoon));
+        refused(Refusal.TOO_FEW_PEOPLE, ben.reserves(ROOM, afternoon, cem));
+
+        var before = new Campus(Level.FIVE);
+        before.sets(rules);
+        refused(Refusal.TOO_FEW_GUESTS, before.ann.reserves(Campus.DESK, afternoon));
     }
 
     @Test

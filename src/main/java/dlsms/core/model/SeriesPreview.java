@@ -1,0 +1,22 @@
+package dlsms.core.model;
+
+import dlsms.core.model.value.Slot;
+import java.util.List;
+import java.util.Optional;
+
+/** What would become of a request for several reservations if the refused dates were left out. */
+public sealed interface SeriesPreview {
+
+    /** The request would be refused whatever its dates. */
+    record Refused(Outcome.Rejected refusal) implements SeriesPreview {}
+
+    record Dates(List<Date> dates) implements SeriesPreview {}
+
+    /**
+     * The seats that are requested for one period. They are reserved together or not at all.
+     *
+     * @param overridden the refusals that the user would get, but staff don't
+     * @param closureReason the library's reason if it is closed during the period; may be empty
+     */
+    record Date(Slot period, Optional<Outcome.Rejected> refusal, List<Refusal> overridden, String closureReason) {}
+}

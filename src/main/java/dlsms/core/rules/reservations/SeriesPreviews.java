@@ -1,0 +1,108 @@
+package dlsms.core.rules.reservations;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.model.Actor;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeriesPreview;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LibraryCommand.SeatTime;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.SeatRequest;
+import dlsms.core.rules.eligibility.Eligibility;
+import dlsms.core.rules.eligibility.LocalDayRules;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Tries a series date by date. Each date is checked as if the accepted dates before it were reserved, so a request for
+ * exactly the accepted dates succeeds.
+ */
+public final class SeriesPreviews {
+
+    private final ReservationRules reservationRules;
+
+    public SeriesPreviews(ReservationRules reservationRules) {
+        this.reservationRules = reservationRules;
+    }
+
+    public List<SeriesPreview.Date> of(RuleContext context, LibraryCommand.ReserveSeveral command) {
+        Function<Slot, SeatRequest> requestFor =
+                slot -> new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party());
+        List<Reservation> accepted = new ArrayList<>();
+        List<SeriesPreview.Date> dates = new ArrayList<>();
+        command.items().stream()
+                .collect(Collectors.groupingBy(SeatTime::slot, LinkedHashMap::new, Collectors.toList()))
+                .forEach((period, items) -> {
+                    int countBefore = accepted.size();
+                    Optional<Outcome.Rejected> refusal = addAll(context, items, requestFor, accepted);
+                    List<Refusal> overridden = IntStream.range(countBefore, accepted.size())
+                            .boxed()
+                            .flatMap(index -> overridden(context, accepted.subList(0, index + 1), requestFor))
+                            .distinct()
+                            .toList();
+                    dates.add(new SeriesPreview.Date(period, refusal, overridden, closureReason(context, items)));
+                });
+        return dates;
+    }
+
+    /** Adds either all the items to {@code accepted}, or none. */
+    private Optional<Outcome.Rejected> addAll(
+            RuleContext context,
+            List<SeatTime> items,
+            Function<Slot, SeatRequest> requestFor,
+            List<Reservation> accepted) {
+        int countBefore = accepted.size();
+        for (SeatTime item : items) {
+            Optional<Outcome.Rejected> refusal = reservationRules.addToBatch(context, item, requestFor, accepted);
+            if (refusal.isPresent()) {
+                accepted.subList(countBefore, accepted.size()).clear();
+                return refusal;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns why a student could not have made the last of these reservations, which staff can. */
+    private static Stream<Refusal> overridden(
+            RuleContext context, List<Reservation> made, Function<Slot, SeatRequest> requestFor) {
+        if (!context.actor().isStaff()) {
+            return Stream.empty();
+        }
+        Reservation last = made.getLast();
+        var asStudent = new RuleContext(context.state(), new Actor(last.user(), Role.STUDENT, ""), context.now());
+        SeatRequest request = requestFor.apply(last.slot()).withUncommitted(made.subList(0, made.size() - 1));
+        return Eligibility.listRefusals(asStudent, context.seatOf(last), request)
+                .map(Outcome.Rejected::refusal);
+    }
+
+    private static String closureReason(RuleContext context, List<SeatTime> items) {
+        return items.stream()
+                .filter(item -> context.state()
+                        .policy()
+                        .checkSlot(item.slot(), context.now())
+                        .isEmpty())
+                .flatMap(item -> context.state().seat(item.seat()).map(context::calendar).stream()
+                        .flatMap(calendar -> specialDayThatCloses(calendar, item.slot()).stream()))
+                .map(SpecialDay::reason)
+                .findFirst()
+                .orElse("");
+    }
+
+    private static Optional<SpecialDay> specialDayThatCloses(Calendar calendar, Slot period) {
+        return LocalDayRules.checkOpeningHours(calendar, period)
+                .flatMap(Outcome.Rejected::slot)
+                .flatMap(closed -> calendar.specialDay(calendar.day(closed.start())));
+    }
+}

@@ -1,0 +1,13 @@
+/** The views that `state/on-demand.js` loads. `src/main/bundle` gives them their own script and style sheet. */
+
+export { loansPage } from './loans/loans.js';
+export { myDataView } from './privacy/my-data.js';
+export { calendar } from './seats/calendar.js';
+export { seriesSheet } from './seats/series.js';
+
+const pageStyles = /** @type {HTMLLinkElement} */ (document.querySelector('link[rel=stylesheet]'));
+
+await new Promise((onload, onerror) => {
+  const href = new URL('extras.css', pageStyles.href).pathname;
+  pageStyles.after(Object.assign(document.createElement('link'), { rel: 'stylesheet', href, onload, onerror }));
+});
