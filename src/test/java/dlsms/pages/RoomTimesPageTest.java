@@ -161,7 +161,7 @@ class RoomTimesPageTest {
         alice.open(PAGE);
         browser.press(".days button:nth-child(4)");
         browser.press(link(3, 3, "09:00"));
-        browser.await("[role=alert]", "can’t be reserved at the moment");
+        browser.await(".day-note", "Can be reserved from");
         alice.check("room-times-too-early");
 
         alice.open(PAGE);
