@@ -130,7 +130,9 @@ final class OfferComparison {
         findings.kinds.add(kind);
         boolean isAvailable = kind.equals("RESERVABLE") || kind.equals("DRAW");
         compareStarts(date, kind.equals("RESERVABLE") ? times(day, "starts") : List.of(), reserveAt(now));
-        compareStarts(date, kind.equals("DRAW") ? times(day, "starts") : List.of(), this::enterDraw);
+        if (kind.equals("DRAW") || state.draws().drawTime(area, date).isPresent()) {
+            compareStarts(date, kind.equals("DRAW") ? times(day, "starts") : List.of(), this::enterDraw);
+        }
         if (isAvailable) {
             Request request = kind.equals("DRAW") ? this::enterDraw : reserveAt(now);
             day.getAsJsonArray("stays").forEach(stay -> compareEnds(stay.getAsJsonObject(), request));
@@ -202,9 +204,12 @@ final class OfferComparison {
     }
 
     private Optional<Intended> whyRefused(Slot slot, Outcome.Rejected refusal) {
-        boolean isFreeForWalkIns =
-                !slot.start().isAfter(now) && rulesAt(now).isEnabled(BookingRule.SITTING_DOWN_IS_FREE);
-        return QUOTAS.contains(refusal.refusal()) || refusal.refusal() == Refusal.DAY_TOO_LONG && isFreeForWalkIns
+        // The page applies only the daily limit of the first day, and none where sitting down is free.
+        BookingRules first = rulesAt(slot.start());
+        boolean leavesOutDailyLimit = !slot.start().isAfter(now) && first.isEnabled(BookingRule.SITTING_DOWN_IS_FREE)
+                || !first.value(BookingRule.DAY_MINUTES_MAX)
+                        .equals(rulesAt(slot.end().minusSeconds(1)).value(BookingRule.DAY_MINUTES_MAX));
+        return QUOTAS.contains(refusal.refusal()) || refusal.refusal() == Refusal.DAY_TOO_LONG && leavesOutDailyLimit
                 ? Optional.of(Intended.PERSONAL_LIMIT)
                 : Optional.empty();
     }

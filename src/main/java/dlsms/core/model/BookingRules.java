@@ -125,7 +125,7 @@ public record BookingRules(
     }
 
     /** Returns a copy without the rules that need more than one person. */
-    public BookingRules withoutPartyRules() {
+    public BookingRules withoutPartyMinimums() {
         var rest = new TreeMap<>(values);
         rest.remove(BookingRule.PEOPLE_MIN);
         rest.remove(BookingRule.CONFIRMATIONS_MIN);

@@ -90,9 +90,10 @@ class BookingDaysTest extends SingleNodeTestBase {
     }
 
     private void openFrom(String opens, String closes) {
-        staff.ok("POST /v1/openingHours:set", """
+        String week = """
                 {'branch':'Lane','time_zone':'UTC','week':[{'opens':'%s','closes':'%s',
-                 'days':['MONDAY','TUESDAY','WEDNESDAY','THURSDAY','FRIDAY','SATURDAY','SUNDAY']}]}""".formatted(opens, closes));
+                 'days':['MONDAY','TUESDAY','WEDNESDAY','THURSDAY','FRIDAY','SATURDAY','SUNDAY']}]}""";
+        staff.ok("POST /v1/openingHours:set", week.formatted(opens, closes));
     }
 
     private void setRules(String fields) {

@@ -80,7 +80,7 @@ public record RuleContext(LibraryState state, Actor actor, Instant now, Instant 
     public BookingRules rules(Seat seat, UserId user) {
         BookingRules rules = state.rules().at(Scope.of(seat).of(User.groupOf(state.user(user))), start);
         return seat.isForOne() && rules.needsParty() && has(Behaviour.SINGLE_SEATS_NEED_NO_PARTY)
-                ? rules.withoutPartyRules()
+                ? rules.withoutPartyMinimums()
                 : rules;
     }
 

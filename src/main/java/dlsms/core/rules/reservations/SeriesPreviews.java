@@ -17,11 +17,9 @@ import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.eligibility.Eligibility;
 import dlsms.core.rules.eligibility.LocalDayRules;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,18 +40,20 @@ public final class SeriesPreviews {
                 slot -> new SeatRequest(BookingPath.RESERVE, command.user(), slot).with(command.party());
         List<Reservation> accepted = new ArrayList<>();
         List<SeriesPreview.Date> dates = new ArrayList<>();
-        command.items().stream()
-                .collect(Collectors.groupingBy(SeatTime::slot, LinkedHashMap::new, Collectors.toList()))
-                .forEach((period, items) -> {
-                    int countBefore = accepted.size();
-                    Optional<Outcome.Rejected> refusal = addAll(context, items, requestFor, accepted);
-                    List<Refusal> overridden = IntStream.range(countBefore, accepted.size())
-                            .boxed()
-                            .flatMap(index -> overridden(context, accepted.subList(0, index + 1), requestFor))
-                            .distinct()
-                            .toList();
-                    dates.add(new SeriesPreview.Date(period, refusal, overridden, closureReason(context, items)));
-                });
+        for (Slot period :
+                command.items().stream().map(SeatTime::slot).distinct().toList()) {
+            List<SeatTime> items = command.items().stream()
+                    .filter(item -> item.slot().equals(period))
+                    .toList();
+            int countBefore = accepted.size();
+            Optional<Outcome.Rejected> refusal = addAll(context, items, requestFor, accepted);
+            List<Refusal> overridden = IntStream.range(countBefore, accepted.size())
+                    .boxed()
+                    .flatMap(index -> overridden(context, accepted.subList(0, index + 1), requestFor))
+                    .distinct()
+                    .toList();
+            dates.add(new SeriesPreview.Date(period, refusal, overridden, closureReason(context, items)));
+        }
         return dates;
     }
 
