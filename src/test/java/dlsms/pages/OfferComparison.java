@@ -15,6 +15,7 @@ import dlsms.core.model.SeatPreference;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -81,6 +82,7 @@ final class OfferComparison {
     }
 
     private static final UserId STUDENT = new UserId(WebNode.BOB);
+    private static final Optional<Proof> AT_DESK = Optional.of(Proof.DESK);
     private static final Duration STEP = Duration.ofMinutes(5);
     private static final Duration LENGTH_MIN = Duration.ofMinutes(15);
     private static final Set<Refusal> CURED_BY_LATER_END =
@@ -118,7 +120,7 @@ final class OfferComparison {
         compareEnds(
                 offers.getAsJsonObject("now"),
                 rulesAt(now).allowsOnlyWalkIns()
-                        ? slot -> refusal(now, new LibraryCommand.SitDown(STUDENT, seat, slot.end(), Optional.empty()))
+                        ? slot -> refusal(now, new LibraryCommand.SitDown(STUDENT, seat, slot.end(), AT_DESK))
                         : reserveAt(now));
         offers.getAsJsonArray("days").forEach(day -> compareDay(day.getAsJsonObject()));
         return findings;

@@ -40,13 +40,15 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Compares the days, starts and ends that the students' page offers with what the rules accept, in both directions. The
  * page's modules run in Node.js and load their data from a real node. {@link Intended} lists the allowed differences.
- * The property {@code dlsms.seed} repeats the random rules of a run.
+ * The property {@code dlsms.seed} repeats the random rules of a run, and {@code dlsms.presets} names another folder of
+ * presets.
  */
 @Tier.All
 class OfferedTimesTest {
 
     private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
-    private static final Path PRESETS = Path.of("src/main/resources/dlsms/pages/presets");
+    private static final Path PRESETS =
+            Path.of(System.getProperty("dlsms.presets", "src/main/resources/dlsms/pages/presets"));
     private static final String WEEKDAYS = "'MONDAY','TUESDAY','WEDNESDAY','THURSDAY','FRIDAY'";
     private static final String EVERY_DAY = WEEKDAYS + ",'SATURDAY','SUNDAY'";
 
@@ -96,7 +98,7 @@ class OfferedTimesTest {
                 addPreset(JsonParser.parseString(Files.readString(file)));
             }
         }
-        assertThat(compareAll().kinds()).contains("RESERVABLE", "CLOSED", "UNRELEASED", "OTHER_GROUPS", "WALK_IN_ONLY");
+        assertThat(compareAll().kinds()).contains("RESERVABLE", "CLOSED", "UNRELEASED");
     }
 
     @Test

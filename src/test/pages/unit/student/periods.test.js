@@ -144,6 +144,10 @@ test('the daily limit shortens a stay only within one day', () => {
   assert.equal(wantedWith({ start: at('04T23:00') }), '23:00-02:00');
 });
 
+test('a stay is never longer than the whole weekly limit', () => {
+  assert.equal(wantedWith({ start: at('04T12:00'), rules: { week_minutes_max: 60 } }), '12:00-13:00');
+});
+
 test('a stay ends at midnight or closing time if the next day cannot be reserved yet', () => {
   given({ minutes: 240, start: at('04T23:00') });
   const always = [period('04T00:00', '05T00:00'), period('05T00:00', '06T00:00')];

@@ -214,12 +214,14 @@ export function latestEnd(schedule, from) {
 export const lengthMin = ({ rules }) => Math.max(rules.minutes_min ?? 0, offeredMinutesMin) * minute;
 
 /**
- * Returns the longest duration that the rules allow. The daily limit applies to each calendar day separately, so a stay
- * that crosses midnight can be longer than that limit.
+ * Returns the longest duration that the rules allow. No day can have more than a whole quota, but a stay that crosses
+ * midnight may count towards two.
  * @param {Stay} stay
  */
 export function lengthMax({ from, isNow, rules }) {
-  const dailyLimitMillis = ((!(isNow && rules.sitting_down_is_free) && rules.day_minutes_max) || Infinity) * minute;
+  const quotas = [rules.day_minutes_max, rules.week_minutes_max, rules.month_minutes_max, rules.term_minutes_max];
+  const quotaMinutes = isNow && rules.sitting_down_is_free ? [] : quotas.map((each) => each ?? Infinity);
+  const dailyLimitMillis = Math.min(...quotaMinutes) * minute;
   const millisToMidnight = dailyLimitMillis < Infinity ? +toInstant(daysAfter(isoDate(from), 1), '00:00') - +from : 0;
   return Math.min(
     elapsedMillisMax(rules, from, rules.minutes_max ?? dayMinutes),
