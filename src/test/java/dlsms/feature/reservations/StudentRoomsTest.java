@@ -236,7 +236,6 @@ class StudentRoomsTest {
         browser.press(".retime");
         browser.press("[name=end] option:nth-child(2):last-child");
         alice.check("slots");
-        browser.press(".asks .main");
         browser.press(".sheet .main");
         browser.await(".mine", "Seat 41");
         assertThat(reserved("start_time"))

@@ -13,7 +13,6 @@ import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
 import { show } from '../state/render.js';
 import { currentSchedule } from '../state/requested-period.js';
-import * as selection from '../state/selection.js';
 import { datesText, noonOf } from './date-texts.js';
 import { statusText } from './day-notes.js';
 
@@ -45,7 +44,6 @@ export function calendar({ date, choose, close }, timeSelects) {
   const month = turned.date === date ? turned.month : date.slice(0, 7);
   const lastDate = daysAfter(`${monthsAfter(month, 1)}-01`, -1);
   const select = (/** @type {string} */ selected) => {
-    selection.showCalendar(true); // it stays open for today and tomorrow too
     tappedDate = selected < place.lastDate() ? '' : selected;
     return tappedDate ? show() : choose(selected);
   };

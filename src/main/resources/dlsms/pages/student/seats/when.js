@@ -56,13 +56,13 @@ export function timeSheet(wish, close, chosenSeat) {
   const today = isoDate(libraryNow());
   const tomorrow = daysAfter(today, 1);
   const date = [today, openingDay(wish.from)].sort()[1];
-  const hasCalendar = selection.isPickingDay || date > tomorrow;
+  const hasCalendar = selection.isPickingDay;
   const chip = (/** @type {'now' | 'today' | 'tomorrow' | 'later'} */ name, isOn = false, choose = show) => html`
-    <button class=${`chip ${name}`} aria-pressed=${name === 'later' ? hasCalendar : isOn && !hasCalendar}
+    <button class=${`chip ${name}`} aria-pressed=${hasCalendar ? name === 'later' : isOn}
       ?disabled=${name === 'now' && !canStartNow()} @click=${() => {
         selection.showCalendar(name === 'later');
         choose();
-      }}>${say(`when.${name}`)}</button>`;
+      }}>${name === 'later' && isOn ? formatShortDay(toInstant(date, '12:00')) : say(`when.${name}`)}</button>`;
   const times = timeSelects({ ...wish, until }, date);
   return html`
     <div class="asks ${hasCalendar ? 'alone' : ''}" role="dialog" aria-labelledby="when-title" tabindex="-1">
@@ -72,7 +72,7 @@ export function timeSheet(wish, close, chosenSeat) {
       <div class="days-near">
         ${chip('now', !selection.start, () => setStart(undefined))}
         ${chip('today', Boolean(selection.start) && date === today, () => startOn(today))}
-        ${chip('tomorrow', date === tomorrow, () => startOn(tomorrow))}${chip('later')}
+        ${chip('tomorrow', date === tomorrow, () => startOn(tomorrow))}${chip('later', date > tomorrow)}
       </div>
       ${hasCalendar ? onDemand(({ calendar }) => calendar({ date, choose: startOn, close }, times)) : times}
     </div>`;
