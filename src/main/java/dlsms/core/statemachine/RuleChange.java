@@ -2,31 +2,71 @@ package dlsms.core.statemachine;
 
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.BookingRules;
+import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.User;
 import dlsms.core.model.value.NoticeId;
+import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
- * A change of one record of booking rules. It has no notices of its own, because its log entry doesn't name the
- * reservations that it concerns.
+ * What one log entry changes about the rules and opening hours that apply to existing reservations. It has no notices
+ * of its own, because the entry doesn't name all reservations that it concerns.
  *
  * @param id its position among the notices
- * @param record the record after the change, or the removed one
- * @param before empty if the record is new
+ * @param records the changes of booking rules and opening hours
+ * @param formerGroups the previous group of each user whose group has changed
+ * @param formerSeats the previous state of each seat that has moved to another area
+ * @param changedReservations those that the entry itself changes, which have their own notices
  */
-public record RuleChange(NoticeId id, Instant time, BookingRules record, Optional<BookingRules> before) {
+public record RuleChange(
+        NoticeId id,
+        Instant time,
+        List<LibraryEvent.Changed> records,
+        SortedMap<UserId, String> formerGroups,
+        SortedMap<SeatId, Seat> formerSeats,
+        SortedSet<ReservationId> changedReservations) {
 
-    /** A command that sets rules changes them in its first event. */
+    /** Returns empty if the entry changes none of this. */
     public static Optional<RuleChange> of(OutboxEntry entry) {
-        return entry.events().stream()
-                .limit(1)
-                .flatMap(event -> event.recordChange().stream())
-                .filter(changed -> changed.record() instanceof BookingRules)
-                .map(changed -> new RuleChange(
-                        new NoticeId(entry.position().index(), 1),
-                        entry.stamp(),
-                        (BookingRules) changed.record(),
-                        changed.before().map(BookingRules.class::cast)))
-                .findFirst();
+        var change = new RuleChange(
+                new NoticeId(entry.position().index(), 1),
+                entry.stamp(),
+                new ArrayList<>(),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new TreeSet<>());
+        entry.events().forEach(event -> event.recordChange().ifPresent(change::add));
+        return change.records.isEmpty() && change.formerGroups.isEmpty() && change.formerSeats.isEmpty()
+                ? Optional.empty()
+                : Optional.of(change);
+    }
+
+    private void add(LibraryEvent.Changed changed) {
+        Object before = changed.before().orElse(null);
+        switch (changed.record()) {
+            case BookingRules _, OpeningHours _ -> records.add(changed);
+            case User user
+            when before instanceof User old
+                    && !old.details().group().equals(user.details().group()) ->
+                formerGroups.putIfAbsent(user.id(), old.details().group());
+            case Seat seat
+            when before instanceof Seat old && !Scope.of(old).equals(Scope.of(seat)) ->
+                formerSeats.putIfAbsent(seat.id(), old);
+            case Reservation reservation -> changedReservations.add(reservation.id());
+            default -> {}
+        }
     }
 }

@@ -109,15 +109,16 @@ final class MessageContentLoader {
     /** By now the user may be back, or a room may be pending again, which has its own notice. */
     private static boolean isWorthTelling(NextStep changedStep) {
         return switch (changedStep.kind()) {
-            case CHECK_IN, CARRIED_OVER, AUTOMATIC -> true;
+            case CHECK_IN, CARRIED_OVER, AUTOMATIC, CONFIRM -> true;
             case RETURN -> changedStep.otherwise().releasesSeat();
-            case CONFIRM, AWAIT_GUESTS, AWAIT_APPROVAL, NOTHING -> false;
+            case AWAIT_GUESTS, AWAIT_APPROVAL, NOTHING -> false;
         };
     }
 
     private List<ActionLink> possibleActions(User user, PersonalNotice notice, NextStep step) {
+        boolean asksForCheckIn = step.kind() == NextStep.Kind.CHECK_IN || step.kind() == NextStep.Kind.RETURN;
         return ActionLinks.linksFor(notice).stream()
-                .filter(link -> link.action() != ActionLink.Action.CHECK_IN || step.kind() == NextStep.Kind.CHECK_IN)
+                .filter(link -> link.action() != ActionLink.Action.CHECK_IN || asksForCheckIn)
                 .filter(link -> LinkedActions.wouldWork(state, link, user, now))
                 .toList();
     }

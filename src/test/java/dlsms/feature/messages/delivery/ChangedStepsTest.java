@@ -6,17 +6,28 @@ import static dlsms.core.rules.Campus.ROOM;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.hours.OpenSpan;
 import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.MessagePriority;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Student;
 import dlsms.feature.messages.SampleMessages;
+import dlsms.feature.messages.mail.CalendarUpdate;
+import java.time.DayOfWeek;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +103,69 @@ class ChangedStepsTest {
     }
 
     @Test
+    void dateOfASeriesWithOtherRulesHasItsWholeStep() {
+        ann.reservesSeveral(DESK, campus.from("2026-03-03 10:00", "12:00"), campus.from("2026-03-10 10:00", "12:00"));
+
+        campus.sets("{first_day: '2026-03-10', last_day: '2026-03-10', presence: 'desk', no_shows_max: 1}");
+
+        assertThat(mailbox.text(ann, CHANGED))
+                .contains("Tuesday 3 March, 10:00 – 12:00 · check in by 10:15")
+                .contains("Tuesday 10 March, 10:00 – 12:00 · Check in by 10:15, or the seat will be released. Missing"
+                        + " this deadline counts as a no-show. Check in at the library desk or the gate.");
+    }
+
+    @Test
+    void newGroupIsToldOnlyIfItsRulesChangeTheStep() {
+        campus.sets("{group: 'External', presence: 'desk'}");
+        ann.reserves(DESK, campus.from("14:00", "16:00"));
+        campus.ben.reserves(ANNEX_DESK, campus.from("14:00", "16:00"));
+
+        ann.joins("External");
+        campus.ben.joins("Alumni");
+
+        assertThat(mailbox.text(ann, CHANGED)).contains("Check in at the library desk");
+        assertThat(mailbox.of(campus.ben, CHANGED)).isEmpty();
+    }
+
+    @Test
+    void rulesOfTheAreaToWhichASeatMovesAreTold() {
+        campus.sets("{branch: 'Main', area: 'Groups', no_shows_max: 1}");
+        ann.reserves(DESK, campus.from("14:00", "16:00"));
+
+        campus.changes(DESK, SeatChange.builder().area("Groups").build());
+
+        assertThat(mailbox.text(ann, CHANGED)).contains("counts as a no-show");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            no_shows_max: 1, late_return_counts: true  | counts as a no-show
+            presence: 'desk', presence_on_return: true | Check in at the library desk
+            """)
+    void newRulesForReturningAreToldDuringABreak(String rules, String sentence) {
+        campus.sets("{away_minutes: 30}");
+        ann.stepsAway(accepted(ann.sitsDown(DESK, campus.at("12:00"))));
+        campus.sets("{away_minutes: 30, minutes_max: 600}");
+        assertThat(mailbox.of(ann, CHANGED)).isEmpty();
+
+        campus.sets("{away_minutes: 30, " + rules + "}");
+
+        assertThat(mailbox.text(ann, CHANGED)).contains("Be back", sentence);
+    }
+
+    @Test
+    void breakThatAGateStartsShortlyBeforeTheNextReservationIsToldAtOnce() {
+        campus.sets("{away_minutes: 30}");
+        ann.sitsDown(DESK, campus.at("10:00"));
+        ann.reserves(DESK, campus.from("10:00", "12:00"));
+        campus.waitsUntil("09:55");
+
+        campus.passes(ann, false, "09:55");
+
+        assertThat(mailbox.text(ann, CHANGED)).startsWith("Be back at seat 1 by 10:25");
+    }
+
+    @Test
     void breakThatAGateStartsIsToldButAnOwnBreakIsNot() {
         campus.sets("{away_minutes: 30}");
         ann.sitsDown(DESK, campus.at("12:00"));
@@ -101,6 +175,7 @@ class ChangedStepsTest {
         campus.passes(ann, false, "08:20");
 
         assertThat(mailbox.text(ann, CHANGED)).startsWith("Be back at seat 1 by 08:50");
+        assertThat(mailbox.buttons(ann, CHANGED)).containsExactly("Check in");
         assertThat(mailbox.of(campus.ben, CHANGED)).isEmpty();
     }
 
@@ -112,6 +187,57 @@ class ChangedStepsTest {
         campus.library.tick();
 
         assertThat(mailbox.text(ann, CHANGED)).contains("Check in by 09:15");
+    }
+
+    @Test
+    void deadlineThatLongerHoursBringForwardIsTold() {
+        opensAt(11);
+        campus.library.does(new LibraryCommand.Reserve(ann.id(), DESK, campus.from("10:00", "14:00")));
+        campus.ben.reserves(ANNEX_DESK, campus.from("11:00", "14:00"));
+
+        opensAt(9);
+
+        assertThat(mailbox.text(ann, Kind.RESERVED)).contains("Check in by 11:15");
+        assertThat(mailbox.text(ann, CHANGED)).contains("Check in by 10:15");
+        assertThat(mailbox.of(campus.ben, CHANGED)).isEmpty();
+    }
+
+    private void opensAt(int hour) {
+        var week = new TreeMap<>(Map.of(DayOfWeek.MONDAY, List.of(OpenSpan.of(hour * 60, 22 * 60))));
+        campus.library.does(new LibraryCommand.SetOpeningHours(
+                Scope.ALL,
+                Optional.of(new LibraryCommand.UsualHours(Optional.empty(), week)),
+                new TreeMap<>(),
+                new TreeSet<>(),
+                true));
+    }
+
+    @Test
+    void guestWhoHasNotAnsweredIsToldIfAnApprovalLeavesLessTime() {
+        campus.sets("{confirmations_min: 2, confirm_minutes: 600, approval_hours: 24}");
+        Reservation room = accepted(ann.reserves(ROOM, campus.from("10:00", "12:00"), campus.ben, campus.cem));
+        campus.cem.confirms(room);
+
+        campus.decides(room, true);
+
+        assertThat(mailbox.text(campus.ben, Kind.INVITED)).contains("confirm by 12:00");
+        assertThat(mailbox.text(campus.ben, CHANGED))
+                .startsWith("Your meeting has been updated")
+                .contains("Please confirm or decline", "confirm by 10:15");
+        assertThat(mailbox.buttons(campus.ben, CHANGED)).containsExactly("Confirm", "Decline");
+        assertThat(CalendarUpdate.of(mailbox.of(campus.ben, CHANGED).getFirst()))
+                .isEmpty();
+        assertThat(mailbox.of(campus.cem, CHANGED)).isEmpty();
+    }
+
+    @Test
+    void approvalThatLeavesTheTimeToAnswerIsNotToldToThoseWhoHaveNotAnswered() {
+        campus.sets("{confirmations_min: 1, approval_hours: 24}");
+        Reservation room = accepted(ann.reserves(ROOM, campus.from("10:00", "12:00"), campus.ben));
+
+        campus.decides(room, true);
+
+        assertThat(mailbox.of(campus.ben, CHANGED)).isEmpty();
     }
 
     @Test
