@@ -426,7 +426,9 @@ public enum Behaviour {
     /** A user gets a message, and their calendar an update, if rules or other people change their next step. */
     NEXT_STEP_NOTICES(Level.SIX),
     /** Seat notes keep signs such as "²", and a new area whose id loses them gets them in its display name. */
-    TYPED_SPELLING(Level.SIX);
+    TYPED_SPELLING(Level.SIX),
+    /** The rules that need several people don't apply to a seat for one. */
+    SINGLE_SEATS_NEED_NO_PARTY(Level.SIX);
 
     private final Level level;
 
