@@ -109,6 +109,18 @@ class ChoosingDaysTest {
     }
 
     @Test
+    void dayWhoseDrawCannotBeEnteredYetIsNotAnnouncedAsOneToReserve() {
+        setRules("'daily_draw':true,'ahead_days_max':2,'ahead_from':'18:00'");
+        alice.signIn("/");
+        browser.press(".when");
+
+        StudentFixture.chooseDay(browser, today.plusDays(12));
+
+        browser.await(".day-reasons", "You can enter from");
+        assertThat(browser.text()).doesNotContain("Can be reserved from");
+    }
+
+    @Test
     void calendarThatCannotBeLoadedSaysSoAndLeavesTheNearDays() {
         node.refuseAsBusy("/static/.*/extras.js");
         alice.signIn("/");

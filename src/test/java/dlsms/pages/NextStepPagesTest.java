@@ -78,6 +78,16 @@ class NextStepPagesTest {
     }
 
     @Test
+    void deskNeedsNoConfirmationUnderARuleForGuests() {
+        rules("\"confirmations_min\":2");
+
+        alice.signIn("/");
+        browser.press("[data-seat='" + FIRST_SEAT + "'] button");
+
+        browser.await(".sheet", "Check in by");
+    }
+
+    @Test
     void offerThatIsAcceptedByItsLinkNamesTheDeadlineAndTheSeatsNote() {
         rules("\"no_shows_max\":3");
         alice.changeSeat(FIRST_SEAT, "{\"note\":\"Collect the key at the <b>desk</b>.\"}");

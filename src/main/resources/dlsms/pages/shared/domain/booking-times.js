@@ -107,9 +107,11 @@ const requestTime = (schedule, day, start) =>
   openDrawTime(schedule, day)?.getTime() ?? Math.max(+schedule.now, releaseTime(schedule, day, start));
 
 /**
- * Says how a day, or one start on it, can be reserved. `RESERVABLE` means now. `DRAW` and `UNRELEASED` have a time.
+ * Says how a day, or one start on it, can be reserved. `RESERVABLE` means now. `DRAW` and `UNRELEASED` have a time. An
+ * unreleased day whose draw can't be entered yet also has `drawFrom`.
  * @param {Schedule} schedule @param {BookingDay} day @param {Date} [start]
- * @returns {{kind: BookingDay['state'] | 'DRAW' | 'UNRELEASED' | 'ONLY_FOR_NOW' | 'TOO_LATE', time?: Date}}
+ * @returns {{kind: BookingDay['state'] | 'DRAW' | 'UNRELEASED' | 'ONLY_FOR_NOW' | 'TOO_LATE', time?: Date,
+ *   drawFrom?: Date}}
  */
 export function dayStatus(schedule, day, start) {
   if (day.state !== 'RESERVABLE') {
@@ -120,6 +122,10 @@ export function dayStatus(schedule, day, start) {
     return { kind: schedule.rulesOn(day.date).only_for_now ? 'ONLY_FOR_NOW' : 'TOO_LATE' };
   }
   const time = new Date(requestTime(schedule, day, start ?? first));
+  const drawFrom = parseTime(day.draw_entry_time);
+  if (schedule.now < drawFrom && !openDrawTime(schedule, day)) {
+    return { kind: 'UNRELEASED', time, drawFrom };
+  }
   return { kind: openDrawTime(schedule, day) ? 'DRAW' : time > schedule.now ? 'UNRELEASED' : 'RESERVABLE', time };
 }
 

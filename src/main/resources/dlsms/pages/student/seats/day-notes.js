@@ -25,7 +25,10 @@ const textKeys = /** @type {const} */ ({
  * Returns an empty string for a day that can be reserved.
  * @param {Status} status @param {string} reason the library's
  */
-export function statusText({ kind, time }, reason) {
+export function statusText({ kind, time, drawFrom }, reason) {
+  if (time && drawFrom) {
+    return say('when.draw-later', { time: formatTimeOrDate(time), from: formatTimeOrDate(drawFrom) });
+  }
   const key = kind === 'CLOSED' && reason ? 'when.closed-for' : textKeys[/** @type {'DRAW'} */ (kind)];
   return key ? say(key, { reason, time: time ? formatTimeOrDate(time) : '' }) : '';
 }

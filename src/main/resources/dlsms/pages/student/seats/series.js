@@ -23,7 +23,7 @@ import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { createReader } from '../state/reads.js';
 import { show } from '../state/render.js';
-import { openingDay } from '../state/requested-period.js';
+import { openingDay, rulesOn } from '../state/requested-period.js';
 import { datesText, noonOf } from './date-texts.js';
 import { statusText } from './day-notes.js';
 import { seatTitle } from './rooms.js';
@@ -92,10 +92,15 @@ export function seriesSheet(series, close) {
       <ul class="series-dates" tabindex="0" aria-label=${datesText('dates')}>
         ${dates.map((date, at) => dateRow(date, read.value?.[at]))}</ul>
       ${read.problem ? failureView(read) : nothing}
+      ${
+        read.problem
+          ? html`<button class="wide" @click=${close}>${say(people ? 'party.change' : 'seats.close')}</button>`
+          : html`
       <button class="main wide" aria-live="polite" ?disabled=${!read.isLoaded || !allowedDates.length}
         @click=${() => reserveAll(allowedDates.flatMap(requestsOn), people)}>${
           read.isLoaded ? buttonText(allowedDates.length, dates.length) : say('loading')
-        }</button>
+        }</button>`
+      }
     </section>`;
 }
 
@@ -132,13 +137,17 @@ const dateRow = (date, preview) => html`
   <li class=${preview ? (preview.allowed ? 'allowed' : 'refused') : ''}>
     <b aria-hidden="true">${preview ? (preview.allowed ? '✓' : '–') : ''}</b>
     <span>${formatShortDay(noonOf(date))}</span>
-    ${preview && !preview.allowed ? html`<small>${refusalSummary(preview)}</small>` : nothing}
+    ${preview && !preview.allowed ? html`<small>${refusalSummary(date, preview)}</small>` : nothing}
+    ${preview?.allowed && rulesOn(date).approval_hours ? html`<small>${datesText('needs-approval')}</small>` : nothing}
   </li>`;
 
-/** @param {DatePreview} preview */
-function refusalSummary({ reason, text, details, closure_reason: closureReason }) {
+/** @param {string} date @param {DatePreview} preview */
+function refusalSummary(date, { reason, text, details, closure_reason: closureReason }) {
   if (reason === 'CLOSED') {
     return statusText({ kind: 'CLOSED' }, closureReason);
+  }
+  if (reason === 'DAY_NOT_OPEN_YET' && rulesOn(date).daily_draw) {
+    return datesText('drawn');
   }
   if (/NOT_OPEN_YET|TOO_FAR_AHEAD/.test(reason)) {
     return datesText('from', { time: formatTimeOrDate(parseTime(details.possible_from_time)) });

@@ -301,7 +301,7 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
 function nextStepNote(seat, from, until) {
   const rules = rulesAtRequestedStart();
   const terms = rules.checkIn;
-  if (!terms?.automatic && (rules.approval_hours || rules.confirmations_min)) {
+  if (!terms?.automatic && (rules.approval_hours || (rules.confirmations_min && peopleMin(seat, rules) > 1))) {
     return html`<p class="small">${say('next.once-confirmed')}</p>`;
   }
   const followsOwnStay =
