@@ -116,6 +116,19 @@ class ScheduledBackupIT {
         assertThat(backups.toFile().list()).anyMatch(name -> name.matches("[.]library-[0-9a-f]+"));
     }
 
+    @Test
+    void ownBackupsWithoutAMarkerAreRecognizedByTheirContent() throws IOException {
+        backUp(backups.toString(), "1");
+        for (String name : backups.toFile().list((_, name) -> name.startsWith("."))) {
+            Files.delete(backups.resolve(name)); // as if the backups had been copied to a new server
+        }
+
+        String saved = backUp(backups.toString(), "1");
+
+        assertThat(saved).matches("dlsms-[0-9]{8}T[0-9]{6}Z.backup");
+        assertThat(files()).containsExactlyInAnyOrder(saved, ".complete");
+    }
+
     // Returns the name of the new file.
     private String backUp(String... arguments) {
         var result = scripts.run("backup", arguments);

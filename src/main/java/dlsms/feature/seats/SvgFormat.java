@@ -43,8 +43,8 @@ final class SvgFormat extends DefaultHandler {
     private static final Set<String> SHAPES = Set.of(
             "path", "rect", "circle", "ellipse", "line", "polyline", "polygon", "text", "flowRoot", "foreignObject");
 
-    /** The elements whose shapes only cut others to size. */
-    private static final Set<String> CLIPS = Set.of("clipPath", "mask");
+    /** The elements whose shapes only cut or decorate others. */
+    private static final Set<String> CLIPS = Set.of("clipPath", "mask", "marker");
 
     private static final Pattern EVENT_HANDLER = Pattern.compile("on[a-z]+");
     private static final Pattern SPACE = Pattern.compile("\\s");
