@@ -22,13 +22,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What one log entry changes about the rules and opening hours that apply to existing reservations. It has no notices
+ * What one log entry changes about the rules, hours and breaks that apply to existing reservations. It has no notices
  * of its own, because the entry doesn't name all reservations that it concerns.
  *
  * @param id its position among the notices
  * @param records the changes of booking rules and opening hours
  * @param formerGroups the previous group of each user whose group has changed
  * @param formerSeats the previous state of each seat that has moved to another area
+ * @param endedBreaks reservations that the entry ends early, during a break that would have outlasted them
  * @param changedReservations those that the entry itself changes, which have their own notices
  */
 public record RuleChange(
@@ -37,6 +38,7 @@ public record RuleChange(
         List<LibraryEvent.Changed> records,
         SortedMap<UserId, String> formerGroups,
         SortedMap<SeatId, Seat> formerSeats,
+        List<Reservation> endedBreaks,
         SortedSet<ReservationId> changedReservations) {
 
     /** Returns empty if the entry changes none of this. */
@@ -47,9 +49,13 @@ public record RuleChange(
                 new ArrayList<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
+                new ArrayList<>(),
                 new TreeSet<>());
         entry.events().forEach(event -> event.recordChange().ifPresent(change::add));
-        return change.records.isEmpty() && change.formerGroups.isEmpty() && change.formerSeats.isEmpty()
+        return change.records.isEmpty()
+                        && change.formerGroups.isEmpty()
+                        && change.formerSeats.isEmpty()
+                        && change.endedBreaks.isEmpty()
                 ? Optional.empty()
                 : Optional.of(change);
     }
@@ -65,8 +71,29 @@ public record RuleChange(
             case Seat seat
             when before instanceof Seat old && !Scope.of(old).equals(Scope.of(seat)) ->
                 formerSeats.putIfAbsent(seat.id(), old);
-            case Reservation reservation -> changedReservations.add(reservation.id());
+            case Reservation reservation -> {
+                changedReservations.add(reservation.id());
+                if (before instanceof Reservation old && isCutShort(old, reservation)) {
+                    endedBreaks.add(old);
+                }
+            }
             default -> {}
         }
+    }
+
+    private boolean isCutShort(Reservation before, Reservation after) {
+        Instant end = before.slot().end();
+        return before.isAway()
+                && before.checkInDeadline().filter(end::isAfter).isEmpty()
+                && time.isBefore(end)
+                && (!after.status().isOpen() || after.slot().end().isBefore(end));
+    }
+
+    /** Returns whether a break that would have carried over to the reservation has ended. */
+    public boolean endsBreakBefore(Reservation next) {
+        return endedBreaks.stream()
+                .anyMatch(away -> away.user().equals(next.user())
+                        && away.seat().equals(next.seat())
+                        && away.slot().end().equals(next.slot().start()));
     }
 }

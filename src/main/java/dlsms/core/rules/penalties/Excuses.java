@@ -39,6 +39,11 @@ public final class Excuses {
         return new Excuses(context, excuse -> applies(excuse, context, reservation, Optional.empty()));
     }
 
+    /** Returns these excuses without one of them. */
+    public Excuses without(Excuse ignored) {
+        return new Excuses(context, applies.and(excuse -> excuse != ignored));
+    }
+
     /** Returns the excuses of a reservation that has just ended, including those that depend on why it ended. */
     public static Excuses ofEnded(RuleContext context, Reservation ended, Cause cause) {
         return new Excuses(context, excuse -> applies(excuse, context, ended, Optional.of(cause)));

@@ -37,11 +37,20 @@ public final class NoShowRules {
 
     /** Returns whether a reservation that ends for this cause counts as a no-show towards a suspension. */
     public static boolean countsAsNoShow(RuleContext context, Reservation reservation, Cause cause) {
+        return countsAsNoShow(context, reservation, cause, Excuses.of(context, reservation));
+    }
+
+    /** Like {@link #countsAsNoShow}, for a deadline that is yet to come. Screens that are off may be back by then. */
+    public static boolean mayCountAsNoShow(RuleContext context, Reservation reservation, Cause cause) {
+        return countsAsNoShow(
+                context, reservation, cause, Excuses.of(context, reservation).without(Excuse.SCREENS_OFFLINE));
+    }
+
+    private static boolean countsAsNoShow(RuleContext context, Reservation reservation, Cause cause, Excuses excuses) {
         if (cause == Cause.STAYED_AWAY) {
-            return isLateReturnPenalized(context, reservation)
-                    && !Excuses.of(context, reservation).waive(Consequence.LATE_RETURN);
+            return isLateReturnPenalized(context, reservation) && !excuses.waive(Consequence.LATE_RETURN);
         }
-        return cause == Cause.NO_SHOW && !Excuses.of(context, reservation).waive(Consequence.NO_SHOW);
+        return cause == Cause.NO_SHOW && !excuses.waive(Consequence.NO_SHOW);
     }
 
     private static boolean isLateReturnPenalized(RuleContext context, Reservation away) {

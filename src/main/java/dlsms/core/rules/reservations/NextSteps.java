@@ -26,7 +26,8 @@ import java.util.Optional;
  * times at which they will be applied, so the answer depends on the state but not on the clock.
  *
  * <p>A gate that checks somebody in, and a room that stays in use for the party's next reservation, are not predicted.
- * The step is then a check-in, which succeeds in both cases.
+ * The step is then a check-in, which succeeds in both cases. Screens that are off may be back at any time, so the step
+ * names the code and the penalty as if they were on.
  */
 public final class NextSteps {
 
@@ -64,12 +65,15 @@ public final class NextSteps {
             return awaitOthers(reservation);
         }
         RuleContext atDeadline = at(policy.seatReleaseTime(reservation).orElseThrow());
+        PresenceRequirement proof = PresenceRequirement.of(atStart.rules(reservation));
         return new NextStep(
-                CarriedCheckIns.isExpected(atStart, reservation) ? Kind.CARRIED_OVER : Kind.CHECK_IN,
+                proof == PresenceRequirement.NONE && CarriedCheckIns.isExpected(atStart, reservation)
+                        ? Kind.CARRIED_OVER
+                        : Kind.CHECK_IN,
                 Optional.of(BookingRuleChecks.earliestCheckIn(atStart, reservation)),
                 Optional.of(notAfterEnd(atDeadline.now(), reservation)),
                 consequence(atDeadline, reservation),
-                ProofRules.requiredProof(atStart, reservation));
+                proof);
     }
 
     private NextStep awaitOthers(Reservation room) {
@@ -95,7 +99,7 @@ public final class NextSteps {
                 Optional.of(atDeadline.now()),
                 consequence(atDeadline, away),
                 ProofRules.returnNeedsProof(atDeadline, away)
-                        ? ProofRules.requiredProof(atDeadline, away)
+                        ? PresenceRequirement.of(atDeadline.rules(away))
                         : PresenceRequirement.NONE);
     }
 
@@ -104,7 +108,7 @@ public final class NextSteps {
         return Consequence.of(
                 atDeadline.now().isBefore(missed.slot().end()),
                 atDeadline.rules(missed).has(BookingRule.NO_SHOWS_MAX)
-                        && NoShowRules.countsAsNoShow(atDeadline, missed, cause));
+                        && NoShowRules.mayCountAsNoShow(atDeadline, missed, cause));
     }
 
     private RuleContext at(Instant moment) {

@@ -63,7 +63,9 @@ final class ChangedSteps {
                 .flatMap(seat -> {
                     boolean reachesSeat = reaches(change, seat.seat());
                     return seat.reservationsEndingAfter(change.time(), Integer.MAX_VALUE).stream()
-                            .filter(each -> reachesSeat || change.formerGroups().containsKey(each.user()));
+                            .filter(each -> reachesSeat
+                                    || change.formerGroups().containsKey(each.user())
+                                    || change.endsBreakBefore(each));
                 })
                 .filter(each -> (each.isAway() || awaitsCheckIn(each))
                         && !each.created().isAfter(change.time())
@@ -102,7 +104,8 @@ final class ChangedSteps {
         if (reservation.isAway()) {
             return !ReturnTerms.of(now, reservation).equals(ReturnTerms.of(before, reservation));
         }
-        return CheckInTerms.of(now, state.policy()).changesStepComparedTo(CheckInTerms.of(before, state.policy()))
+        return change.endsBreakBefore(reservation)
+                || CheckInTerms.of(now, state.policy()).changesStepComparedTo(CheckInTerms.of(before, state.policy()))
                 || !reopening(state.calendars(), seat, reservation)
                         .equals(reopening(formerHours, formerSeat, reservation));
     }

@@ -255,6 +255,20 @@ class ChangedStepsTest {
     }
 
     @Test
+    void breakThatNoLongerCarriesOverIsTold() {
+        campus.sets("{away_minutes: 90}");
+        Reservation first = accepted(ann.sitsDown(DESK, campus.at("10:00")));
+        campus.waitsUntil("09:10");
+        ann.stepsAway(first);
+        ann.reserves(DESK, campus.from("10:00", "12:00"));
+        assertThat(mailbox.text(ann, Kind.OWN_RESERVED)).contains("Be back and check in again by 10:40");
+
+        ann.checksOut(first);
+
+        assertThat(mailbox.text(ann, CHANGED)).contains("Check in by 10:15");
+    }
+
+    @Test
     void breakThatCarriesOverIsToldAtTheStart() {
         campus.sets("{away_minutes: 30}");
         Reservation first = accepted(ann.sitsDown(DESK, campus.at("10:00")));

@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.SeatText;
+import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Student;
@@ -52,6 +54,21 @@ class CheckedStatementsTest {
 
         assertThat(mailbox.buttons(campus.ann, Kind.OWN_RESERVED)).contains("Check in");
         assertThat(mailbox.buttons(campus.ben, Kind.OWN_RESERVED)).doesNotContain("Check in");
+    }
+
+    @Test
+    void screensThatAreOffForNowDoNotHideTheCodeOrThePenalty() {
+        campus.ann.sitsDown(DESK, campus.at("10:00"));
+        campus.sets("{presence: 'code', no_shows_max: 3}");
+        Scope area = Scope.of(campus.library.state.seat(DESK).orElseThrow());
+        campus.library.does(new PresenceCommand.SuspendPresence(area));
+        assertThat(campus.library.state.places().areasWithScreensOffline()).contains(area);
+
+        campus.ann.reserves(DESK, campus.from("10:00", "12:00"));
+
+        assertThat(mailbox.text(campus.ann, Kind.OWN_RESERVED))
+                .contains("Check in by 10:15", "counts as a no-show", "you need the code")
+                .doesNotContain("If you stay");
     }
 
     @Test
