@@ -35,6 +35,7 @@ final class InstructedAttendance {
 
     private Optional<Reservation> attended = Optional.empty();
     private Instant awayUntil = Instant.EPOCH;
+    private boolean hasNews;
 
     private record KnownStay(Reservation reservation, Instruction instruction) {}
 
@@ -57,6 +58,7 @@ final class InstructedAttendance {
         }
         if (reservation.status().isOpen()) {
             stays.put(reservation.stayId(), new KnownStay(reservation, instruction));
+            hasNews = true;
         } else {
             stays.remove(reservation.stayId());
         }
@@ -69,7 +71,18 @@ final class InstructedAttendance {
         }
     }
 
+    /** Returns whether a text that the student has read since they last acted asks for a check-in by that time. */
+    boolean mustCheckInBy(Instant time) {
+        return hasNews
+                && stays.values().stream()
+                        .map(KnownStay::instruction)
+                        .filter(Instruction::asksForCheckIn)
+                        .flatMap(told -> told.deadline().stream())
+                        .anyMatch(deadline -> deadline.isAfter(service.now()) && !deadline.isAfter(time));
+    }
+
     void act(SeededRandom dice) {
+        hasNews = false;
         Optional<KnownStay> current = chooseStay();
         if (current.isEmpty()) {
             attended = Optional.empty();

@@ -63,6 +63,14 @@ final class MessageReader implements Participant {
         }
     }
 
+    /** A message that arrives after the student's turn can name a deadline that their next turn would miss. */
+    @Override
+    public void actBefore(Instant nextStep, SeededRandom dice) {
+        if (attendance.mustCheckInBy(nextStep)) {
+            attendance.act(dice);
+        }
+    }
+
     /** Reads a message as soon as it arrives. A push notification has no details, and so no further dates. */
     void read(MessageChannel channel, MessageContent message) {
         MessageText text = MessageText.of(message);

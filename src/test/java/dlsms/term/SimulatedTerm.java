@@ -88,6 +88,9 @@ final class SimulatedTerm implements GroundTruth {
                 for (int at = 0; at < participants.size(); at++) {
                     participants.get(at).act(dice.get(at));
                 }
+                for (int at = 0; at < participants.size(); at++) {
+                    participants.get(at).actBefore(time.plus(STEP), dice.get(at));
+                }
             }
         }
         judge.finish();

@@ -10,6 +10,8 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
@@ -48,6 +50,9 @@ final class OfferCheck {
             Refusal.ONLY_FOR_GROUPS,
             Refusal.TOO_MANY_OPEN);
 
+    /** The time that somebody who waits without a period must be able to reserve. */
+    private static final Duration OFFERED_TIME_MIN = Duration.ofMinutes(5);
+
     private final Observations observations;
 
     OfferCheck(Observations observations) {
@@ -76,8 +81,20 @@ final class OfferCheck {
                         Waiting.wantedTime(observations, entry, told.seat(), told.slot())
                                 .intersection(told.slot()))
                 .filter(why -> entry.end().isPresent() || PERSONAL_REFUSALS.contains(why) && !canMoveTo(told))
+                .filter(why -> entry.end().isPresent() || why != Refusal.SEAT_TURNOVER || !canReserveBriefly(told))
                 .filter(why -> !observations.excuses(Exemption.STEP_LEFT_TO_USER, RECOVERABLE_REFUSALS.contains(why)))
                 .ifPresent(why -> report("an offer can't be taken: " + why, entry.user(), "seat " + told.seat()));
+    }
+
+    /**
+     * Returns whether the user can reserve the start of the offer. A request that exceeds their quota is tried as a
+     * move of their running reservation, and a turnover may refuse that although it allows the offered time.
+     */
+    private boolean canReserveBriefly(Notifications.Notification told) {
+        Instant start = Waiting.wantedTime(observations, told.entry(), told.seat(), told.slot())
+                .start();
+        Slot brief = new Slot(start, start.plus(OFFERED_TIME_MIN)).intersection(told.slot());
+        return refusal(told.entry(), told.seat(), brief).isEmpty();
     }
 
     /** Returns whether the user can have the seat for the rest of a reservation of theirs, however short. */

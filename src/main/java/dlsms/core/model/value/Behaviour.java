@@ -423,6 +423,8 @@ public enum Behaviour {
     REGAINED_TIME_ENDS_INTERRUPTION(Level.SIX),
     /** The description of a seat report is stored with its author, and erased with the author's account. */
     REPORT_AUTHORS(Level.SIX),
+    /** A displaced winner also comes first for an ordinary desk that is offered instead of an accessible one. */
+    DISPLACED_WINNERS_FIRST_FOR_OTHER_DESK(Level.SIX),
     /** A user gets a message, and their calendar an update, if rules or other people change their next step. */
     NEXT_STEP_NOTICES(Level.SIX),
     /** Seat notes keep signs such as "²", and a new area whose id loses them gets them in its display name. */

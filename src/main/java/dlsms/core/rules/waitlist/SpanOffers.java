@@ -278,8 +278,28 @@ public final class SpanOffers {
     private Optional<LibraryEvent.WaiterNotified> offerOrdinaryDesk(WaitlistEntry entry, Slot period) {
         return findFreeSeat(entry, period)
                 .filter(seat -> !seat.isAccessible())
-                .map(seat -> OfferRules.notifyWaiter(
-                        context, seat, context.awaitedRemainder(entry.user(), seat, period), entry));
+                .map(seat -> findWinnerAheadOf(entry, seat, period)
+                        .map(winner ->
+                                notify(winner, seat, winner.requestedPeriod().orElseThrow()))
+                        .orElseGet(() -> notify(entry, seat, period)));
+    }
+
+    private LibraryEvent.WaiterNotified notify(WaitlistEntry entry, Seat seat, Slot period) {
+        return OfferRules.notifyWaiter(context, seat, context.awaitedRemainder(entry.user(), seat, period), entry);
+    }
+
+    /** A displaced winner who has just left the accessible desk comes last for it, but not for the ordinary desk. */
+    private Optional<WaitlistEntry> findWinnerAheadOf(WaitlistEntry entry, Seat ordinary, Slot period) {
+        if (entry.isDisplaced() || !context.has(Behaviour.DISPLACED_WINNERS_FIRST_FOR_OTHER_DESK)) {
+            return Optional.empty();
+        }
+        SortedSet<UserId> comeLast = previousHolders.getOrDefault(ordinary.id(), new TreeSet<>());
+        Predicate<WaitlistEntry> isAhead = other ->
+                other.isDisplaced() && !comeLast.contains(other.user()) && isEligible(context, ordinary, other);
+        return context.state()
+                .waitlist()
+                .findOldestForPeriod(
+                        ordinary, context.remainingSlot(period), span -> isFree(ordinary, span), List.of(isAhead));
     }
 
     /**

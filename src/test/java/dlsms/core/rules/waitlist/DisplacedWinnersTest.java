@@ -2,11 +2,13 @@ package dlsms.core.rules.waitlist;
 
 import static dlsms.core.rules.Campus.DESK;
 import static dlsms.core.rules.Campus.OTHER_DESK;
+import static dlsms.core.rules.Campus.TABLE;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Cause;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
@@ -55,6 +57,25 @@ class DisplacedWinnersTest {
 
         assertThat(unlucky.offeredSeats()).containsExactly(OTHER_DESK);
         assertThat(loser.offeredSeats()).isEmpty();
+    }
+
+    /** The entries are too long for the new rules until 15:00, so the ordinary desk stays free until then. */
+    @ParameterizedTest
+    @CsvSource({"5, false", "6, true"})
+    void winnerWhoLeavesAnAccessibleDeskComesFirstForTheOrdinaryOne(int level, boolean comesFirst) {
+        library.state.restore(level == 5 ? Level.FIVE : Level.SIX);
+        closeDesk(Library.maintenance(true));
+        campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', minutes_max: 120}");
+        library.cancel(reservationAt(OTHER_DESK));
+        campus.changes(TABLE, SeatChanges.equipped(SeatFeature.ACCESSIBLE, 1));
+        campus.changes(TABLE, Library.maintenance(false));
+        campus.waitsUntil("2026-03-03 13:00");
+        accepted(unlucky.sitsDown(TABLE, campus.at("15:00")));
+
+        campus.waitsUntil("15:00");
+
+        assertThat((comesFirst ? unlucky : loser).offeredSeats()).containsExactly(OTHER_DESK);
+        assertThat((comesFirst ? loser : unlucky).offeredSeats()).containsExactly(TABLE);
     }
 
     @Test
