@@ -121,6 +121,23 @@ class ChoosingDaysTest {
     }
 
     @Test
+    void seriesThatStartsAfterMidnightListsTheDaysOfItsStarts() {
+        staff.ok(
+                "POST /v1/openingHours:set",
+                "{'time_zone':'Europe/Berlin','week':[{'opens':'08:00','closes':'04:00','days':['THURSDAY']}]}");
+        alice.signIn("/");
+        browser.press(".when");
+        StudentFixture.chooseDay(browser, today.plusDays(3));
+        browser.press("[name=start] option[value='%d']".formatted(at(4, "01:00").toEpochMilli()));
+        browser.press(".asks .main");
+        browser.press("[data-seat='%d'] button".formatted(StudentFixture.FIRST_SEAT));
+
+        browser.press(".repeat");
+
+        browser.await(".series-dates span", "Fri");
+    }
+
+    @Test
     void calendarThatCannotBeLoadedSaysSoAndLeavesTheNearDays() {
         node.refuseAsBusy("/static/.*/extras.js");
         alice.signIn("/");

@@ -201,7 +201,10 @@ export function formatMinutes(minutes) {
  * @param {Date} moment
  */
 export const formatTimeOrDate = (moment) =>
-  isoDate(moment) === isoDate(libraryNow()) ? formatClock(moment) : `${formatShortDay(moment)}, ${formatClock(moment)}`;
+  isoDate(moment) === isoDate(libraryNow()) ? formatClock(moment) : formatDayAndTime(moment);
+
+/** Includes the day even if it is today, for a text that stands beside another day. @param {Date} moment */
+export const formatDayAndTime = (moment) => `${formatShortDay(moment)}, ${formatClock(moment)}`;
 
 /**
  * Formats the end of a period. The day is included if the period lasts 12 hours or more and runs past midnight.

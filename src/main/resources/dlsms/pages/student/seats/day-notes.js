@@ -1,7 +1,7 @@
 /** Says why a day can't be reserved now. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatTimeOrDate } from '../../shared/base/times.js';
+import { formatDayAndTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { dayStatus, releaseOfDay } from '../../shared/domain/booking-times.js';
 import * as place from '../state/place.js';
@@ -27,10 +27,10 @@ const textKeys = /** @type {const} */ ({
  */
 export function statusText({ kind, time, drawFrom }, reason) {
   if (time && drawFrom) {
-    return say('when.draw-later', { time: formatTimeOrDate(time), from: formatTimeOrDate(drawFrom) });
+    return say('when.draw-later', { time: formatDayAndTime(time), from: formatDayAndTime(drawFrom) });
   }
   const key = kind === 'CLOSED' && reason ? 'when.closed-for' : textKeys[/** @type {'DRAW'} */ (kind)];
-  return key ? say(key, { reason, time: time ? formatTimeOrDate(time) : '' }) : '';
+  return key ? say(key, { reason, time: time ? formatDayAndTime(time) : '' }) : '';
 }
 
 /**

@@ -5,9 +5,9 @@ import { ask } from '../../shared/api/api.js';
 import { refusalText } from '../../shared/api/refusals.js';
 import {
   formatClock,
+  formatDayAndTime,
   formatEnd,
   formatShortDay,
-  formatTimeOrDate,
   formatWeekday,
   parseTime,
   weekdayOf,
@@ -74,6 +74,11 @@ export function seriesSheet(series, close) {
   const dates = possibleDates.filter((date, at) => !at || date <= draft.last);
   const requestsOn = (/** @type {string} */ date) =>
     seats.map(({ id }) => ({ seat_id: id, ...periodOn(series, first, date) }));
+  // A start after midnight is on the next day, and a clock change can move it.
+  const startText = (/** @type {string} */ date) => {
+    const start = periodOn(series, first, date).start_time;
+    return formatClock(start) === formatClock(from) ? formatShortDay(start) : formatDayAndTime(start);
+  };
   const read = readPreview({
     subject: JSON.stringify({ reservations: dates.flatMap(requestsOn), ...people }),
     version: [mine.refreshes, mine.reservations.length, feedback.notice].join(),
@@ -90,7 +95,7 @@ export function seriesSheet(series, close) {
       </div>
       ${patternControls(possibleDates, dates[dates.length - 1])}
       <ul class="series-dates" tabindex="0" aria-label=${datesText('dates')}>
-        ${dates.map((date, at) => dateRow(date, read.value?.[at]))}</ul>
+        ${dates.map((date, at) => dateRow(date, startText(date), read.value?.[at]))}</ul>
       ${read.problem ? failureView(read) : nothing}
       ${
         read.problem
@@ -132,11 +137,11 @@ const patternControls = (possibleDates, lastDate) => html`
     </select>
   </div>`;
 
-/** @param {string} date @param {DatePreview} [preview] */
-const dateRow = (date, preview) => html`
+/** @param {string} date the opening day @param {string} startText @param {DatePreview} [preview] */
+const dateRow = (date, startText, preview) => html`
   <li class=${preview ? (preview.allowed ? 'allowed' : 'refused') : ''}>
     <b aria-hidden="true">${preview ? (preview.allowed ? '✓' : '–') : ''}</b>
-    <span>${formatShortDay(noonOf(date))}</span>
+    <span>${startText}</span>
     ${preview && !preview.allowed ? html`<small>${refusalSummary(date, preview)}</small>` : nothing}
     ${preview?.allowed && rulesOn(date).approval_hours ? html`<small>${datesText('needs-approval')}</small>` : nothing}
   </li>`;
@@ -150,7 +155,7 @@ function refusalSummary(date, { reason, text, details, closure_reason: closureRe
     return datesText('drawn');
   }
   if (/NOT_OPEN_YET|TOO_FAR_AHEAD/.test(reason)) {
-    return datesText('from', { time: formatTimeOrDate(parseTime(details.possible_from_time)) });
+    return datesText('from', { time: formatDayAndTime(parseTime(details.possible_from_time)) });
   }
   const quota = /** @type {'DAY' | undefined} */ (reason.match(/^(DAY|WEEK|MONTH|TERM)_(TOO_LONG|HAS_ENOUGH)$/)?.[1]);
   if (quota) {
