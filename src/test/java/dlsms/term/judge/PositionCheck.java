@@ -157,6 +157,7 @@ final class PositionCheck {
             Slot wanted = Waiting.wantedTime(observations, winner, seat.id(), told.slot());
             if (Waiting.matches(winner, seat)
                     && wanted.without(told.slot()).findAny().isEmpty()
+                    && !observations.turnovers.isNearReservation(winner.user(), seat.id(), wanted)
                     && !observations.excuses(
                             Exemption.WINNER_MAY_NOT_WAIT,
                             !observations.mayHaveSeatLike(winner.user(), seat.id(), wanted, Waiting.party(winner)))
