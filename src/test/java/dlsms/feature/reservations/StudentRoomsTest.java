@@ -48,7 +48,7 @@ class StudentRoomsTest {
         browser.await(".sheet h2", "Room G3, for 8");
         browser.await(".legend", "1 free");
         browser.pressText("Add guests");
-        browser.await(".people", "One guest must confirm");
+        browser.await(".people", "one guest must confirm");
         browser.fill("[name=people]", "5");
         browser.fill("[name=guests]", "S2021002");
         alice.check("room");
