@@ -203,7 +203,7 @@ export function formatMinutes(minutes) {
 export const formatTimeOrDate = (moment) =>
   isoDate(moment) === isoDate(libraryNow()) ? formatClock(moment) : formatDayAndTime(moment);
 
-/** Includes the day even if it is today, for a text that stands beside another day. @param {Date} moment */
+/** Formats a moment with its day, even if that is today. @param {Date} moment */
 export const formatDayAndTime = (moment) => `${formatShortDay(moment)}, ${formatClock(moment)}`;
 
 /**
@@ -214,7 +214,7 @@ export const formatDayAndTime = (moment) => `${formatShortDay(moment)}, ${format
 export function formatEnd(until, from = libraryNow()) {
   const isLong = until.getTime() - from.getTime() >= 720 * minute;
   return isLong && isoDate(new Date(until.getTime() - 1)) !== isoDate(from)
-    ? `${formatShortDay(until)}, ${formatClock(until)}`
+    ? formatDayAndTime(until)
     : formatClock(until);
 }
 
@@ -226,10 +226,7 @@ export const formatPeriod = (from, until) => `${formatTimeOrDate(from)} – ${fo
  * @param {string | undefined} start @param {string | undefined} end
  */
 export const formatDatedPeriod = (start, end) =>
-  `${formatShortDay(parseTime(start))}, ${formatClock(parseTime(start))} – ${formatEnd(
-    parseTime(end),
-    parseTime(start),
-  )}`;
+  `${formatDayAndTime(parseTime(start))} – ${formatEnd(parseTime(end), parseTime(start))}`;
 
 /**
  * Formats the time remaining until `moment`.

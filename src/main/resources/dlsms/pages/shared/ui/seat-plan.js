@@ -1,7 +1,7 @@
 /** Renders the seats of an area: at their positions if every seat has one, otherwise in rows. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
-import { formatClock, formatLastDay, libraryNow, formatShortDay, currentZone } from '../base/times.js';
+import { formatClock, formatDayAndTime, formatLastDay, libraryNow, currentZone } from '../base/times.js';
 import { say } from '../base/words.js';
 import { isRoom, seatLabel } from '../domain/availability.js';
 import { planBackground, planExtent, rescaled } from './plan-picture.js';
@@ -62,7 +62,7 @@ const showDateAfterMillis = 20 * 3_600_000;
  */
 export function seatStateText({ kind, until }) {
   const showsDate = until && until.getTime() - libraryNow().getTime() > showDateAfterMillis;
-  const time = !until ? '' : showsDate ? `${formatShortDay(until)}, ${formatClock(until)}` : formatClock(until);
+  const time = !until ? '' : showsDate ? formatDayAndTime(until) : formatClock(until);
   switch (kind) {
     case 'free':
       return until ? say('seats.free-until', { time }) : say('seats.free');

@@ -4,9 +4,9 @@ import { featureText } from '../../shared/api/features.js';
 import {
   formatDate,
   formatClock,
+  formatDayAndTime,
   isoDate,
   shownDeadline,
-  formatShortDay,
   parseTime,
   weekdayList,
 } from '../../shared/base/times.js';
@@ -131,7 +131,7 @@ function actorName({ actor = '', actor_id: id = 0 }) {
 }
 
 /** @param {string} moment */
-const dayAndTime = (moment) => `${formatShortDay(parseTime(moment))}, ${formatClock(parseTime(moment))}`;
+const dayAndTime = (moment) => formatDayAndTime(parseTime(moment));
 
 /**
  * Formats a time, adding the date if it is not on the same day as `referenceTime`.

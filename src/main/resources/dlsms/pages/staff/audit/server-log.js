@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { formatClock, formatShortDay, parseTime } from '../../shared/base/times.js';
+import { formatDayAndTime, parseTime } from '../../shared/base/times.js';
 import { toSearchText, say } from '../../shared/base/words.js';
 import { saveTable, inputValue } from '../common/components.js';
 import { refreshInBackground, show } from '../common/desk.js';
@@ -61,7 +61,7 @@ export const serverLogPage = {
             <th scope="col" class="number">${say('staff.entry')}</th></tr></thead>
           <tbody>${matchingEntries.map(
             (each) => html`<tr>
-            <td>${formatShortDay(parseTime(each.create_time))}, ${formatClock(parseTime(each.create_time))}</td>
+            <td>${formatDayAndTime(parseTime(each.create_time))}</td>
             <td lang="en">${each.text}</td><td class="number">${each.index}</td></tr>`,
           )}</tbody></table></div>`,
       )}

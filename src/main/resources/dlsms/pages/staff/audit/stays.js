@@ -4,12 +4,12 @@ import { html, nothing, svg } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import {
   formatClock,
+  formatDayAndTime,
   isoDate,
   formatDay,
   formatEnd,
   libraryNow,
   toInstant,
-  formatShortDay,
   parseTime,
   isoTime,
 } from '../../shared/base/times.js';
@@ -144,9 +144,7 @@ function staysAroundTime(seat, { stays, incomplete: isIncomplete }, at) {
  */
 function stayDescription(stay, at) {
   const formatTime = (/** @type {string} */ text) =>
-    isoDate(parseTime(text)) === isoDate(at)
-      ? formatClock(parseTime(text))
-      : `${formatShortDay(parseTime(text))}, ${formatClock(parseTime(text))}`;
+    isoDate(parseTime(text)) === isoDate(at) ? formatClock(parseTime(text)) : formatDayAndTime(parseTime(text));
   const isOngoing = stay.ending === 'STILL_THERE';
   const times = {
     from: formatTime(stay.start_time),

@@ -4,12 +4,12 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import {
   formatClock,
+  formatDayAndTime,
   isoDate,
   formatDatedPeriod,
   shownDeadline,
   libraryNow,
   toInstant,
-  formatShortDay,
   parseTime,
   isoTime,
 } from '../../shared/base/times.js';
@@ -61,7 +61,7 @@ const checkInAheadMillis = 2 * 3_600_000;
 export const isFarAhead = (reservation) => +parseTime(reservation.start_time) - +libraryNow() > checkInAheadMillis;
 
 /** @param {string | undefined} text a time from the API */
-export const dayAndTime = (text) => `${formatShortDay(parseTime(text))}, ${formatClock(parseTime(text))}`;
+export const dayAndTime = (text) => formatDayAndTime(parseTime(text));
 
 /** @param {string | undefined} text a deadline from the API */
 export const dayAndDeadline = (text) => dayAndTime(shownDeadline(parseTime(text)).toISOString());

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { formatClock, shownDeadline, formatEnd, formatShortDay, parseTime } from '../../shared/base/times.js';
+import { formatClock, formatDayAndTime, shownDeadline, formatEnd, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { hasOffer, keepsPosition, offeredSeatId } from '../../shared/domain/availability.js';
 import {
@@ -69,7 +69,7 @@ export const waitlistPage = {
 };
 
 /** @param {string | undefined} text */
-const formatTime = (text) => `${formatShortDay(parseTime(text))}, ${formatClock(parseTime(text))}`;
+const formatTime = (text) => formatDayAndTime(parseTime(text));
 
 /** @param {any} each */
 const requestedTimeText = (each) =>

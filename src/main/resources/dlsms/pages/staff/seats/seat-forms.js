@@ -3,15 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { allFeatures, featureText, isOwnFeature } from '../../shared/api/features.js';
-import {
-  formatClock,
-  isoDate,
-  libraryNow,
-  toInstant,
-  formatShortDay,
-  parseTime,
-  isoTime,
-} from '../../shared/base/times.js';
+import { formatDayAndTime, isoDate, libraryNow, toInstant, parseTime, isoTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { isClosed, isRoom, labelCharsMax } from '../../shared/domain/availability.js';
 import { showChangeDialog } from '../common/change-dialog.js';
@@ -352,9 +344,7 @@ function closuresOf(seatList) {
 
 /** @param {Closure} closure */
 const periodOf = (closure) =>
-  [closure.start_time, closure.end_time]
-    .map((text) => `${formatShortDay(parseTime(text))}, ${formatClock(parseTime(text))}`)
-    .join(' – ');
+  [closure.start_time, closure.end_time].map((text) => formatDayAndTime(parseTime(text))).join(' – ');
 
 /** @param {Seat[]} seatList */
 export const seatNamesText = (seatList) =>

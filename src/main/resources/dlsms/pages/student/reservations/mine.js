@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { formatClock, formatDatedPeriod, formatShortDay, parseTime } from '../../shared/base/times.js';
+import { formatDayAndTime, formatDatedPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { hasOffer } from '../../shared/domain/availability.js';
 import { noticeText } from '../../shared/domain/notice-texts.js';
@@ -149,7 +149,7 @@ function allStaysView() {
 const noticeList = (notices, closureNoticeIds) => html`
   <ul class="plain news">${notices.slice(0, noticesMax).map(
     (each) => html`
-    <li><small>${formatShortDay(parseTime(each.create_time))}, ${formatClock(parseTime(each.create_time))}</small>
+    <li><small>${formatDayAndTime(parseTime(each.create_time))}</small>
       ${noticeText(each, seatAndArea(each.seat_id))}
       ${closureNoticeIds.includes(each.id) ? html`<p>${say('news.library-closed')}</p>` : nothing}</li>`,
   )}</ul>`;

@@ -1,7 +1,15 @@
 /** The time picker: buttons for the nearest days, a calendar for the others, and drop-down lists for the times. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatClock, formatShortDay, isoDate, libraryNow, toInstant, isoTime } from '../../shared/base/times.js';
+import {
+  formatClock,
+  formatDayAndTime,
+  formatShortDay,
+  isoDate,
+  libraryNow,
+  toInstant,
+  isoTime,
+} from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 import { onDemand } from '../state/on-demand.js';
@@ -114,7 +122,7 @@ function timeSelects(wish, date) {
   const starts = new Set([...dayStarts, selection.start ?? []].flat().map(Number)); // may be off-step
   const midnight = toInstant(daysAfter(date, 1), '00:00');
   const startOption = (/** @type {Date} */ at) =>
-    option(at, selection.start, at < midnight ? undefined : `${formatShortDay(at)}, ${formatClock(at)}`);
+    option(at, selection.start, at < midnight ? undefined : formatDayAndTime(at));
   const chooseStart = (/** @type {Event} */ e) =>
     setStart(selectValue(e) ? new Date(Number(selectValue(e))) : undefined);
   const chooseEnd = (/** @type {Event} */ e) => {
