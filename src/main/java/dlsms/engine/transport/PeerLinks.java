@@ -1,5 +1,6 @@
 package dlsms.engine.transport;
 
+import dlsms.engine.port.Clock;
 import dlsms.engine.port.Deadline;
 import dlsms.engine.port.Peers;
 import dlsms.engine.port.ProposalOutcome;
@@ -49,7 +50,9 @@ public final class PeerLinks implements Peers, AutoCloseable {
     private final PeerLossDetector lossDetector = new PeerLossDetector(
             this::isConnected, peer -> events().onPeerLost().accept(peer));
     private final StateReports reports = new StateReports(
-            () -> events().ownReport().get(), report -> events().onPeerReport().accept(report));
+            Clock.system(),
+            () -> events().ownReport().get(),
+            report -> events().onPeerReport().accept(report));
     private final SignInAttemptCounter attemptCounter = new SignInAttemptCounter(System::nanoTime);
     private volatile PeerEvents events = PeerEvents.NONE;
     private volatile boolean isStarted;

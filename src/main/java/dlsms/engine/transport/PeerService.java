@@ -154,7 +154,7 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
 
     @Override
     public void report(StateReport request, StreamObserver<StateReport> response) {
-        links.stateReports().storeReport(PeerIdentity.caller(), WireMessages.convertReport(request));
+        links.stateReports().onPolled(PeerIdentity.caller(), WireMessages.convertReport(request));
         response.onNext(WireMessages.convertReport(node.stateReport()));
         response.onCompleted();
     }

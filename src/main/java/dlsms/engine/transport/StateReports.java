@@ -1,5 +1,6 @@
 package dlsms.engine.transport;
 
+import dlsms.engine.port.Clock;
 import dlsms.engine.port.StateReport;
 import dlsms.engine.raft.NodeId;
 import dlsms.wire.raft.RaftServiceGrpc;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The peers' state reports. Each connected node is polled once a second. A node that doesn't answer, for example
+ * The peers' state reports. Each pair of connected nodes exchanges them once a second, in a call by either node. A node that doesn't answer, for example
  * because its release lacks the method, has no report. Polling runs on the I/O thread; any thread may read the reports.
  */
 final class StateReports {
@@ -21,20 +22,17 @@ final class StateReports {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration REPORT_LIFETIME = Duration.ofSeconds(3);
 
+    private final Clock clock;
     private final Supplier<StateReport> ownReport;
     private final Consumer<StateReport> onReport;
     private final ConcurrentSkipListMap<NodeId, TimedReport> reportsByPeer = new ConcurrentSkipListMap<>();
-    private final ConcurrentSkipListMap<NodeId, Long> lastPollNanos = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<NodeId, Long> lastExchangeNanos = new ConcurrentSkipListMap<>();
 
-    private record TimedReport(StateReport report, long atNanos) {
-
-        boolean isFresh() {
-            return System.nanoTime() - atNanos < REPORT_LIFETIME.toNanos();
-        }
-    }
+    private record TimedReport(StateReport report, long atNanos) {}
 
     /** @param onReport receives each report on the I/O thread */
-    StateReports(Supplier<StateReport> ownReport, Consumer<StateReport> onReport) {
+    StateReports(Clock clock, Supplier<StateReport> ownReport, Consumer<StateReport> onReport) {
+        this.clock = clock;
         this.ownReport = ownReport;
         this.onReport = onReport;
     }
@@ -43,23 +41,28 @@ final class StateReports {
     void pollIfDue(NodeId peer, PeerChannel channel) {
         if (!channel.isReady()) {
             reportsByPeer.remove(peer);
-            lastPollNanos.remove(peer);
+            lastExchangeNanos.remove(peer);
         } else if (isDue(peer)) {
-            lastPollNanos.put(peer, System.nanoTime());
+            lastExchangeNanos.put(peer, clock.nanos());
             RaftServiceGrpc.newStub(channel.channel())
                     .withDeadlineAfter(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
                     .report(WireMessages.convertReport(ownReport.get()), new ReportObserver(peer));
         }
     }
 
-    private boolean isDue(NodeId peer) {
-        Long lastPoll = lastPollNanos.get(peer);
-        return lastPoll == null || System.nanoTime() - lastPoll >= POLL_INTERVAL.toNanos();
+    boolean isDue(NodeId peer) {
+        Long lastExchange = lastExchangeNanos.get(peer);
+        return lastExchange == null || clock.nanos() - lastExchange >= POLL_INTERVAL.toNanos();
     }
 
-    /** Stores a report from {@code peer}. */
-    void storeReport(NodeId peer, StateReport report) {
-        reportsByPeer.put(peer, new TimedReport(report, System.nanoTime()));
+    /** Stores the report that came with a poll by {@code peer}. That poll replaces this node's next one. */
+    void onPolled(NodeId peer, StateReport report) {
+        lastExchangeNanos.put(peer, clock.nanos());
+        storeReport(peer, report);
+    }
+
+    private void storeReport(NodeId peer, StateReport report) {
+        reportsByPeer.put(peer, new TimedReport(report, clock.nanos()));
         onReport.accept(report);
     }
 
@@ -67,7 +70,7 @@ final class StateReports {
     SortedMap<String, StateReport> recentReports() {
         SortedMap<String, StateReport> reports = new TreeMap<>();
         reportsByPeer.forEach((peer, each) -> {
-            if (each.isFresh()) {
+            if (clock.nanos() - each.atNanos < REPORT_LIFETIME.toNanos()) {
                 reports.put(peer.value(), each.report);
             }
         });
