@@ -49,11 +49,16 @@ public record Call(
      *
      * @param stale true to read this node's current state without contacting the leader
      * @param minIndex a log index that the node must have applied before it answers, or 0
+     * @param batched true if a read that isn't stale may wait briefly for others; see {@link Call#withBatchedRead}
      */
-    public record Freshness(boolean stale, long minIndex) {
+    public record Freshness(boolean stale, long minIndex, boolean batched) {
 
         /** Reflects every write that completed before the read began. */
         public static final Freshness LINEARIZABLE = new Freshness(false, 0);
+
+        public Freshness(boolean stale, long minIndex) {
+            this(stale, minIndex, false);
+        }
     }
 
     /** Creates a call that the cluster makes on its own behalf. */
@@ -108,6 +113,15 @@ public record Call(
     /** Returns a copy of this call that reads this node's possibly stale state, once {@code minIndex} is applied. */
     public Call withLocalRead(long minIndex) {
         return new Call(actor, requestId, timeout, new Freshness(true, minIndex), isCancelled, address, inputHash);
+    }
+
+    /**
+     * Returns a copy of this call whose reads are as fresh, but may wait about a tenth of a second to be confirmed
+     * together with others. Use it to start a stream, which thousands of pages do in a rush, but nobody in a loop.
+     */
+    public Call withBatchedRead() {
+        var batched = new Freshness(freshness.stale(), freshness.minIndex(), true);
+        return new Call(actor, requestId, timeout, batched, isCancelled, address, inputHash);
     }
 
     /** Returns the deadline of this call, counting the timeout from now. */

@@ -174,7 +174,7 @@ public final class Gateway implements AutoCloseable {
         }
         // A linearizable read sees all committed entries, so it normally satisfies minIndex. If minIndex is not
         // committed yet, a second read waits for that index.
-        return read(new ReadLevel.Linearizable(), query, deadline)
+        return read(freshness.batched() ? new ReadLevel.Batched() : new ReadLevel.Linearizable(), query, deadline)
                 .thenCompose(result -> result.index() >= freshness.minIndex()
                         ? CompletableFuture.completedFuture(result)
                         : read(new ReadLevel.AtLeast(freshness.minIndex()), query, deadline));

@@ -21,6 +21,7 @@ enum MorningFigure {
     OPENING_CPU_MILLIS("nodes' CPU per student: opening, ms", 2),
     RUSH_CPU_MILLIS("nodes' CPU per student: getting a seat, ms", 2),
     NODES_CPU_MILLIS("nodes' CPU per student: together, ms", 2),
+    OPENING_MESSAGES("Raft messages per student: opening", 1),
     NGINX_CPU_MILLIS("nginx's CPU per student, ms", 2),
     SERVER_CPU_MILLIS("nodes' and nginx's CPU per student, ms", 2),
     GENERATOR_CPU_MILLIS("generator's CPU per student, ms", 2),

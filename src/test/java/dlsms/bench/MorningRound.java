@@ -134,11 +134,14 @@ final class MorningRound {
     /** @param midRush runs on the caller's thread when half of the seats have been given */
     Result play(Runnable midRush) throws InterruptedException {
         try {
+            double messagesAtStart = site.messagesSent();
             Cpu atStart = site.cpu();
             long startNanos = System.nanoTime();
             forAll(student -> scheduleAt(startNanos, student.opensAfterMillis(), due -> open(student, due)))
                     .join();
             List<byte[]> opening = rest();
+            Cpu openingCpu = site.cpu().since(atStart);
+            double messages = site.messagesSent() - messagesAtStart;
 
             Cpu atRelease = site.cpu();
             long releaseNanos = System.nanoTime();
@@ -148,7 +151,7 @@ final class MorningRound {
             rush.join();
             var recording = new FilesPage.Recording(opening, rest());
 
-            Map<MorningFigure, Double> figures = costs(atStart, atRelease, site.cpu());
+            Map<MorningFigure, Double> figures = costs(openingCpu, site.cpu().since(atRelease), messages);
             figures.putAll(onLoop(this::studentFigures));
             return new Result(figures, onLoop(() -> new TreeMap<>(traffic.failures)), recording);
         } finally {
@@ -221,22 +224,25 @@ final class MorningRound {
         }
     }
 
-    private Map<MorningFigure, Double> costs(Cpu atStart, Cpu atRelease, Cpu atEnd) {
+    private Map<MorningFigure, Double> costs(Cpu opening, Cpu rush, double openingMessages) {
         var figures = new EnumMap<MorningFigure, Double>(MorningFigure.class);
         double millisEach = 1e3 / students.size();
-        double nginx = (atEnd.nginx() - atStart.nginx()) * millisEach;
+        double nginx = (opening.nginx() + rush.nginx()) * millisEach;
         double nodes = 0;
         if (!(page instanceof FilesPage)) {
-            nodes = (atEnd.nodes() - atStart.nodes()) * millisEach;
-            figures.put(MorningFigure.OPENING_CPU_MILLIS, (atRelease.nodes() - atStart.nodes()) * millisEach);
-            figures.put(MorningFigure.RUSH_CPU_MILLIS, (atEnd.nodes() - atRelease.nodes()) * millisEach);
+            nodes = (opening.nodes() + rush.nodes()) * millisEach;
+            figures.put(MorningFigure.OPENING_CPU_MILLIS, opening.nodes() * millisEach);
+            figures.put(MorningFigure.RUSH_CPU_MILLIS, rush.nodes() * millisEach);
             figures.put(MorningFigure.NODES_CPU_MILLIS, nodes);
+            figures.put(
+                    MorningFigure.OPENING_MESSAGES,
+                    openingMessages > 0 ? openingMessages / students.size() : Double.NaN);
             figures.put(MorningFigure.HEAP_MIB, site.heapBytes() / MIB);
             figures.put(MorningFigure.RSS_MIB, site.rssBytes() / MIB);
         }
         figures.put(MorningFigure.NGINX_CPU_MILLIS, nginx);
         figures.put(MorningFigure.SERVER_CPU_MILLIS, nodes + nginx);
-        figures.put(MorningFigure.GENERATOR_CPU_MILLIS, (atEnd.generator() - atStart.generator()) * millisEach);
+        figures.put(MorningFigure.GENERATOR_CPU_MILLIS, (opening.generator() + rush.generator()) * millisEach);
         return figures;
     }
 

@@ -43,7 +43,11 @@ final class MorningSite implements AutoCloseable {
     }
 
     /** The CPU time used so far, in seconds. */
-    record Cpu(double nodes, double nginx, double generator) {}
+    record Cpu(double nodes, double nginx, double generator) {
+        Cpu since(Cpu earlier) {
+            return new Cpu(nodes - earlier.nodes, nginx - earlier.nginx, generator - earlier.generator);
+        }
+    }
 
     MorningSite(Version version, Size size) throws IOException {
         this.version = version;
@@ -124,6 +128,14 @@ final class MorningSite implements AutoCloseable {
                 .mapToDouble(page -> page.withLabel("area=\"heap\"").sum("jvm_memory_used_bytes"))
                 .max()
                 .orElse(Double.NaN);
+    }
+
+    /** Returns the Raft messages that the running nodes have sent; 0 for releases before 1.2, which don't count. */
+    double messagesSent() {
+        return running()
+                .flatMap(node -> MetricsPage.of("127.0.0.1:" + node.httpPort()).stream())
+                .mapToDouble(page -> page.sum("dlsms_node_messages_sent_total"))
+                .sum();
     }
 
     double rssBytes() {

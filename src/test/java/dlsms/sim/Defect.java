@@ -63,7 +63,7 @@ interface Defect {
     }
 
     /** Alters the consistency level at which a linearizable read is served. */
-    default ReadLevel onRead(ReadLevel level) {
+    default ReadLevel onRead(NodeId node, ReadLevel level) {
         return level;
     }
 

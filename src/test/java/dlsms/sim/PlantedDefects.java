@@ -327,8 +327,29 @@ final class PlantedDefects {
     private static Defect readsSkipQuorum() {
         return new Defect() {
             @Override
-            public ReadLevel onRead(ReadLevel level) {
+            public ReadLevel onRead(NodeId node, ReadLevel level) {
                 return new ReadLevel.AtLeast(0);
+            }
+        };
+    }
+
+    /** A follower answers a batched read with the result of its last round, which began before the read arrived. */
+    static Defect batchedReadsUseTheLastRound() {
+        SortedMap<NodeId, Long> grantedIndexes = new TreeMap<>();
+        return new Defect() {
+            @Override
+            public Envelope onMessage(NodeId from, Envelope envelope) {
+                if (envelope.message() instanceof Message.ReadGranted granted) {
+                    grantedIndexes.put(envelope.to(), granted.index());
+                }
+                return envelope;
+            }
+
+            @Override
+            public ReadLevel onRead(NodeId node, ReadLevel level) {
+                return level instanceof ReadLevel.Batched && grantedIndexes.containsKey(node)
+                        ? new ReadLevel.AtLeast(grantedIndexes.remove(node))
+                        : level;
             }
         };
     }

@@ -53,6 +53,12 @@ class PlantedDefectsTest {
     }
 
     @Test
+    void batchedReadAnsweredByAnEarlierRoundIsDetected() {
+        assertThat(found(Invariant.READ_IS_FRESH, PlantedDefects::batchedReadsUseTheLastRound))
+                .isTrue();
+    }
+
+    @Test
     void snapshotWithoutRequestIdsIsDetected() {
         assertThat(found(Invariant.REQUEST_ONCE, PlantedDiskDefects::snapshotsForgetRequests, 246))
                 .isTrue();

@@ -203,7 +203,11 @@ final class SimulatedClient {
         Optional<Reservation> sought = history.anyAcknowledged(random);
         long floorBefore = history.minVisibleIndex();
         // A read at the highest acknowledged index must be as fresh as a linearizable read.
-        ReadLevel level = random.nextInt(5) == 0 ? new ReadLevel.AtLeast(floorBefore) : new ReadLevel.Linearizable();
+        ReadLevel level = switch (random.nextInt(5)) {
+            case 0 -> new ReadLevel.AtLeast(floorBefore);
+            case 1, 2 -> new ReadLevel.Batched();
+            default -> new ReadLevel.Linearizable();
+        };
         long waited = expectAnswer(() -> onFinished(false));
         world.timeline().scheduleIn(random.nextLong(LATENCY_MICROS_MAX), () -> {
             if (!node.isUp()) {

@@ -385,7 +385,7 @@ final class SimulatedNode {
         wake();
         Incarnation now = incarnation.orElseThrow();
         CompletableFuture<ReadResult<History.ReadObservation>> answer = now.node()
-                .read(world.defect().onRead(level), () -> observeRead(now.machine(), sought), deadline(micros));
+                .read(world.defect().onRead(id(), level), () -> observeRead(now.machine(), sought), deadline(micros));
         return expectAnswerInTime(answer, micros);
     }
 

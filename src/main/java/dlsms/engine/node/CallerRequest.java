@@ -14,8 +14,14 @@ interface CallerRequest {
      */
     Optional<Input> toInput(Clock clock);
 
-    /** Returns whether the request may be delayed so that it can be batched with other requests. */
-    default boolean isBatchable() {
-        return false;
+    /** Returns the requests for which this one may wait, in order to form a batch with them. */
+    default Batch batch() {
+        return Batch.NONE;
+    }
+
+    enum Batch {
+        NONE,
+        PROPOSALS,
+        READS
     }
 }

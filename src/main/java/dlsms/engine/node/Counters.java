@@ -38,6 +38,7 @@ final class Counters {
     private final LongAdder snapshotsRequested = new LongAdder();
     private final LongAdder snapshotsSent = new LongAdder();
     private final LongAdder snapshotsInstalled = new LongAdder();
+    private final LongAdder messagesSent = new LongAdder();
     private final LongAdder messagesDropped = new LongAdder();
     private final SortedMap<String, LongAdder> refusalCounts = new TreeMap<>();
 
@@ -52,6 +53,10 @@ final class Counters {
         writeCount.setRelease(writeCount.getPlain() + (hasWritten ? 1 : 0));
         entriesWritten.setRelease(entriesWritten.getPlain() + entries);
         entriesApplied.setRelease(entriesApplied.getPlain() + appliedCount);
+    }
+
+    void recordSentMessages(int count) {
+        messagesSent.add(count);
     }
 
     void recordDroppedMessage() {
@@ -115,6 +120,7 @@ final class Counters {
                         snapshotsSent.sum(),
                         snapshotsInstalled.sum(),
                         leaderChanges.sum(),
-                        loopHangs.sum()));
+                        loopHangs.sum()),
+                messagesSent.sum());
     }
 }

@@ -40,6 +40,7 @@ final class Inbox {
     private final Condition inputAvailable = lock.newCondition();
     private final ArrayDeque<ReceivedMessage> messages = new ArrayDeque<>();
     private final ArrayDeque<CallerRequest> requests = new ArrayDeque<>();
+    private final ReadBatcher batchedReads;
     private final ProposalBatcher proposals;
     private final LinkedHashMap<UpdateKey, Input> statusUpdates = new LinkedHashMap<>();
     private long messageBytes;
@@ -64,6 +65,7 @@ final class Inbox {
         this.counters = counters;
         this.waitMode = waitMode;
         this.io = io;
+        this.batchedReads = new ReadBatcher(settings, clock.nanos());
         this.proposals = new ProposalBatcher(settings);
         this.nextTickNanos = clock.nanos() + settings.tick().toNanos();
     }
@@ -94,13 +96,16 @@ final class Inbox {
     boolean offer(CallerRequest request) {
         lock.lock();
         try {
-            if (requests.size() + proposals.size() >= settings.limits().inboxInputsMax() || isClosed) {
+            int waitingCount = requests.size() + batchedReads.size() + proposals.size();
+            if (waitingCount >= settings.limits().inboxInputsMax() || isClosed) {
                 return false;
             }
-            if (!request.isBatchable()) {
-                requests.add(request);
-                wakeDrain();
-            } else if (proposals.add(request, clock.nanos())) {
+            boolean isDue = switch (request.batch()) {
+                case NONE -> requests.add(request);
+                case READS -> batchedReads.add(request, clock.nanos());
+                case PROPOSALS -> proposals.add(request, clock.nanos());
+            };
+            if (isDue) {
                 wakeDrain();
             }
             return true;
@@ -222,6 +227,7 @@ final class Inbox {
             }
             inputs.addAll(statusUpdates.values());
             statusUpdates.clear();
+            boolean hasMessage = !messages.isEmpty();
             for (int i = 0; i < inputsMax && !messages.isEmpty(); i++) {
                 ReceivedMessage received = messages.poll();
                 messageBytes -= received.bytes();
@@ -231,7 +237,9 @@ final class Inbox {
             for (int i = 0; i < inputsMax && !requests.isEmpty(); i++) {
                 takenRequests.add(requests.poll());
             }
-            proposals.drainTo(takenRequests, clock.nanos());
+            long now = clock.nanos();
+            batchedReads.drainTo(takenRequests, hasMessage, now);
+            proposals.drainTo(takenRequests, now);
             return takenRequests;
         } finally {
             lock.unlock();
@@ -252,7 +260,11 @@ final class Inbox {
     }
 
     private boolean isNothingReady(long now) {
-        return messages.isEmpty() && requests.isEmpty() && statusUpdates.isEmpty() && !proposals.isDue(now);
+        return messages.isEmpty()
+                && requests.isEmpty()
+                && statusUpdates.isEmpty()
+                && !batchedReads.isDue(now)
+                && !proposals.isDue(now);
     }
 
     /** Wakes up the main loop if it is waiting for inputs. The caller must hold the lock. */

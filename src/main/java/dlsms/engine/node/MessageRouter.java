@@ -16,11 +16,13 @@ final class MessageRouter {
     private final NodeId self;
     private final Peers peers;
     private final Inbox inbox;
+    private final Counters counters;
 
-    MessageRouter(NodeId self, Peers peers, Inbox inbox) {
+    MessageRouter(NodeId self, Peers peers, Inbox inbox, Counters counters) {
         this.self = self;
         this.peers = peers;
         this.inbox = inbox;
+        this.counters = counters;
     }
 
     void send(List<Envelope> envelopes) {
@@ -33,6 +35,7 @@ final class MessageRouter {
             }
         }
         if (!remote.isEmpty()) {
+            counters.recordSentMessages(remote.size());
             peers.send(remote);
         }
     }

@@ -11,6 +11,7 @@ package dlsms.engine.node;
  * @param messagesDropped messages dropped because the inbox was full
  * @param proposalsWaiting proposals without an answer yet
  * @param readsWaiting reads without an answer yet
+ * @param messagesSent Raft messages sent to other nodes
  */
 public record NodeCounters(
         long turns,
@@ -21,7 +22,32 @@ public record NodeCounters(
         long messagesDropped,
         int proposalsWaiting,
         int readsWaiting,
-        Maintenance maintenance) {
+        Maintenance maintenance,
+        long messagesSent) {
+
+    /** Creates counters without sent messages. */
+    public NodeCounters(
+            long turns,
+            long inputs,
+            long writes,
+            long entriesWritten,
+            long entriesApplied,
+            long messagesDropped,
+            int proposalsWaiting,
+            int readsWaiting,
+            Maintenance maintenance) {
+        this(
+                turns,
+                inputs,
+                writes,
+                entriesWritten,
+                entriesApplied,
+                messagesDropped,
+                proposalsWaiting,
+                readsWaiting,
+                maintenance,
+                0);
+    }
 
     /**
      * Counters for the maintenance of disk and log.

@@ -90,7 +90,7 @@ final class NodeLoop {
         inbox = new Inbox(settings, clusterClock, counters, waitMode, ports.io());
         answers = new AnswerBatch(ports.io());
         var mailboxes = new Mailboxes(inbox, answers);
-        router = new MessageRouter(settings.raft().self(), ports.peers(), inbox);
+        router = new MessageRouter(settings.raft().self(), ports.peers(), inbox, counters);
         diskMonitor = new DiskHealthMonitor(settings, ports, counters, pauseAwareClock);
         proposals = new PendingProposals(settings, ports, mailboxes, counters, this::turnStatus);
         reads = new PendingReads(settings, ports, mailboxes, counters);

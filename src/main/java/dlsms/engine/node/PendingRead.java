@@ -19,9 +19,9 @@ final class PendingRead<R> implements CallerRequest {
     final long queuedAtNanos;
     /**
      * Whether this read's latency counts for {@link AdmissionControl}; false if it had to wait for a leader or an
-     * index.
+     * index, or may have waited for a batch.
      */
-    volatile boolean countsForAdmission = true;
+    volatile boolean countsForAdmission;
 
     PendingRead(long id, ReadLevel level, Supplier<R> query, Deadline deadline, PendingReads reads) {
         this.id = id;
@@ -30,6 +30,7 @@ final class PendingRead<R> implements CallerRequest {
         this.deadline = deadline;
         this.reads = reads;
         this.queuedAtNanos = reads.nowNanos();
+        this.countsForAdmission = batch() == Batch.NONE;
     }
 
     @Override
@@ -38,6 +39,11 @@ final class PendingRead<R> implements CallerRequest {
             reads.abandon(this, "nobody waits for it any more");
         }
         return answer.isDone() ? Optional.empty() : reads.addToTurn(this);
+    }
+
+    @Override
+    public Batch batch() {
+        return level instanceof ReadLevel.Batched ? Batch.READS : Batch.NONE;
     }
 
     /** Runs the query. An exception is passed to the caller and doesn't stop the node. */

@@ -106,7 +106,7 @@ final class PendingReads {
                 // learn the newest commit index, so that it catches up sooner.
                 yield minIndex > ports.machine().appliedIndex() ? requestIndexOnce() : Optional.empty();
             }
-            case ReadLevel.Linearizable linearizable -> {
+            case ReadLevel.Linearizable _, ReadLevel.Batched _ -> {
                 Optional<Input> request = requestIndexOnce();
                 currentBatch.add(read);
                 yield request;

@@ -90,8 +90,8 @@ final class Proposal implements CallerRequest {
     }
 
     @Override
-    public boolean isBatchable() {
-        return true;
+    public Batch batch() {
+        return Batch.PROPOSALS;
     }
 
     /** Returns the outcome of abandoning the proposal in its current stage. */

@@ -393,7 +393,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         var watcher = new WatchSeatsApi((ServerCallStreamObserver<SeatsChange>) to, changeProtoCache);
         Replies.startStream(
                 to,
-                incoming -> requireBranch(incoming.read(), request.getBranch())
+                incoming -> requireBranch(incoming.read().withBatchedRead(), request.getBranch())
                         .thenCompose(result -> result.then(
                                 branch -> notices.listenFromNow(incoming.actor().user(), watcher)
                                         .thenApply(watcher::attach)

@@ -178,6 +178,7 @@ public final class NodeMetrics implements AutoCloseable {
         registerCounter("dlsms.log.syncs", node, NodeCounters::writes);
         registerCounter("dlsms.log.entries.synced", node, NodeCounters::entriesWritten);
         registerCounter("dlsms.state.entries.applied", node, NodeCounters::entriesApplied);
+        registerCounter("dlsms.node.messages.sent", node, NodeCounters::messagesSent);
         registerCounter("dlsms.node.messages.dropped", node, NodeCounters::messagesDropped);
     }
 
