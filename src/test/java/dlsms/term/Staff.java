@@ -8,6 +8,7 @@ import dlsms.core.model.IssuedKey;
 import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.Picture;
 import dlsms.core.model.PresenceRequirement;
+import dlsms.core.model.PublicNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
@@ -138,7 +139,19 @@ final class Staff {
                 new RandomEvent(
                         "outages",
                         0.7,
-                        dice -> service.failFor(dice.chance(50) ? dice.minutes(2, 60) : dice.minutes(600, 1_800))));
+                        dice -> service.failFor(dice.chance(50) ? dice.minutes(2, 60) : dice.minutes(600, 1_800))),
+                new RandomEvent("public notices", 7, this::setNotice));
+    }
+
+    private void setNotice(SeededRandom dice) {
+        if (state.has(Behaviour.PUBLIC_NOTICES)) {
+            var notice = new PublicNotice(
+                    dice.chance(50) ? "" : Layout.MAIN,
+                    "The lift is out of order",
+                    service.now().plus(dice.minutes(30, 2_000)));
+            service.send(new LibraryCommand.ChangePlace(
+                    new Scope(notice.branch(), ""), dice.chance(80) ? notice.toChange() : PublicNotice.removal()));
+        }
     }
 
     private void closeSeat(SeededRandom dice) {

@@ -61,7 +61,6 @@ final class TermCoverage {
             Map.entry(LibraryCommand.DropHistory.class, HISTORY),
             Map.entry(NameRetentionCommand.class, HISTORY),
             Map.entry(LibraryCommand.ImportSeats.class, "the bulk form of AddSeat and ChangeSeat"),
-            Map.entry(LibraryCommand.ChangePlace.class, APPEARANCE),
             Map.entry(LibraryCommand.SetTexts.class, APPEARANCE));
 
     /** The uses of a command that are features of their own. */

@@ -1,6 +1,7 @@
 package dlsms.core.model;
 
 import dlsms.core.model.value.NamedField;
+import dlsms.core.model.value.TextRule;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -8,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A setting other than the name, such as the logo or a link on the public pages. All but {@link #PUBLIC_ROOM_TIMES} are
- * library-wide.
+ * A setting other than the name, such as the logo or a link on the public pages. All but {@link #PUBLIC_ROOM_TIMES} and
+ * the {@link PublicNotice} are library-wide.
  */
 public enum LibraryDetail implements NamedField {
     COLOUR(
@@ -64,7 +65,10 @@ public enum LibraryDetail implements NamedField {
             "choices such as 'reminders:mail+phone reservations:mail'"),
     EARLY_REMINDER_HOURS(Visibility.INTERNAL, 3, "[0-9]+", "a number of hours"),
     /** The library's own seat features, in the storage format of {@link OwnFeatures}. Needs level 5. */
-    SEAT_FEATURES(Visibility.INTERNAL, 300_000, "(?s).*", "text");
+    SEAT_FEATURES(Visibility.INTERNAL, 300_000, "(?s).*", "text"),
+    /** Together with {@link #NOTICE_END_TIME}, it stores a {@link PublicNotice}. Both need level 6. */
+    NOTICE_TEXT(Visibility.INTERNAL, 2 * TextRule.PUBLIC_NOTICE.maxLength(), ".*", "one line of text"),
+    NOTICE_END_TIME(Visibility.INTERNAL, 19, "[0-9]+", "microseconds since 1970");
 
     private enum Visibility {
         /** A field of the API's {@code Library}, which anybody may read, and of {@code UpdateLibraryRequest}. */

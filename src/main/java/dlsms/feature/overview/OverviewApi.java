@@ -136,6 +136,7 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 .setOpenAllocationId(snapshot.loans().openAllocation())
                 .setDrawLosses(snapshot.draws().losses())
                 .setPushKey(subscriptions.publicKey())
+                .addAllPublicNotices(LibraryApi.publicNotices(snapshot.publicNotices()))
                 .setOutdated(found.outdated());
         user.details()
                 .subscriptions()

@@ -4,6 +4,7 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.Allocation;
 import dlsms.core.model.Application;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.PublicNotice;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.User;
@@ -65,7 +66,8 @@ public final class Overviews {
             DailyDraws.UserEntries draws,
             LoanHints loans,
             List<PlaceView> ownPlaces,
-            Optional<PlaceView> place) {}
+            Optional<PlaceView> place,
+            List<PublicNotice> publicNotices) {}
 
     /** @param notices empty if loading them would delay the response */
     record OverviewData(UserState snapshot, Optional<List<PersonalNotice>> notices, boolean outdated) {}
@@ -164,7 +166,8 @@ public final class Overviews {
         var loans = LoanHints.of(state.loans(), user.id(), now);
         DailyDraws.UserEntries draws = DailyDraws.userEntries(state, Actor.of(user), user.id());
         List<Reservations.Detail> invitations = Rooms.invitations(state, Actor.of(user), user.id());
-        return new UserState(reader, reservations, invitations, waiting, draws, loans, ownPlaces, place);
+        return new UserState(
+                reader, reservations, invitations, waiting, draws, loans, ownPlaces, place, views.noticesAt(now));
     }
 
     private PlaceViewCache currentViews(LibraryState state) {

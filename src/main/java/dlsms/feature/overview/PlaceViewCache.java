@@ -1,11 +1,13 @@
 package dlsms.feature.overview;
 
+import dlsms.core.model.PublicNotice;
 import dlsms.core.model.Scope;
 import dlsms.core.model.state.LibraryState;
 import java.lang.ref.WeakReference;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.LinkedHashMap;
+import java.util.List;
 
 /** Caches the views of places until a seat, a setting or the date changes. Confined to the main loop's thread. */
 final class PlaceViewCache {
@@ -17,6 +19,7 @@ final class PlaceViewCache {
     private final WeakReference<LibraryState> sourceState;
     private final long version;
     private final PlaceCatalogue catalogue;
+    private final List<PublicNotice> notices;
     private final LinkedHashMap<Scope, PlaceView> views = new LinkedHashMap<>();
     private final LinkedHashMap<RangeKey, DayRange> ranges = new LinkedHashMap<>();
 
@@ -26,6 +29,7 @@ final class PlaceViewCache {
         sourceState = new WeakReference<>(state);
         version = state.catalogueVersion();
         catalogue = new PlaceCatalogue(state);
+        notices = PublicNotice.shownAt(Instant.MIN, catalogue.details().values());
     }
 
     boolean isCurrent(LibraryState state) {
@@ -34,6 +38,10 @@ final class PlaceViewCache {
 
     PlaceCatalogue catalogue() {
         return catalogue;
+    }
+
+    List<PublicNotice> noticesAt(Instant now) {
+        return notices.stream().filter(each -> each.isShownAt(now)).toList();
     }
 
     /** @param scope the area and the user group */

@@ -452,12 +452,15 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
             ListBranchReservationsRequest request, StreamObserver<ListBranchReservationsResponse> to) {
         Result<Page> page =
                 Page.of(request.getPageSize(), request.getPageToken(), BRANCH_PAGE_SIZE_MAX, BRANCH_PAGE_SIZE_MAX);
+        Optional<SeatId> seat =
+                request.getSeatId() == 0 ? Optional.empty() : Optional.of(new SeatId(request.getSeatId()));
         Replies.send(
                 to,
                 incoming -> page.flatMap(size -> size.afterNumber()
                                 .flatMap(after -> Convert.toOrderedSlot(request.getStartTime(), request.getEndTime())
                                         .map(period -> new ReservationList.BranchQuery(
                                                 request.getBranch(),
+                                                seat,
                                                 period,
                                                 request.getOver(),
                                                 after,

@@ -58,10 +58,12 @@ public final class ReservationList {
     /**
      * A query for a branch's reservations in a period, ordered by number.
      *
+     * @param seat empty for all seats of the branch
      * @param includesPast whether to include past reservations
      * @param after only reservations with a higher number are returned
      */
-    public record BranchQuery(String branch, Slot period, boolean includesPast, int after, int max) {}
+    public record BranchQuery(
+            String branch, Optional<SeatId> seat, Slot period, boolean includesPast, int after, int max) {}
 
     /** Returns a branch's reservations in a period, for staff. */
     public CompletableFuture<Result<List<Reservations.Detail>>> listForBranch(Call call, BranchQuery query) {
@@ -82,7 +84,8 @@ public final class ReservationList {
         };
         Set<SeatId> seats = new HashSet<>();
         for (SeatSchedule schedule : input.seats().seats()) {
-            if (schedule.seat().branch().equals(branch)) {
+            if (schedule.seat().branch().equals(branch)
+                    && query.seat().map(schedule.seat().id()::equals).orElse(true)) {
                 seats.add(schedule.seat().id());
                 schedule.reservationsDuring(query.period()).forEach(add);
             }

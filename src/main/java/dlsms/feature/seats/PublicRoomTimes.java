@@ -2,8 +2,10 @@ package dlsms.feature.seats;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PublicNotice;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
 import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.value.Slot;
@@ -22,8 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * The free times of group rooms, for callers who are not signed in. It lists only what is free, so it can't reveal who
- * has a room, why it is taken, or where one reservation ends and the next begins. Thread-safe.
+ * The free times of group rooms, for callers who are not signed in. It lists only when a room is free or closed, so it
+ * can't reveal who has a room, why it is closed, or where one reservation ends and the next begins. Thread-safe.
  */
 public final class PublicRoomTimes {
 
@@ -38,17 +40,22 @@ public final class PublicRoomTimes {
         this.times = new SharedRead<>(gateway, PublicRoomTimes::compute);
     }
 
-    record Library(PlaceDetails details, List<Branch> branches) {
+    record Library(PlaceDetails details, List<Branch> branches, List<PublicNotice> notices) {
 
         int roomCount() {
             return branches.stream().mapToInt(each -> each.rooms().size()).sum();
         }
     }
 
-    record Branch(PlaceDetails details, String timeZone, List<LocalDate> days, List<Room> rooms) {}
+    /** @param openPeriods when the area of at least one room is open */
+    record Branch(
+            PlaceDetails details, String timeZone, List<LocalDate> days, List<Slot> openPeriods, List<Room> rooms) {}
 
-    /** @param restrictedDays the days on which a user without a group may not reserve the room */
-    record Room(Seat seat, List<Slot> freePeriods, List<LocalDate> restrictedDays) {}
+    /**
+     * @param closedPeriods the parts of the branch's open periods in which the room or its area is closed
+     * @param restrictedDays the days on which a user without a group may not reserve the room
+     */
+    record Room(Seat seat, List<Slot> freePeriods, List<Slot> closedPeriods, List<LocalDate> restrictedDays) {}
 
     CompletableFuture<Result<Library>> current() {
         return times.get();
@@ -65,7 +72,10 @@ public final class PublicRoomTimes {
                 .map(details -> branch(
                         state, rules, details, roomsByBranch.get(details.scope().branch()), now))
                 .toList();
-        return new Library(state.details(Scope.ALL), branches);
+        // No notice may end while this answer is cached.
+        List<PublicNotice> notices = PublicNotice.shownAt(
+                now.plus(SharedRead.CACHE_TTL), state.places().all());
+        return new Library(state.details(Scope.ALL), branches, notices);
     }
 
     private static Branch branch(
@@ -75,21 +85,50 @@ public final class PublicRoomTimes {
         LocalDate end = today.plusDays(DAYS_SHOWN);
         var shown = new Slot(now.truncatedTo(ChronoUnit.MINUTES), calendar.startOfDay(end));
         List<LocalDate> days = today.datesUntil(end).toList();
+        var wholeDays = new Slot(calendar.startOfDay(today), shown.end());
+        List<Slot> openPeriods = wholeDays.withoutAll(wholeDays.withoutAll(rooms.stream()
+                .flatMap(room -> openParts(state, room.seat(), wholeDays).stream())
+                .distinct()
+                .toList()));
         return new Branch(
                 details,
                 calendar.zone().zone(),
                 days,
+                openPeriods,
                 rooms.stream()
                         .map(room -> new Room(
-                                room.seat(), freePeriods(state, room, shown), restrictedDays(rules, room.seat(), days)))
+                                room.seat(),
+                                freePeriods(state, room, shown),
+                                closedPeriods(state, room.seat(), openPeriods),
+                                restrictedDays(rules, room.seat(), days)))
                         .toList());
+    }
+
+    private static List<Slot> openParts(StateCopy state, Seat room, Slot period) {
+        return LibraryRules.openParts(state.calendars().at(room), period);
+    }
+
+    private static List<Slot> closedPeriods(StateCopy state, Seat room, List<Slot> branchOpenPeriods) {
+        if (room.maintenance()) {
+            return branchOpenPeriods;
+        }
+        List<Slot> closures = room.details().closings().stream()
+                .map(SeatDetails.Closure::slot)
+                .toList();
+        return branchOpenPeriods.stream()
+                .flatMap(period -> period
+                        .withoutAll(openParts(state, room, period).stream()
+                                .flatMap(open -> open.withoutAll(closures).stream())
+                                .toList())
+                        .stream())
+                .toList();
     }
 
     private static List<Slot> freePeriods(StateCopy state, SeatSchedule room, Slot shown) {
         if (room.seat().maintenance()) {
             return List.of();
         }
-        return LibraryRules.openParts(state.calendars().at(room.seat()), shown).stream()
+        return openParts(state, room.seat(), shown).stream()
                 .flatMap(open -> SeatTimes.freeParts(room, open).stream())
                 .map(PublicRoomTimes::wholeMinutes)
                 .filter(free -> free.length().compareTo(FREE_LENGTH_MIN) >= 0)

@@ -4,16 +4,21 @@ import dlsms.core.codec.NamedFieldCodec;
 import dlsms.core.model.LibraryDetail;
 import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PublicNotice;
 import dlsms.integration.language.LanguageTags;
+import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
 import dlsms.service.grpc.UpdateMasks;
 import dlsms.wire.v1.DeleteSeatFeatureRequest;
 import dlsms.wire.v1.GetLibraryRequest;
 import dlsms.wire.v1.Library;
 import dlsms.wire.v1.LibraryServiceGrpc;
+import dlsms.wire.v1.ListPublicNoticesRequest;
+import dlsms.wire.v1.ListPublicNoticesResponse;
 import dlsms.wire.v1.ListSeatFeaturesRequest;
 import dlsms.wire.v1.ListSeatFeaturesResponse;
 import dlsms.wire.v1.SeatFeature;
+import dlsms.wire.v1.SetPublicNoticeRequest;
 import dlsms.wire.v1.SetSeatFeatureRequest;
 import dlsms.wire.v1.UpdateLibraryRequest;
 import io.grpc.stub.StreamObserver;
@@ -80,6 +85,45 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
                 to,
                 incoming -> places.removeSeatFeature(incoming.call(""), request.getFeatureId()),
                 LibraryApi::toFeatureList);
+    }
+
+    @Override
+    public void listPublicNotices(ListPublicNoticesRequest request, StreamObserver<ListPublicNoticesResponse> to) {
+        Replies.send(
+                to,
+                incoming -> places.notices(incoming.read()),
+                notices -> ListPublicNoticesResponse.newBuilder()
+                        .addAllPublicNotices(publicNotices(notices))
+                        .build());
+    }
+
+    @Override
+    public void setPublicNotice(SetPublicNoticeRequest request, StreamObserver<dlsms.wire.v1.PublicNotice> to) {
+        String text = request.getText().strip();
+        Replies.send(
+                to,
+                incoming -> text.isEmpty()
+                        ? places.removeNotice(incoming.call(""), request.getBranch())
+                        : Convert.instant("end_time", request.getEndTime())
+                                .then(end -> places.setNotice(
+                                        incoming.call(""), new PublicNotice(request.getBranch(), text, end))),
+                place -> PublicNotice.of(place)
+                        .map(LibraryApi::toProto)
+                        .orElseGet(() -> dlsms.wire.v1.PublicNotice.newBuilder()
+                                .setBranch(place.scope().branch())
+                                .build()));
+    }
+
+    public static List<dlsms.wire.v1.PublicNotice> publicNotices(List<PublicNotice> notices) {
+        return notices.stream().map(LibraryApi::toProto).toList();
+    }
+
+    private static dlsms.wire.v1.PublicNotice toProto(PublicNotice notice) {
+        return dlsms.wire.v1.PublicNotice.newBuilder()
+                .setBranch(notice.branch())
+                .setText(notice.text())
+                .setEndTime(Convert.timestamp(notice.end()))
+                .build();
     }
 
     private static ListSeatFeaturesResponse toFeatureList(PlaceDetails library) {

@@ -5,6 +5,7 @@ import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlaceNameField;
 import dlsms.core.model.PlanShape;
+import dlsms.core.model.PublicNotice;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
@@ -137,6 +138,33 @@ public final class Places {
         return Inputs.ownFeature("feature_id", id)
                 .then(feature ->
                         gateway.change(call, new OwnFeatureCommand.RemoveSeatFeature(feature), PlaceDetails.class));
+    }
+
+    /** Returns the public notices that haven't ended. */
+    CompletableFuture<Result<List<PublicNotice>>> notices(Call call) {
+        return gateway.read(
+                call,
+                state -> PublicNotice.shownAt(
+                        gateway.now(), state.places().details().all()));
+    }
+
+    /** Sets or replaces the public notice of the library or a branch. */
+    CompletableFuture<Result<PlaceDetails>> setNotice(Call call, PublicNotice notice) {
+        return Inputs.check(
+                        Inputs.required(TextRule.PUBLIC_NOTICE, notice.text()),
+                        Inputs.require(notice.isShownAt(gateway.now()), "end_time", "end_time must be in the future"))
+                .then(valid -> changeNotice(call, notice.branch(), notice.toChange()));
+    }
+
+    /** @param branch empty for the whole library */
+    CompletableFuture<Result<PlaceDetails>> removeNotice(Call call, String branch) {
+        return changeNotice(call, branch, PublicNotice.removal());
+    }
+
+    private CompletableFuture<Result<PlaceDetails>> changeNotice(Call call, String branch, PlaceDetails.Change change) {
+        var scope = new Scope(branch, "");
+        return Inputs.check(Inputs.place(scope))
+                .then(valid -> gateway.change(call, new LibraryCommand.ChangePlace(scope, change), PlaceDetails.class));
     }
 
     /** Changes the details of a branch or an area. */

@@ -25,6 +25,7 @@ import dlsms.core.model.PlaceNameField;
 import dlsms.core.model.PlaceRecord;
 import dlsms.core.model.PlanShape;
 import dlsms.core.model.ProfileField;
+import dlsms.core.model.PublicNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.Seat;
@@ -242,6 +243,13 @@ final class RecordColumns {
             new RecordColumn<PlaceDetails>(
                             "public_room_times",
                             place -> place.hasPublicRoomTimes() ? Optional.of(true) : Optional.empty())
+                    .auditedOnlyIfSet(),
+            new RecordColumn<PlaceDetails>(
+                            "notice_text",
+                            place -> PublicNotice.of(place).map(notice -> SqlValues.sanitize(notice.text())))
+                    .auditedOnlyIfSet(),
+            RecordColumn.<PlaceDetails>optionalTime(
+                            "notice_end_time", place -> PublicNotice.of(place).map(PublicNotice::end))
                     .auditedOnlyIfSet(),
             pictureColumn(PlaceDetails::picture),
             descriptionsColumn(PlaceDetails::picture),

@@ -37,6 +37,8 @@ class LibraryDetailTest {
                         LibraryDetail.PUBLIC_ROOM_TIMES,
                         LibraryDetail.MESSAGE_CHANNELS,
                         LibraryDetail.EARLY_REMINDER_HOURS,
-                        LibraryDetail.SEAT_FEATURES);
+                        LibraryDetail.SEAT_FEATURES,
+                        LibraryDetail.NOTICE_TEXT,
+                        LibraryDetail.NOTICE_END_TIME);
     }
 }

@@ -8,6 +8,7 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlanShape;
 import dlsms.core.model.ProfileField;
+import dlsms.core.model.PublicNotice;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
@@ -278,7 +279,9 @@ public record Step(Kind kind, int delayUnits, int actor, int user, int seat, int
             case SET_OPENING_HOURS -> openingHours(now);
             case RENEW_TIME_ZONE -> new LibraryCommand.RenewTimeZone(zone("b" + length));
             case SET_TIME_BACK -> new LibraryCommand.SetTimeBack(now.minus(minutes(length)));
-            case CHANGE_PLACE -> new LibraryCommand.ChangePlace(new Scope(branch(), ""), placeChange());
+            case CHANGE_PLACE ->
+                new LibraryCommand.ChangePlace(
+                        new Scope(branch(), ""), length % 5 == 1 ? noticeChange(now) : placeChange());
             default -> MessageSteps.of(kind, now, from, user);
         };
     }
@@ -294,6 +297,12 @@ public record Step(Kind kind, int delayUnits, int actor, int user, int seat, int
     static List<Step> atNewestLevel(List<Step> steps) {
         return Stream.concat(Stream.of(new Step(Kind.RAISE_LEVEL, 0, 0, 1, 1, 0, 1)), steps.stream())
                 .toList();
+    }
+
+    private PlaceDetails.Change noticeChange(Instant now) {
+        return from > 0
+                ? new PublicNotice(branch(), "Lift " + user, now.plus(minutes(length))).toChange()
+                : PublicNotice.removal();
     }
 
     private PlaceDetails.Change placeChange() {

@@ -61,6 +61,11 @@ class DeskOverHttpTest extends SingleNodeTestBase {
         assertThat(reservations(day + "&over=true"))
                 .containsExactly(first, second)
                 .doesNotContain(tomorrow, elsewhere);
+        assertThat(reservations(day + "&over=true&seat_id=3")).containsExactly(first, second);
+        assertThat(reservations(day + "&over=true&seat_id=4")).isEmpty();
+        assertThat(reservations(day + "&seat_id=50"))
+                .as("another branch's seat")
+                .isEmpty();
         String next = json(node.send(node.byStaff(day + "&over=true&page_size=1")))
                 .get("next_page_token")
                 .getAsString();

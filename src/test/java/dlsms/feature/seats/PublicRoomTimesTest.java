@@ -121,7 +121,8 @@ class PublicRoomTimesTest extends SingleNodeTestBase {
                 .startsWith(period(0, "09:00", "20:00"), period(1, "08:00", "20:00"), period(2, "08:00", "20:00"))
                 .endsWith(period(6, "08:00", "20:00"));
         assertThat(room().keySet())
-                .containsExactlyInAnyOrder("id", "label", "people", "free_periods", "restricted_days");
+                .containsExactlyInAnyOrder(
+                        "id", "label", "people", "free_periods", "restricted_days", "features", "closed_periods");
     }
 
     @Test
@@ -145,12 +146,51 @@ class PublicRoomTimesTest extends SingleNodeTestBase {
         reserve(WebNode.BOB, at(1, "10:00").plusSeconds(7), at(1, "11:00"));
         reserve(WebNode.ALICE, at(1, "11:00"), at(1, "12:00"));
         reserve(WebNode.BOB, at(1, "12:10"), at(1, "13:00"));
+        reserve(WebNode.ALICE, at(1, "13:00"), at(1, "14:00"));
+
+        assertThat(freshTimes()).isEqualTo(withOneReservation);
+    }
+
+    @Test
+    void closureIsListedWithinTheOpeningHoursWithoutItsReason() {
+        publish(true);
         staff.ok(
                 "PATCH /v1/seats/" + ROOM,
                 "{'closing':{'start_time':'%s','end_time':'%s','reason':'Repair'}}"
-                        .formatted(at(1, "13:00"), at(1, "14:00")));
+                        .formatted(at(1, "13:00"), at(2, "10:00")));
 
-        assertThat(freshTimes()).isEqualTo(withOneReservation);
+        assertThat(periods(room(), "closed_periods"))
+                .containsExactly(period(1, "13:00", "20:00"), period(2, "08:00", "10:00"));
+        assertThat(freePeriods()).contains(period(1, "08:00", "13:00"), period(2, "10:00", "20:00"));
+        assertThat(periods(branch(), "open_periods")).hasSize(7).startsWith(period(0, "08:00", "20:00"));
+        assertThat(freshTimes().toString()).doesNotContain("Repair");
+    }
+
+    @Test
+    void roomIsClosedWhileOnlyAnotherAreaIsOpen() {
+        publish(true);
+        staff.ok("PATCH /v1/seats/16", "{'group_room':true}");
+        staff.ok("POST /v1/openingHours:set", """
+                {'branch':'Main Library','area':'Group Study Zone','week':[{'opens':'10:00','closes':'22:00',
+                 'days':['MONDAY','TUESDAY','WEDNESDAY','THURSDAY','FRIDAY','SATURDAY','SUNDAY']}]}""");
+
+        JsonObject branch = branch();
+        assertThat(periods(branch, "open_periods")).hasSize(7).startsWith(period(0, "08:00", "22:00"));
+        assertThat(branch.getAsJsonArray("rooms"))
+                .extracting(room ->
+                        periods(room.getAsJsonObject(), "closed_periods").getFirst())
+                .containsExactly(period(0, "20:00", "22:00"), period(0, "08:00", "10:00"));
+    }
+
+    @Test
+    void onlyTheFeaturesOfListedRoomsAreNamed() {
+        publish(true);
+        staff.ok("POST /v1/seatFeatures/own_board", "{'name':'Whiteboard'}");
+        staff.ok("POST /v1/seatFeatures/own_safe", "{'name':'Safe'}");
+        staff.ok("PATCH /v1/seats/" + ROOM, "{'own_features':{'own_board':true}}");
+
+        assertThat(room().get("features").toString()).contains("own_board").doesNotContain("group_room");
+        assertThat(freshTimes().toString()).contains("Whiteboard").doesNotContain("Safe");
     }
 
     @Test
@@ -169,6 +209,7 @@ class PublicRoomTimesTest extends SingleNodeTestBase {
         publish(true);
         staff.ok("PATCH /v1/seats/" + ROOM, "{'closed':true}");
         assertThat(freePeriods()).isEmpty();
+        assertThat(periods(room(), "closed_periods")).isEqualTo(periods(branch(), "open_periods"));
 
         staff.ok("PATCH /v1/seats/" + ROOM, "{'retired':true}");
         assertThat(freshTimes().getAsJsonArray("branches")).isEmpty();
@@ -208,14 +249,22 @@ class PublicRoomTimesTest extends SingleNodeTestBase {
         return WebNode.json(node.send(node.request(PATH)));
     }
 
+    private JsonObject branch() {
+        return freshTimes().getAsJsonArray("branches").get(0).getAsJsonObject();
+    }
+
     private JsonObject room() {
-        JsonObject branch = freshTimes().getAsJsonArray("branches").get(0).getAsJsonObject();
+        JsonObject branch = branch();
         assertThat(branch.getAsJsonArray("rooms")).hasSize(1);
         return branch.getAsJsonArray("rooms").get(0).getAsJsonObject();
     }
 
     private List<String> freePeriods() {
-        return room().getAsJsonArray("free_periods").asList().stream()
+        return periods(room(), "free_periods");
+    }
+
+    private static List<String> periods(JsonObject owner, String field) {
+        return owner.getAsJsonArray(field).asList().stream()
                 .map(each -> each.getAsJsonObject())
                 .map(each -> Instant.parse(each.get("start_time").getAsString()) + " "
                         + Instant.parse(each.get("end_time").getAsString()))

@@ -9,6 +9,7 @@ import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlanShape;
 import dlsms.core.model.ProfileField;
+import dlsms.core.model.PublicNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
@@ -35,6 +36,7 @@ import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -317,6 +319,22 @@ class ProjectorTest {
         assertThat(site.rows("SELECT before->>'public_room_times', after->>'public_room_times' FROM audit_log"
                         + " ORDER BY log_index, ordinal"))
                 .endsWith("null|true", "true|null");
+        site.isRight();
+    }
+
+    @Test
+    void auditLogShowsEachPublicNoticeAndItsRemoval() {
+        site.library.furnished(1, 1);
+        site.library.apply(new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
+        var notice = new PublicNotice("", "No lift", Instant.parse("2040-01-02T03:04:00Z"));
+        site.library.apply(new LibraryCommand.ChangePlace(Scope.ALL, notice.toChange()));
+        site.library.apply(new LibraryCommand.ChangePlace(Scope.ALL, PublicNotice.removal()));
+        site.start("n1");
+        site.caughtUp();
+
+        assertThat(site.rows("SELECT before->>'notice_text', after->>'notice_text',"
+                        + " left(after->>'notice_end_time', 10) FROM audit_log ORDER BY log_index, ordinal"))
+                .endsWith("null|No lift|2040-01-02", "No lift|null|null");
         site.isRight();
     }
 

@@ -173,6 +173,10 @@ final class CommandLevels {
     }
 
     private static Behaviour requiredBehaviour(LibraryCommand.ChangePlace place) {
+        if (place.change().library().containsKey(LibraryDetail.NOTICE_TEXT)
+                || place.change().library().containsKey(LibraryDetail.NOTICE_END_TIME)) {
+            return Behaviour.PUBLIC_NOTICES;
+        }
         if (place.change().library().containsKey(LibraryDetail.PUBLIC_ROOM_TIMES)) {
             return Behaviour.PUBLIC_ROOM_TIMES;
         }

@@ -429,6 +429,8 @@ public enum Behaviour {
     NEXT_STEP_NOTICES(Level.SIX),
     /** Seat notes keep signs such as "²", and a new area whose id loses them gets them in its display name. */
     TYPED_SPELLING(Level.SIX),
+    /** The library and each branch can have a notice that everybody sees until a given time. */
+    PUBLIC_NOTICES(Level.SIX),
     /** The rules that need several people don't apply to a seat for one. */
     SINGLE_SEATS_NEED_NO_PARTY(Level.SIX);
 

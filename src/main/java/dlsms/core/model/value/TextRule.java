@@ -25,6 +25,7 @@ public enum TextRule {
     ROOM_QUESTION("room_question", 100),
     ROOM_ANSWER("room_answer", 200),
     PROBLEM_DESCRIPTION("description", 200),
+    PUBLIC_NOTICE("text", 200),
     CARD("card", 64),
     /** The title of an allocation, or the name of the published number that decides its draw. */
     TITLE("title", 120),

@@ -162,7 +162,8 @@ class ReservationImportsTest extends ReservationImportFixture {
         var trial = ok(
                 one.useCases.ruleTrials().run(call(STAFF), List.of(shorter), 0).join());
         assertThat(List.of(trial.reservations(), trial.refusedCount())).containsExactly(2, 1);
-        var then = new ReservationList.BranchQuery(MAIN, new Slot(ago(4 * days), ago(0)), true, 0, 10);
+        var then =
+                new ReservationList.BranchQuery(MAIN, Optional.empty(), new Slot(ago(4 * days), ago(0)), true, 0, 10);
         assertThat(ok(one.useCases
                         .reservationList()
                         .listForBranch(call(STAFF), then)
