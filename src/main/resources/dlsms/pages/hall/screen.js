@@ -6,6 +6,7 @@ import { loadOwnFeatures } from '../shared/api/features.js';
 import { formatClock, isoDate, libraryNow, formatShortDay } from '../shared/base/times.js';
 import { say } from '../shared/base/words.js';
 import { nameAndLogo, languageButtons, loadLibrary } from '../shared/ui/library.js';
+import { noticeBanners } from '../shared/ui/public-notices.js';
 import { hasAccount, isSetUp, askAsScreen, createAccount } from './account.js';
 import { areaCards } from './areas.js';
 import { OpeningHours } from './hours.js';
@@ -19,6 +20,7 @@ import { ScreenSeats, sleep } from './seats.js';
 const tickMillis = 1_000;
 const retryMillis = 5_000;
 const reloadMillis = 15 * 60_000;
+const publicNoticesReloadMillis = 60_000;
 
 /** After this time without an update, the screen warns that the seat data may be stale. */
 const staleMillis = 60_000;
@@ -34,6 +36,8 @@ export class Screen {
     this.branches = [];
     /** @type {Area[]} */
     this.areas = [];
+    /** @type {import('../shared/ui/public-notices.js').PublicNotice[]} */
+    this.publicNotices = [];
     root.classList.add('wall');
     root.classList.toggle('light', urlParameters.has('light'));
   }
@@ -83,7 +87,15 @@ export class Screen {
     await loadOwnFeatures(askAsScreen);
   }
 
+  async loadPublicNotices() {
+    this.publicNoticesLoadedAt = Date.now();
+    this.publicNotices = (await askAsScreen('/v1/publicNotices')).public_notices;
+  }
+
   tick() {
+    if (this.seats && Date.now() - (this.publicNoticesLoadedAt ?? 0) > publicNoticesReloadMillis) {
+      this.loadPublicNotices().catch(() => {}); // the loaded notices stay until their end
+    }
     // Reload the area when its seats have moved, because staff have probably moved tables and walls too.
     const hasMoved = this.parameters.has('area') && this.seats?.layout !== this.layout;
     this.layout = this.seats?.layout;
@@ -169,7 +181,8 @@ export class Screen {
     return html`
       <header><h1>${area ? area.name : isStale ? say('hall-then', textValues) : say('hall-now')}</h1>
         <p class="where"><a href=${this.urlOf(this.branch)}>${this.branch?.name}</a></p>
-        <time>${formatClock(now)}</time></header>
+        <time>${formatClock(now)}</time>
+        ${noticeBanners(this.publicNotices, ['', this.branch?.id ?? ''])}</header>
       ${this.parameters.get('branch') === this.branch?.id ? nothing : this.branchLinks()}
       ${
         layout

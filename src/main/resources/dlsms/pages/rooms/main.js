@@ -6,47 +6,39 @@
 
 import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../shared/api/api.js';
-import { formatClock, formatShortDay, toInstant, useZone } from '../shared/base/times.js';
-import { byName, loadTexts, say, sayCount } from '../shared/base/words.js';
-import { roomLink } from '../shared/domain/room-link.js';
+import { useOwnFeatures } from '../shared/api/features.js';
+import { say } from '../shared/base/words.js';
 import { languageButtons, legalLinks, nameAndLogo, useLibrary } from '../shared/ui/library.js';
+import { noticeBanners } from '../shared/ui/public-notices.js';
 import { loading } from '../shared/ui/view-state.js';
-import { freeHoursOn } from './hours.js';
+import { branchContent, roomsText } from './branch.js';
 
-/** @typedef {import('dlsms/api').components['schemas']['BranchRoomTimes']} Branch */
-/** @typedef {import('dlsms/api').components['schemas']['FreeRoom']} Room */
-/** @typedef {import('./hours.js').Part} Part */
-
-const roomsText = await loadTexts('rooms');
+/** @typedef {import('dlsms/api').components['schemas']['RoomTimes']} RoomTimes */
 
 const refreshMillis = 30_000;
-const hourMillis = 3_600_000;
 
-/** A narrower part has no space for its time. */
-const labelledMillisMin = hourMillis / 2;
+/** Free times and notices end between two requests. */
+const renderMillis = 5_000;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('rooms'));
 const requestedBranch = new URLSearchParams(location.search).get('branch');
 const isFramed = window.self !== window.top;
 
-/** @type {Branch[] | undefined} */
-let branches;
+/** @type {RoomTimes | undefined} */
+let times;
 let problem = '';
-
-/** @type {Map<string, string>} the selected day of each branch */
-const chosenDays = new Map();
 
 async function load() {
   try {
-    const answer = await ask('/v1/roomTimes', { token: '' });
-    useLibrary(answer.library);
-    branches = answer.branches.filter((/** @type {Branch} */ each) => !requestedBranch || each.id === requestedBranch);
+    times = await ask('/v1/roomTimes', { token: '' });
+    useLibrary(times?.library ?? {});
+    useOwnFeatures(times?.seat_features);
     problem = '';
   } catch (error) {
     if (!(error instanceof Problem)) {
       throw error;
     }
-    branches = undefined; // old times would mislead
+    times = undefined; // old times would mislead
     problem = roomsText('unknown');
   }
   show();
@@ -59,6 +51,7 @@ function show() {
     <main>
       ${isFramed ? nothing : nameAndLogo()}
       <h1>${roomsText('title')}</h1>
+      ${noticeBanners(times?.public_notices, [''])}
       ${content()}
       ${isFramed ? nothing : languageButtons()}
       ${legalLinks()}
@@ -71,71 +64,25 @@ function content() {
   if (problem) {
     return html`<p class="alert" role="alert">${problem}</p><button @click=${load}>${say('here.again')}</button>`;
   }
-  if (!branches) {
+  if (!times) {
     return loading();
   }
+  const branches = times.branches.filter((each) => !requestedBranch || each.id === requestedBranch);
   return branches.length
-    ? html`<p>${roomsText('how')}</p>${branches.map(branchView)}`
-    : html`<p class="card">${roomsText('not-public')} <a href="/">${say('enter.sign-in')}</a></p>`;
-}
-
-/** @param {Branch} branch */
-function branchView({ id, name, time_zone: zone, days, rooms }) {
-  useZone(zone);
-  const day = days.find((each) => each === chosenDays.get(id)) ?? days[0];
-  const dayName = (/** @type {string} */ date) =>
-    date === days[0] ? say('when.today') : formatShortDay(toInstant(date, '12:00'));
-  const choose = (/** @type {string} */ date) => {
-    chosenDays.set(id, date);
-    show();
-  };
-  return html`
-    <section class="branch" aria-label=${name}>
-      <h2>${name}</h2>
-      <div class="days">${days.map(
+    ? branches.map(
         (each) => html`
-        <button class="chip" aria-pressed=${each === day} @click=${() => choose(each)}>${dayName(each)}</button>`,
-      )}</div>
-      ${timelines(rooms, day, dayName(day))}
-    </section>`;
-}
-
-/** Renders the rooms from the day's first free time to its last. @param {Room[]} rooms @param {string} day */
-function timelines(rooms, day, dayName = '') {
-  const freeHours = freeHoursOn(day);
-  const rows = [...rooms]
-    .sort((one, other) => byName(one.label, other.label))
-    .map((room) => ({ room, parts: freeHours(room.free_periods) }));
-  const allParts = rows.flatMap((each) => each.parts);
-  if (!allParts.length) {
-    return html`<p class="card" role="status">${roomsText('none-free')}</p>`;
-  }
-  const start = Math.min(...allParts.map((each) => each.from));
-  const millis = Math.max(...allParts.map((each) => each.until)) - start;
-  const isRestricted = (/** @type {Room} */ room) => room.restricted_days?.includes(day); // older nodes omit it
-  const link = (/** @type {Room} */ room, /** @type {Part} */ { from, until }) => {
-    const [fromText, untilText] = [from, until].map((each) => formatClock(new Date(each)));
-    const time = roomsText('free-time', { seat: room.label, day: dayName, from: fromText, until: untilText });
-    const label = isRestricted(room) ? `${time}. ${roomsText('restricted')}` : time;
-    return html`<a class="free" href=${roomLink(room.id, from, until)} aria-label=${label} title=${label}
-      .style=${`--from:${(from - start) / millis};--length:${(until - from) / millis}`}
-      >${until - from < labelledMillisMin ? nothing : fromText.replace(/\s/g, ' ')}</a>`;
-  };
-  return html`
-    <div class="card timelines"><ul .style=${`--hours:${millis / hourMillis}`}>${rows.map(
-      ({ room, parts }) => html`
-      <li data-seat=${room.id}>
-        <h3>${say('seats.seat', { seat: room.label, context: 'room' })}
-          <small>${sayCount('room.up-to', room.people)}${parts.length ? '' : ` · ${roomsText('taken')}`}</small>
-          ${isRestricted(room) ? html`<small class="restricted">${roomsText('restricted')}</small>` : nothing}</h3>
-        <div class="timeline">${parts.map((each) => link(room, each))}</div></li>`,
-    )}</ul></div>
-    <p class="legend small" aria-hidden="true">
-      <i class="free"></i>${roomsText('free')} <i class="taken"></i>${roomsText('taken')}</p>`;
+      <section class="branch" aria-label=${each.name}>
+        <h2>${each.name}</h2>
+        ${noticeBanners(times?.public_notices, [each.id])}
+        ${branchContent(each, show)}
+      </section>`,
+      )
+    : html`<p class="card">${roomsText('not-public')} <a href="/">${say('enter.sign-in')}</a></p>`;
 }
 
 const refreshIfVisible = () => document.hidden || load();
 setInterval(refreshIfVisible, refreshMillis);
+setInterval(() => document.hidden || show(), renderMillis);
 document.addEventListener('visibilitychange', refreshIfVisible);
 show();
 load();

@@ -6,6 +6,7 @@ import { handleSignInRedirect, watchActivity } from '../shared/api/session.js';
 import { sayCount, say } from '../shared/base/words.js';
 import { loadLibrary } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
+import { noticeBanners } from '../shared/ui/public-notices.js';
 import { leaveSheet, recordView, restoreTime } from './history.js';
 import { accountTab } from './account/me.js';
 import { signInPage } from './account/sign-in.js';
@@ -111,6 +112,7 @@ const shell = (content) => html`
     ${refusalSlot('top')}
     <p class="unseen" role="status">${feedback.statusMessage}</p>
     <p class="unseen heard" aria-live="assertive">${feedback.announcement}</p>
+    ${noticeBanners(mine.overview?.public_notices, ['', place.branch])}
     ${content}
     ${feedback.undo && !feedback.isBusy ? undoBar() : nothing}
   </div>

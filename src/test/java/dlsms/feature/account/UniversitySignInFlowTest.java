@@ -166,10 +166,10 @@ class UniversitySignInFlowTest {
         try (var browser = new Browser(390, 844)) {
             browser.open(node.uri("/rooms"));
             browser.press(".days button:nth-child(3)");
-            browser.press("a.free:nth-of-type(4)");
+            browser.press("a.free");
             browser.press("a[href^='/sign-in']");
             browser.await(".sheet h2", "Room G1");
-            browser.await(".sheet .main", "3:00 AM – 4:00 AM");
+            browser.await(".sheet .main", "12:00 AM – 2:00 AM");
         }
     }
 

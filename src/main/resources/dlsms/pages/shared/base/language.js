@@ -14,17 +14,19 @@ import { readStored } from './storage.js';
  */
 
 const storageKey = 'dlsms.language';
-const storedLanguage = readStored('localStorage', storageKey);
+
+/** A website that embeds a page chooses its language in the address. */
+const chosenLanguage = new URLSearchParams(location.search).get('lang') || readStored('localStorage', storageKey);
 const preferredLanguagesMax = 10;
 
-/** The language that the user has chosen on this device, followed by the browser's languages. */
-export const preferredLanguages = [storedLanguage ?? '', ...navigator.languages, 'en']
+/** The language that is chosen in the address or on this device, followed by the browser's languages. */
+export const preferredLanguages = [chosenLanguage ?? '', ...navigator.languages, 'en']
   .filter((tag) => /^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}$/i.test(tag))
   .slice(0, preferredLanguagesMax);
 
 const linkedTextsAddress = document.getElementById('texts')?.getAttribute('href');
 const languageOverride = preferredLanguages.find(
-  (tag) => tag === storedLanguage && tag !== document.documentElement.lang,
+  (tag) => tag === chosenLanguage && tag !== document.documentElement.lang,
 );
 
 /**
@@ -77,5 +79,6 @@ export const pageSections = Promise.all(
 /** @param {string} tag */
 export function switchLanguage(tag) {
   localStorage.setItem(storageKey, tag);
+  history.replaceState(history.state, '', location.href.replace(/([?&])lang=[^&#]*&?/, '$1'));
   location.reload();
 }

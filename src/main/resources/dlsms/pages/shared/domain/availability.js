@@ -139,7 +139,7 @@ const freeFrom = (takenSpans, end) =>
 
 /**
  * Merges back-to-back opening periods, such as consecutive 24-hour days.
- * @param {import('dlsms/api').components['schemas']['OpenDay'][]} days
+ * @param {{open_periods?: Period[]}[]} days
  */
 export function mergedPeriods(days) {
   /** @type {{start: number, end: number}[]} */

@@ -1,4 +1,7 @@
-/** The address that leads from the public free times, through sign-in, to a room and a time on the students' page. */
+/**
+ * The address that leads from the public free times, through sign-in, to a room and its free period on
+ * the students' page.
+ */
 
 /**
  * Starts with a dot, because accessibility checkers take a link to "/#..." for a skip link within the current page.

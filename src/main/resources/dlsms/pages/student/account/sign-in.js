@@ -21,7 +21,7 @@ import { loadFirstViewWithRetries } from '../state/load.js';
 import { clearOfflineData } from '../state/offline.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
-import { freeByArea, totalFreeText, welcomeTitle } from './welcome.js';
+import { chosenRoomText, freeByArea, totalFreeText, welcomeTitle } from './welcome.js';
 
 /** @typedef {'password' | 'code' | 'new'} Way */
 
@@ -108,7 +108,7 @@ export function signInPage(notice) {
   <main class="sign-in">
     ${nameAndLogo()}
     <h1>${welcomeTitle()}</h1>
-    <p class="free-now">${totalFreeText()}</p>
+    <p class="free-now">${chosenRoomText() || totalFreeText()}</p>
     ${notice}
     ${needsAccountLink() ? accountLinkForm(submit) : nothing}
     ${

@@ -1,8 +1,10 @@
-/** The information shown before sign-in: the free seats, and the desk whose code was scanned. */
+/** The information shown before sign-in: the free seats, and the desk that was scanned or the room that was chosen. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
+import { formatPeriod, parseTime, useZone } from '../../shared/base/times.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
+import { linkedRoom } from '../../shared/domain/room-link.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
 
@@ -48,6 +50,37 @@ export function welcomeTitle() {
     }
   }
   return cache.label ? say('welcome.sit', { seat: cache.label }) : say('seats.title');
+}
+
+/**
+ * The branches with public room times, once a link from them has been followed.
+ * @type {import('dlsms/api').components['schemas']['BranchRoomTimes'][] | undefined}
+ */
+let roomBranches;
+
+/** Names the room and the free period that the user has chosen on the public page, if any. */
+export function chosenRoomText() {
+  const link = linkedRoom();
+  if (link && !roomBranches) {
+    roomBranches = [];
+    // an unknown room is reported after sign-in
+    ask('/v1/roomTimes', { token: '' }).then(
+      ({ branches }) => {
+        roomBranches = branches;
+        show();
+      },
+      () => {},
+    );
+  }
+  for (const { rooms, time_zone: zone } of roomBranches ?? []) {
+    const room = rooms.find(({ id }) => id === link?.seat_id);
+    if (link && room) {
+      useZone(zone);
+      const time = formatPeriod(parseTime(link.start_time), parseTime(link.end_time));
+      return say('welcome.room', { seat: room.label, time });
+    }
+  }
+  return '';
 }
 
 /** Returns a sentence with the number of free seats in the whole library. */

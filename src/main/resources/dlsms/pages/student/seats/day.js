@@ -68,6 +68,9 @@ export function dayAxis(from) {
   )}</svg>`;
 }
 
+/** @param {ReturnType<typeof takenPeriods>[number]} span */
+const kindOf = ({ turnover, closed, lent }) => (turnover ? 'turnover' : closed && !lent ? 'shut' : 'taken');
+
 /**
  * @param {import('../state/types.js').Seat} seat
  * @param {Date} from
@@ -80,18 +83,21 @@ export function dayBar(seat, from, until) {
   const segment = (/** @type {string} */ kind, /** @type {number} */ first, /** @type {number} */ last) =>
     svg`<rect class=${kind} height="100%" x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
   const takenSpans = takenPeriods(seat, mine.reservations).filter((each) => each.start < end && each.end > start);
-  const times = takenSpans
-    .filter((each) => !each.turnover)
-    .map(
-      (each) =>
-        `${formatClock(new Date(Math.max(each.start, start)))} – ` + formatClock(new Date(Math.min(each.end, end))),
-    )
-    .join(', ');
+  const timesOf = (/** @type {string} */ kind) =>
+    takenSpans
+      .filter((each) => kindOf(each) === kind)
+      .map(
+        (each) =>
+          `${formatClock(new Date(Math.max(each.start, start)))} – ` + formatClock(new Date(Math.min(each.end, end))),
+      )
+      .join(', ');
+  const [times, closedTimes] = ['taken', 'shut'].map(timesOf);
   return html`
+    ${closedTimes ? html`<small class="day-shut">${say('seats.day-closed', { times: closedTimes })}</small>` : nothing}
     <svg class="day" role="img"
         aria-label=${times ? say('seats.day-taken', { times }) : say('seats.day-free')}>
       ${libraryNow().getTime() > start ? segment('over', start, libraryNow().getTime()) : nothing}
-      ${takenSpans.map((each) => segment(each.turnover ? 'turnover' : 'taken', each.start, each.end))}
+      ${takenSpans.map((each) => segment(kindOf(each), each.start, each.end))}
       ${segment('chosen', from.getTime(), until.getTime())}
     </svg>`;
 }

@@ -157,27 +157,28 @@ function finishRoomLink(link, room) {
 }
 
 /**
- * Requests what is left of a period, or the fixed slot in which it starts. Returns false if the page offers another
- * time instead.
+ * Requests a stay at the start of a free period, or the fixed slot in which the period starts. Returns false if the
+ * page offers a time outside the period instead, or if the room is no longer free.
  * @param {import('./types.js').Seat} room @param {Date} start @param {Date} end
  */
 function requestLinkedPeriod(room, start, end) {
   if (end <= libraryNow()) {
     return false;
   }
-  // The public page offers every hour, so a link can point into the middle of a fixed slot.
+  // A free period can begin in the middle of a fixed slot.
   const slot = slotAt(rulesForStart(start), start);
   const earliest = slot?.start ?? start;
   selection.chooseStart(earliest);
-  selection.chooseMinutes((+end - +notBeforeNow(start)) / 60_000);
+  selection.chooseMinutes(Math.min((+end - +notBeforeNow(start)) / 60_000, selection.defaultMinutes));
   adjustStart();
   const wish = requestedPeriod();
   const state = availability(room, wish, mine.reservations);
   const until = state.kind === 'short' ? endForSeat(wish, state) : wish.until;
-  const isStartKept = selection.start
-    ? selection.start >= earliest && selection.start <= start
+  const isStartInside = selection.start
+    ? selection.start >= earliest && selection.start < end
     : earliest <= libraryNow();
-  return isStartKept && wish.closing >= until && (slot ? until >= end : +until === +end);
+  const isCutShort = state.kind === 'short' && Number(state.until) < +end;
+  return isStartInside && !isCutShort && wish.closing >= until && (Boolean(slot) || until <= end);
 }
 
 const retryMillis = 1_500;

@@ -6,7 +6,7 @@
  * @typedef {{seats: import('./types.js').Seat[], from: Date, until: Date, people?: import('./types.js').People}} Series
  */
 
-const defaultMinutes = 120;
+export const defaultMinutes = 120;
 
 /**
  * The requested start time, or undefined for now.

@@ -1,0 +1,18 @@
+/** The notices that staff write for everybody, such as "The lift is out of order". */
+
+import { html } from '../../lib/lit-html.js';
+import { libraryNow, parseTime } from '../base/times.js';
+
+/** @typedef {import('dlsms/api').components['schemas']['PublicNotice']} PublicNotice */
+
+/**
+ * Returns the notices of some places that haven't ended. A page may keep a response for longer than a notice lasts.
+ * @param {readonly PublicNotice[] | undefined} notices older nodes send none
+ * @param {string[]} branches an empty id stands for the whole library
+ */
+export const noticesOf = (notices, branches) =>
+  (notices ?? []).filter((each) => branches.includes(each.branch) && parseTime(each.end_time) > libraryNow());
+
+/** @param {readonly PublicNotice[] | undefined} notices @param {string[]} branches as for {@link noticesOf} */
+export const noticeBanners = (notices, branches) =>
+  noticesOf(notices, branches).map((each) => html`<p class="public-notice" role="status" dir="auto">${each.text}</p>`);
