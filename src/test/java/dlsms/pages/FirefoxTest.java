@@ -115,7 +115,7 @@ class FirefoxTest {
     private void staffSeeTheStudentAndOpenEveryPage() {
         signIn("/staff", "L1", 1_280);
         firefox.find(".live-plan .seat");
-        firefox.press(".views .chip:last-child");
+        firefox.press(".views .chip[value=timeline]");
         firefox.find(".block.in");
         firefox.find(".to-steps.open");
         firefox.fill("#find", "Ben");

@@ -59,6 +59,52 @@ class HallScreenTest {
     }
 
     @Test
+    void noticeFromTheDeskReachesTheHallAndTheStudentsAsText() {
+        String text = "The <b>lift</b> is out of order. Please use the stairs by the main entrance.";
+        var pages = new StudentFixture(node, browser);
+        JsonCalls staff = JsonCalls.staff(node);
+        Instant end = node.testNode.clock.now().plus(3, ChronoUnit.DAYS);
+        staff.ok(
+                "POST /v1/publicNotices:set",
+                "{'branch':'Science Library','text':'Elsewhere','end_time':'%s'}".formatted(end));
+        browser.resize(1_366, 768);
+        Librarian.signIn(node, browser);
+        browser.press(".public-notices .write");
+        browser.await("dialog", "Anybody can read this notice");
+        browser.fill("dialog [name=text]", text);
+        browser.set("dialog [name=date]", "2020-01-01");
+        browser.press("dialog button.main");
+        browser.await("dialog [role=alert]", "in the future");
+        browser.set("dialog [name=date]", end.toString().substring(0, 10));
+        pages.checkLightAndDark("notice-form");
+        browser.press("dialog button.main");
+        browser.awaitNo("dialog");
+        browser.await(".public-notices h3", text);
+        pages.checkLightAndDark("notice-today");
+
+        setUp("/hall?branch=" + StudentFixture.BRANCH);
+        browser.await(".public-notice", text);
+        checkLayout("notice-hall");
+        browser.press(".areas a");
+        browser.await(".plan .public-notice", text);
+        checkLayout("notice-hall-plan");
+
+        browser.resize(390, 844);
+        pages.open("/");
+        browser.find(".seat");
+        assertThat(browser.texts(".public-notice")).containsExactly(text);
+        pages.checkLightAndDark("notice-student");
+
+        browser.resize(1_366, 768);
+        pages.open("/staff");
+        browser.press(".public-notices .remove");
+        browser.awaitNo(".public-notices h3");
+        assertThat(staff.get("/v1/publicNotices").toString())
+                .contains("Elsewhere")
+                .doesNotContain("lift");
+    }
+
+    @Test
     void screenIsSetUpOnceAndUpdatesLive() {
         var readingRoom = node.byStaff("/v1/branches/Science%20Library/areas/Reading%20Room")
                 .header("Content-Type", "application/json");

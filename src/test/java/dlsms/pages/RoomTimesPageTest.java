@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dlsms.browser.Browser;
+import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
 import dlsms.feature.seats.SeatTimes;
 import dlsms.http.JsonCalls;
@@ -22,11 +23,12 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The public free times of rooms, from the staff's setting to a reservation. */
+/** The free times of rooms: on the public page, from the staff's setting to a reservation, and at the desk. */
 @NeedsBrowser
 @PageFixture
 class RoomTimesPageTest {
@@ -115,7 +117,9 @@ class RoomTimesPageTest {
         browser.picture(Librarian.PICTURES.resolve("room-times-embedded.png"));
         tapInFrame(".days button:nth-child(2)");
         tapInFrame(link(4, 1, "10:00"));
-        browser.find(".sign-in");
+        browser.await(".sign-in", "Sign in to reserve Room " + MARKUP);
+        browser.await(".sign-in", "10:00 AM – 8:00 PM");
+        alice.checkLightAndDark("room-times-sign-in");
         assertThat(browser.ask("return location.origin + '/'"))
                 .isEqualTo(node.uri("/").toString());
         alice.signIn("S2021001", "password123");
@@ -128,24 +132,109 @@ class RoomTimesPageTest {
         assertThat(alice.reservations()).singleElement().satisfies(made -> {
             assertThat(made.get("seat_id").getAsInt()).isEqualTo(4);
             assertThat(Instant.parse(made.get("start_time").getAsString())).isEqualTo(at(1, "10:00"));
-            assertThat(Instant.parse(made.get("end_time").getAsString())).isEqualTo(at(1, "11:00"));
+            assertThat(Instant.parse(made.get("end_time").getAsString())).isEqualTo(at(1, "12:00"));
         });
     }
 
     @Test
-    void pageShowsFreeHoursAndAsksOnlyForTheCachedTimes() {
+    void phoneListsEachRoomsFreeAndClosedTimesAndAsksOnlyForTheCachedOnes() {
         publish();
+        staff.ok("PATCH /v1/seats/3", "{'monitor':true}");
+        staff.ok("PATCH /v1/seats/4", "{'monitor':false}");
+        staff.ok("PATCH /v1/seats/5", "{'group_room':true,'people':8,'label':'A full room','monitor':false}");
+        alice.othersTake(5, at(0, "09:05"), Duration.ofMinutes(655));
+        close(4, at(0, "09:00"), at(0, "15:00"));
+        closeLibrary(today.plusDays(2));
+        staff.ok("POST /v1/publicNotices:set", "{'text':'No <i>lift</i>','end_time':'%s'}".formatted(at(1, "08:00")));
+        browser.resize(390, 844);
         List<String> requests = node.recordRequests();
         alice.open(PAGE);
         browser.await("[data-seat='4'] h3", MARKUP);
 
-        assertThat(browser.texts("[data-seat='3'] a.free").subList(1, 3)).containsExactly("11:30 AM", "12:00 PM");
+        assertThat(browser.texts("[data-seat='3'] a.free")).containsExactly("Now – 10:00 AM", "11:30 AM – 8:00 PM");
+        assertThat(browser.texts("[data-seat='4'] :is(.closed, .free)"))
+                .containsExactly("Closed: Now – 3:00 PM", "3:00 PM – 8:00 PM");
+        assertThat(browser.ask("return [...document.querySelectorAll('a.free')]"
+                        + ".every(each => each.getBoundingClientRect().right <= innerWidth)"))
+                .as("no free time needs scrolling sideways")
+                .isEqualTo(true);
+        browser.await(".rooms li:last-child", "Not free on this day. Next:");
+        browser.await(".branch", "Open: 8:00 AM – 8:00 PM.");
+        browser.await(".public-notice", "No <i>lift</i>");
+        alice.checkLightAndDark("room-times-phone");
+
+        browser.set(".filters select", "6");
+        browser.awaitNo("[data-seat='4']");
+        browser.press(".filters [value=monitor]");
+        browser.awaitNo("[data-seat='5']");
+        browser.find("[data-seat='3']");
+        browser.resize(1_366, 768);
+        alice.checkLightAndDark("room-times-desk");
+        browser.press(".days button:nth-child(3)");
+        browser.await(".branch .card", "Closed on this day.");
         assertThat(requests).filteredOn(path -> path.startsWith("/v1/")).containsOnly("/v1/roomTimes");
         assertThat(browser.complaints()).isEmpty();
-        alice.check("room-times-phone");
-        browser.resize(1_280, 820);
-        browser.goDark();
-        alice.check("room-times-desk");
+
+        alice.open(PAGE + "&lang=de");
+        browser.await("h1", "Freie Gruppenräume");
+        browser.awaitNavigation(() -> browser.press(".languages [lang=en]"));
+        browser.await("h1", "Free group rooms");
+    }
+
+    @Test
+    void signedInStudentSeesThatARoomIsClosedRatherThanReserved() {
+        close(3, at(0, "14:00"), at(0, "16:00"));
+        browser.resize(390, 844);
+        alice.signIn("/");
+        followLink(3, 0, "11:30", "14:00");
+
+        browser.await(".sheet .day-shut", "Closed: 2:00 PM – 4:00 PM");
+        assertThat((String) browser.ask("return document.querySelector('.sheet .day').ariaLabel"))
+                .contains("11:30")
+                .doesNotContain("4:00");
+        alice.checkLightAndDark("room-closed-for-student");
+    }
+
+    @Test
+    void deskSeesARoomsWeekAndReservesFreeTimeWithMouseAndKeyboard() {
+        int monday = 8 - today.getDayOfWeek().getValue();
+        String item = "'seat_id':3,'start_time':'%s','end_time':'%s'";
+        staff.ok(
+                "POST /v1/reservations:batchCreate",
+                "{'user':'1','people':6,'weeks':2,'reservations':[{%s}]}"
+                        .formatted(item.formatted(at(monday, "14:00"), at(monday, "16:00"))));
+        staff.ok("POST /v1/bookingRules:set", "{'approval_hours':24,'turnover_minutes':15}");
+        JsonCalls.student(node, "dilan")
+                .ok(
+                        "POST /v1/reservations",
+                        "{'people':4,%s}".formatted(item.formatted(at(monday + 1, "16:00"), at(monday + 1, "18:00"))));
+        close(3, at(monday + 3, "17:00"), at(monday + 3, "20:00"));
+        closeLibrary(today.plusDays(monday + 4));
+        browser.resize(1_366, 768);
+        Librarian.signIn(node, browser);
+        browser.press("option[value='Main Library']");
+        browser.press(".views [value=week]");
+        browser.set("[name=week-room]", "3");
+        browser.press(".days [aria-label='Next week']");
+
+        browser.await(column(monday) + " .stay", "Alice Johnson +5");
+        browser.await(column(monday) + " .stay", "series");
+        browser.await(column(monday + 1) + " .stay", "needs approval");
+        browser.await(column(monday + 3) + " .is-closed", "Closed: Painting");
+        browser.await(column(monday + 4) + " .is-closed", "Closed: Easter");
+        alice.checkLightAndDark("room-week");
+
+        alice.tabTo(column(monday) + " .vacant:last-child");
+        browser.keys(Keys.ENTER);
+        assertThat(formPeriod()).containsExactly(today.plusDays(monday).toString(), "16:15", "18:15");
+        browser.press("dialog .close");
+        browser.press(column(monday + 3) + " .vacant"); // in the middle of 08:00 to 17:00
+        assertThat(formPeriod().get(1)).isIn("12:00", "12:30");
+        browser.fill("dialog input[name=who]", "S2021002");
+        browser.press("dialog .people button");
+        browser.press("dialog button.main");
+        browser.await(column(monday + 3) + " .stay", "Bob Smith");
+        assertThat(browser.complaints()).isEmpty();
     }
 
     @Test
@@ -160,7 +249,7 @@ class RoomTimesPageTest {
 
         alice.open(PAGE);
         browser.press(".days button:nth-child(4)");
-        browser.press(link(3, 3, "09:00"));
+        browser.press(link(3, 3, "08:00"));
         browser.await(".day-note", "Can be reserved from");
         alice.check("room-times-too-early");
 
@@ -171,30 +260,32 @@ class RoomTimesPageTest {
     }
 
     @Test
-    void hourInsideAFixedSlotLeadsToThatSlot() {
+    void freeTimeLeadsToTheFixedSlotInWhichItStarts() {
         publish();
         staff.ok("POST /v1/bookingRules:set", "{'slots':'08:00-12:00, 12:00-16:00, 16:00-20:00'}");
         alice.signIn("/");
         alice.open(PAGE);
         browser.press(".days button:nth-child(2)");
-        browser.press(link(3, 1, "14:00"));
+        browser.press(link(3, 1, "08:00"));
+        browser.await(".sheet .main", "8:00 AM – 12:00 PM");
+        assertThat(browser.texts("[role=alert]")).isEmpty();
+
+        followLink(3, 1, "14:00", "15:00");
         browser.await(".sheet .main", "12:00 PM – 4:00 PM");
         assertThat(browser.texts("[role=alert]")).isEmpty();
 
         alice.open(PAGE);
-        browser.press(link(4, 0, "11:00"));
+        browser.press("[data-seat='4'] a.free");
         browser.await(".sheet .main", "until 12:00 PM");
         assertThat(browser.texts("[role=alert]")).as("in a slot that has begun").isEmpty();
     }
 
     @Test
-    void studentIsToldOfAnyOtherTimeOrRoomThanTheLinkedOne() {
+    void studentIsToldOfATimeOutsideTheLinkedOneOrOfAnotherRoom() {
         alice.signIn("/");
         Map.of(
                         "{'start_step_minutes':90}", "10:30 AM – 11:30 AM",
-                        "{'length_step_minutes':45}", "10:00 AM – 10:45 AM",
-                        "{'minutes_min':120}", "10:00 AM – 12:00 PM",
-                        "{'minutes_max':30}", "10:00 AM – 10:30 AM")
+                        "{'minutes_min':120}", "10:00 AM – 12:00 PM")
                 .forEach((rules, offered) -> {
                     staff.ok("POST /v1/bookingRules:set", rules);
                     followLink(3, 1, "10:00", "11:00");
@@ -211,6 +302,20 @@ class RoomTimesPageTest {
         followLink(5, 1, "10:00", "11:00");
         browser.find(".dock");
         browser.await("[role=alert]", "can’t be reserved at the moment");
+    }
+
+    @Test
+    void studentIsOfferedAStayThatTheRulesAllowWithinTheFreePeriod() {
+        alice.signIn("/");
+        Map.of(
+                        "{'start_step_minutes':90}", "10:30 AM – 12:30 PM",
+                        "{'minutes_max':30}", "10:00 AM – 10:30 AM")
+                .forEach((rules, offered) -> {
+                    staff.ok("POST /v1/bookingRules:set", rules);
+                    followLink(3, 1, "10:00", "20:00");
+                    browser.await(".sheet .main", offered);
+                    assertThat(browser.texts("[role=alert]")).as(rules).isEmpty();
+                });
     }
 
     @Test
@@ -253,8 +358,8 @@ class RoomTimesPageTest {
         alice.signIn("/");
         alice.open(PAGE);
         browser.press(".days button:nth-child(3)");
-        browser.press(link(3, 2, "09:00"));
-        browser.await(".sheet .main", "9:00 AM – 10:00 AM");
+        browser.press(link(3, 2, "08:00"));
+        browser.await(".sheet .main", "8:00 AM – 10:00 AM");
         browser.await(".sheet small", "12:00 PM");
         alice.check("room-times-busy-room");
         browser.press(".sheet .main");
@@ -291,6 +396,31 @@ class RoomTimesPageTest {
 
     private void publish() {
         staff.ok("PATCH /v1/branches/Main Library", "{'public_room_times':true}");
+    }
+
+    private void close(int room, Instant start, Instant end) {
+        staff.ok(
+                "PATCH /v1/seats/" + room,
+                "{'closing':{'start_time':'%s','end_time':'%s','reason':'Painting'}}".formatted(start, end));
+    }
+
+    private void closeLibrary(LocalDate day) {
+        staff.ok(
+                "POST /v1/openingHours:setSpecialDays",
+                "{'special_days':[{'date':'%s','reason':'Easter'}]}".formatted(day));
+    }
+
+    private String column(int day) {
+        return ".room-week [data-date='%s']".formatted(today.plusDays(day));
+    }
+
+    /** Returns the date, the start and the end in the desk's form. */
+    private List<String> formPeriod() {
+        browser.find("dialog [name=date]");
+        return Stream.of("date", "from", "until")
+                .map(name -> (String) browser.ask(
+                        "return document.querySelector(arguments[0]).value", "dialog [name=%s]".formatted(name)))
+                .toList();
     }
 
     /** Serves a page under another host name than the node's, which makes it another site. */

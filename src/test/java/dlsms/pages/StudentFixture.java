@@ -221,6 +221,14 @@ public final class StudentFixture implements AutoCloseable {
                 .isEqualTo(0L);
     }
 
+    /** Like {@link #check}, in both colour schemes. Leaves the page light. */
+    void checkLightAndDark(String picture) {
+        check(picture);
+        browser.goDark();
+        check(picture + "-dark");
+        browser.tell("Emulation.setEmulatedMedia", Map.of("features", List.of()));
+    }
+
     /** Stops the node, which the page sees as a lost network. */
     void closeLibrary() {
         if (!isClosed) {

@@ -266,6 +266,7 @@ function formatValue(name, value, areaName) {
     terms_language: () => languageName(value),
     presence: () => optionalText(`staff.choice-${value}`),
     ends_at: () => dayAndTime(value),
+    notice_end_time: () => dayAndTime(value),
     paused_until_at: () => dayAndTime(value),
     staff_branches: () => value.split('\n').join(', '),
     staff_role: () => optionalText(`staff.role-${value}`),

@@ -1,5 +1,6 @@
 /**
- * The desk's main page: items that need attention, expected and waiting users, and the seats as a plan or a timeline.
+ * The desk's main page: items that need attention, expected and waiting users, and the seats as a plan, a timeline or
+ * a room's week.
  */
 
 import { html, nothing } from '../../lib/lit-html.js';
@@ -15,6 +16,7 @@ import {
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { keepsPosition, offeredSeatId, loanPeriodAt } from '../../shared/domain/availability.js';
+import { daysAfter } from '../../shared/domain/slots.js';
 import { currentAttention, loadAttention, loadLoanAttention } from '../common/attention.js';
 import {
   loadAllPages,
@@ -35,7 +37,10 @@ import { searchBox, searchAgain } from './find.js';
 import { areaPicker, fitPlan, livePlan, usableSeatCount } from './live-plan.js';
 import { attentionCard } from './needs.js';
 import { closedNotice, invalidateOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
+import { loadPublicNotices, publicNoticesCard } from './public-notices.js';
 import { checkIn, openReservation } from './reservation.js';
+import { branchRooms, loadWeek, roomPicker, weekGrid } from './room-week.js';
+import { mondayOf } from './week-layout.js';
 
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
@@ -56,6 +61,8 @@ const pollMillis = 10_000;
 
 const state = {
   date: '',
+  /** Whether a room's week is chosen. This is not stored, because the week hides what needs attention. */
+  isWeekChosen: false,
   /** The branch and the date that `day` and `reservations` were loaded for. */
   asked: '',
   /** @type {Schemas['OpenDay'] | undefined} */
@@ -103,6 +110,8 @@ async function read() {
     isToday ? undefined : loadAllPages(`${branch}/reservations?${dueQuery}`, 'reservations'),
     loadOpenTimes(day),
     currentAttention().needsApproval ? loadAttention() : undefined,
+    isWeekShown() ? loadWeek(shownDate()) : undefined,
+    loadPublicNotices(),
   ]);
   if (requestKey === [desk.branch, state.date].join()) {
     const waitingEntries = waitlist.filter(keepsPosition);
@@ -137,6 +146,7 @@ setInterval(() => desk.page === todayPage && !document.hidden && refresh(), poll
 export const todayPage = {
   enter() {
     state.day = undefined;
+    state.isWeekChosen = false;
     invalidateOpenTimes();
     loadPageData(async () => {
       await Promise.all([read(), loadAttention(), loadLoanAttention()]);
@@ -156,7 +166,7 @@ export const todayPage = {
       ${dayChoice()}
       <button class="main" @click=${() => openBookingForm({ date: state.date })}>${say('staff.book-for')}</button>
     </div>
-    ${withPageData(dayView)}`,
+    ${withPageData(isWeekShown() ? weekView : dayView)}`,
 };
 
 function dayView() {
@@ -168,10 +178,11 @@ function dayView() {
       <div class="todo" @focusin=${keepFocus}>${attentionCard(state.current)}
         <section class="card right-now"><h2>${say(
           'today.right-now',
-        )}</h2>${dueList()}${breakList()}${waitlistSection()}</section></div>
+        )}</h2>${dueList()}${breakList()}${waitlistSection()}</section>
+        ${publicNoticesCard()}</div>
       <section class="day-sheet" aria-label=${say('today.seats')}>
         <div class="row views">${isPlanShown() ? areaPicker(state.current) : nothing}<span class="grow"></span>
-          <div class="row">${viewButton('staff.plan', true)}${viewButton('today.timeline', false)}</div></div>
+          ${viewButtons()}</div>
         <div role="status">${day ? closedNotice(day) : nothing}</div>
         ${
           !day
@@ -180,6 +191,15 @@ function dayView() {
         }</section>
     </div>`;
 }
+
+const weekView = () => html`
+  <section class="day-sheet week-sheet" aria-label=${say('today.seats')}>
+    <div class="row views">${roomPicker(showAndRefresh)}<span class="grow"></span>${viewButtons()}</div>
+    ${weekGrid(shownDate())}</section>`;
+
+const shownDate = () => state.date || isoDate(libraryNow());
+
+const isWeekShown = () => state.isWeekChosen && branchRooms().length > 0;
 
 /** The storage key for the view and the expanded lists that staff have chosen. */
 const viewStorageKey = 'today';
@@ -190,12 +210,31 @@ const isPlanShown = () =>
   && desk.areas.length > 0
   && (!state.date || state.date === isoDate(libraryNow()));
 
-/** @param {import('../../shared/base/words.js').Text} title @param {boolean} isPlan */
-const viewButton = (title, isPlan) => html`
-  <button class="chip" aria-pressed=${isPlan === isPlanShown()} @click=${() => {
-    setInStoredList(viewStorageKey, 'timeline', !isPlan);
-    return isPlan && !isPlanShown() ? backToNow() : show();
-  }}>${say(title)}</button>`;
+/** @typedef {'plan' | 'timeline' | 'week'} View */
+
+function viewButtons() {
+  const shownView = isWeekShown() ? 'week' : isPlanShown() ? 'plan' : 'timeline';
+  /** @param {View} view @param {import('../../shared/base/words.js').Text} title */
+  const button = (view, title) => html`
+    <button class="chip" value=${view} aria-pressed=${view === shownView} @click=${() => chooseView(view)}
+      >${say(title)}</button>`;
+  return html`<div class="row">${button('plan', 'staff.plan')}${button('timeline', 'today.timeline')}${
+    branchRooms().length ? button('week', 'week.title') : nothing
+  }</div>`;
+}
+
+/** @param {View} view */
+function chooseView(view) {
+  state.isWeekChosen = view === 'week';
+  if (state.isWeekChosen) {
+    showAndRefresh();
+  } else {
+    setInStoredList(viewStorageKey, 'timeline', view === 'timeline');
+    (view === 'plan' && !isPlanShown() ? backToNow : show)();
+  }
+  // The week has buttons of its own.
+  /** @type {HTMLElement | null} */ (document.querySelector(`.views [value=${view}]`))?.focus();
+}
 
 /**
  * The list button that last had the focus.
@@ -234,30 +273,35 @@ function summary() {
         .join(' · ');
 }
 
-/** @param {number} days */
-function shiftDay(days) {
-  const noon = toInstant(state.date || isoDate(libraryNow()), '12:00').getTime();
-  state.date = isoDate(new Date(noon + days * 24 * hour));
+function showAndRefresh() {
   show();
   refresh();
+}
+
+/** @param {number} days */
+function shiftDate(days) {
+  state.date = daysAfter(shownDate(), days);
+  showAndRefresh();
 }
 
 function backToNow() {
   state.date = '';
   resetAutoScroll();
-  show();
-  refresh();
+  showAndRefresh();
 }
 
 function dayChoice() {
-  const shownDate = state.date || isoDate(libraryNow());
+  const isWeek = isWeekShown();
+  const monday = mondayOf(shownDate());
+  const dates = isWeek ? [monday, daysAfter(monday, 6)] : [shownDate()];
+  const days = isWeek ? 7 : 1;
   return html`
-    <div class="days row" role="group" aria-label=${say('staff.day')}>
-      <button class="quiet" aria-label=${say('staff.day-before')} @click=${() => shiftDay(-1)}><span
-        class="turns">‹</span></button>
-      <span aria-live="polite">${formatShortDay(toInstant(shownDate, '12:00'))}</span>
-      <button class="quiet" aria-label=${say('staff.day-after')} @click=${() => shiftDay(1)}><span
-        class="turns">›</span></button>
+    <div class="days row" role="group" aria-label=${say(isWeek ? 'week.title' : 'staff.day')}>
+      <button class="quiet" aria-label=${say(isWeek ? 'week.before' : 'staff.day-before')}
+        @click=${() => shiftDate(-days)}><span class="turns">‹</span></button>
+      <span aria-live="polite">${dates.map((each) => formatShortDay(toInstant(each, '12:00'))).join(' – ')}</span>
+      <button class="quiet" aria-label=${say(isWeek ? 'week.after' : 'staff.day-after')}
+        @click=${() => shiftDate(days)}><span class="turns">›</span></button>
       <button class="quiet to-now" @click=${backToNow}>${say('today.now')}</button>
     </div>`;
 }
