@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -50,7 +49,9 @@ public record PublicNotice(String branch, String text, Instant end) {
     }
 
     private static PlaceDetails.Change change(String text, String endMicros) {
-        var details = new TreeMap<>(Map.of(LibraryDetail.NOTICE_TEXT, text, LibraryDetail.NOTICE_END_TIME, endMicros));
+        var details = new TreeMap<LibraryDetail, String>();
+        details.put(LibraryDetail.NOTICE_TEXT, text);
+        details.put(LibraryDetail.NOTICE_END_TIME, endMicros);
         return new PlaceDetails.Change(
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), details, new TreeMap<>());
     }
