@@ -88,6 +88,9 @@ class HallScreenTest {
         browser.press(".areas a");
         browser.await(".plan .public-notice", text);
         checkLayout("notice-hall-plan");
+        browser.resize(2_000, 520); // without a notice, the header would be a column beside the plan
+        browser.ask("dispatchEvent(new Event('resize'))");
+        assertThat(browser.texts(".beside")).isEmpty();
 
         browser.resize(390, 844);
         pages.open("/");

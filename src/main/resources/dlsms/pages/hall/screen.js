@@ -175,14 +175,16 @@ export class Screen {
     const isStale = this.isStale();
     const seatDataTime = isStale ? new Date(now.getTime() - (this.seats?.silentMillis() ?? 0)) : now;
     const textValues = { time: formatTimeWithDay(seatDataTime, now) };
+    const banners = noticeBanners(this.publicNotices, ['', this.branch?.id ?? '']);
     this.root.classList.toggle('stale', isStale);
     this.root.classList.toggle('plan', Boolean(layout));
-    this.root.classList.toggle('beside', Boolean(layout?.isBeside));
+    // The column beside a plan has no room for a notice.
+    this.root.classList.toggle('beside', Boolean(layout?.isBeside) && !banners.length);
     return html`
       <header><h1>${area ? area.name : isStale ? say('hall-then', textValues) : say('hall-now')}</h1>
         <p class="where"><a href=${this.urlOf(this.branch)}>${this.branch?.name}</a></p>
         <time>${formatClock(now)}</time>
-        ${noticeBanners(this.publicNotices, ['', this.branch?.id ?? ''])}</header>
+        ${banners}</header>
       ${this.parameters.get('branch') === this.branch?.id ? nothing : this.branchLinks()}
       ${
         layout

@@ -233,7 +233,7 @@ function chooseView(view) {
     (view === 'plan' && !isPlanShown() ? backToNow : show)();
   }
   // The week has buttons of its own.
-  /** @type {HTMLElement | null} */ (document.querySelector(`.views [value=${view}]`))?.focus();
+  /** @type {HTMLElement | null} */ (document.querySelector(`.views .chip[value=${view}]`))?.focus();
 }
 
 /**
