@@ -63,7 +63,13 @@ public final class ReservationList {
      * @param after only reservations with a higher number are returned
      */
     public record BranchQuery(
-            String branch, Optional<SeatId> seat, Slot period, boolean includesPast, int after, int max) {}
+            String branch, Optional<SeatId> seat, Slot period, boolean includesPast, int after, int max) {
+
+        /** Creates a query for all seats of the branch. */
+        public BranchQuery(String branch, Slot period, boolean includesPast, int after, int max) {
+            this(branch, Optional.empty(), period, includesPast, after, max);
+        }
+    }
 
     /** Returns a branch's reservations in a period, for staff. */
     public CompletableFuture<Result<List<Reservations.Detail>>> listForBranch(Call call, BranchQuery query) {
