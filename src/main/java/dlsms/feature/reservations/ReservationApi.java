@@ -51,6 +51,7 @@ import dlsms.wire.v1.SeatActions;
 import dlsms.wire.v1.SeatTime;
 import dlsms.wire.v1.SitDownRequest;
 import dlsms.wire.v1.StepAwayRequest;
+import dlsms.wire.v1.TimeQuota;
 import dlsms.wire.v1.UndoReservationRequest;
 import dlsms.wire.v1.UpdateReservationRequest;
 import io.grpc.stub.StreamObserver;
@@ -409,7 +410,18 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                         .addAllActions(found.all().stream()
                                 .map(ReservationApi::toProto)
                                 .toList())
+                        .addAllTimeQuotas(found.timeQuotas().stream()
+                                .map(ReservationApi::toProto)
+                                .toList())
                         .build());
+    }
+
+    private static TimeQuota toProto(dlsms.core.rules.eligibility.TimeQuota quota) {
+        return TimeQuota.newBuilder()
+                .setRule(quota.rule().field())
+                .setMinutesMax(quota.minutesMax())
+                .setMinutesLeft(quota.minutesLeft())
+                .build();
     }
 
     private static SeatAction toProto(dlsms.feature.reservations.SeatActions.ActionStatus possible) {

@@ -14,6 +14,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.eligibility.SlotRules;
+import dlsms.core.rules.eligibility.TimeQuota;
 import dlsms.service.Call;
 import dlsms.service.DryRun;
 import dlsms.service.Failure;
@@ -76,7 +77,7 @@ public final class SeatActions {
     public record ActionStatus(Action action, Optional<Problem> refusal, Optional<Instant> until) {}
 
     /** @param reservation the user's current or next reservation of the seat, if any */
-    public record Actions(Optional<Reservation> reservation, List<ActionStatus> all) {}
+    public record Actions(Optional<Reservation> reservation, List<ActionStatus> all, List<TimeQuota> timeQuotas) {}
 
     /** @param period if present, only reserving it is evaluated */
     public CompletableFuture<Result<Actions>> listForSeat(Call call, UserId user, SeatId seat, Optional<Slot> period) {
@@ -115,7 +116,7 @@ public final class SeatActions {
                 Action.RESERVE,
                 whole.refusal().map(Problem::of),
                 statusOf(Action.RESERVE, longest).until());
-        return new Actions(Optional.empty(), List.of(status));
+        return new Actions(Optional.empty(), List.of(status), List.of());
     }
 
     private static ActionStatus statusOf(Action action, DryRun attempt) {
@@ -152,7 +153,10 @@ public final class SeatActions {
         List<ActionStatus> all = new ArrayList<>();
         commandsByAction.forEach(
                 (action, commands) -> all.add(statusOf(action, DryRun.firstAccepted(state, actor, now, commands))));
-        return new Actions(ownReservation, all);
+        return new Actions(
+                ownReservation,
+                all,
+                TimeQuota.allAt(state, user, state.seat(seat).orElseThrow(), now));
     }
 
     private static Optional<Instant> newEndOf(LibraryCommand command) {

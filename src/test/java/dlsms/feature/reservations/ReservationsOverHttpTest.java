@@ -89,6 +89,25 @@ class ReservationsOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void seatActionsSayHowMuchOfAQuotaIsLeft() {
+        assertThat(timeQuotas(ALICE)).isEmpty();
+        node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"week_minutes_max\":600}"));
+
+        reserve(ALICE, slot(3, 0, 90));
+
+        assertThat(timeQuotas(ALICE))
+                .containsExactly("{\"rule\":\"week_minutes_max\",\"minutes_max\":600,\"minutes_left\":510}");
+        assertThat(timeQuotas(BOB)).singleElement().asString().contains("\"minutes_left\":600");
+    }
+
+    private List<String> timeQuotas(int student) {
+        JsonObject all = json(node.send(node.by(student, "/v1/seats/3/actions")));
+        return all.getAsJsonArray("time_quotas").asList().stream()
+                .map(JsonElement::toString)
+                .toList();
+    }
+
+    @Test
     void listedSeatActionsMatchTheRules() {
         assertThat(action(ALICE, "SIT_DOWN").get("allowed").getAsBoolean()).isTrue();
         int id = json(reserve(ALICE, slot(3, 10, 60))).get("id").getAsInt();

@@ -84,11 +84,16 @@ final class QuotaUsage {
 
     /** Returns the time that the user would have used in the window if the request were accepted. */
     static long microsWithRequest(BookingAttempt attempt, QuotaWindow window) {
+        return microsWithoutRequest(attempt, window)
+                + micros(attempt.context(), Counting.ofMemory(window), window, QuotaExemptions.countedSlot(attempt));
+    }
+
+    /** Returns the time that the user has used or reserved in the window. */
+    static long microsWithoutRequest(BookingAttempt attempt, QuotaWindow window) {
         RuleContext context = attempt.context();
         BookingRule limit = window.minutesRule();
         Counting counting = Counting.ofMemory(window);
-        long total = micros(context, counting, window, QuotaExemptions.countedSlot(attempt))
-                + Micros.ofMinutes(storedTotal(attempt, limit, window).minutes());
+        long total = Micros.ofMinutes(storedTotal(attempt, limit, window).minutes());
         for (LiveReservation each : countedReservations(attempt, limit, window)) {
             total += micros(context, counting, window, each.countedStart(), each.end());
         }
