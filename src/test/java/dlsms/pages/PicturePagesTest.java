@@ -224,6 +224,8 @@ class PicturePagesTest {
         List<Long> desk = List.of(3_000L, 2_400L);
         showStudent("Atrium");
         assertAt(alice.browser, seat, desk);
+        assertThat(alice.browser.find(seat).height()).as("when the plan opens").isGreaterThanOrEqualTo(44);
+        alice.browser.run("for (let step = 0; step < 12; step++) document.querySelector('.zoom button').click()");
         assertWholePictureIn(alice.browser, ".hall");
         check(alice.browser, "phone-whole");
         alice.browser.press(".cover");
@@ -283,7 +285,6 @@ class PicturePagesTest {
         alice.forgetPages();
         showStudent("Atrium");
         alice.browser.awaitThat("return document.querySelector('.backdrop .failed') !== null");
-        alice.browser.press(".cover");
         alice.browser.press(seatCss(desks.get(2)));
         alice.browser.await(".sheet h2", "Seat A3");
         check(alice.browser, "failed");

@@ -51,6 +51,18 @@ for (const moved of [800, 1000, 1199, 1200]) {
   });
 }
 
+test('seats without a position come below the plan, which stays as it is', () => {
+  const placed = row(400, 800, 1200);
+  const seats = [...placed, ...[4, 5, 6, 7, 8, 9].map((id) => ({ id }))];
+  const onHall = (each) => hall.layOutPlan(each, [], { width: 1280, height: 720 }, false);
+  for (const layOut of [studentPlan, onHall]) {
+    const { places } = layOut(seats);
+    assert.deepEqual(places.slice(0, 3), layOut(placed).places);
+    assert.equal(places.filter(({ y }) => y > places[0].y).length, 6);
+    assert.ok(smallestDistance(places) >= 50);
+  }
+});
+
 test('hundreds of seats at one position are moved apart', () => {
   assert.equal(smallestDistance(separateOverlapping(Array(500).fill({ x: 7, y: 7 }), 400)), 400);
 });

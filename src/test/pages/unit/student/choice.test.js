@@ -59,6 +59,11 @@ test('seats together are not separated by an aisle or a taken seat', () => {
   assert.deepEqual(ids(adjacentFreeSeats(2, { area, free: seats(1, 2, 4) })), [1, 2]);
 });
 
+test('a seat without a position is beside none, and the plan still tells the others apart', () => {
+  const added = { seat: { id: 7, area: 'Hall' } };
+  assert.equal(adjacentFreeSeats(2, { area: [...area, added], free: [...seats(1, 3, 4, 6), added] }), undefined);
+});
+
 test('without a plan, neighbours follow the order of the list', () => {
   const list = [10, 30, 20, 40].map((id) => ({ seat: { id, area: 'Hall' } }));
   assert.deepEqual(ids(adjacentFreeSeats(2, { area: list, free: [list[0], list[2], list[3]] })), [20, 40]);

@@ -1,10 +1,13 @@
 /** Scales and arranges an area's seats, tables and walls to fill the screen. */
 
+import { say } from '../shared/base/words.js';
 import { planExtent } from '../shared/ui/plan-picture.js';
 import {
   cellMax,
   cellMin,
+  hasPlan,
   layOutOnPicture,
+  rowsBelow,
   seatPosition,
   separateOverlapping,
   shapesOf,
@@ -42,12 +45,13 @@ const rotationGainMin = 1.3;
  */
 export function layOutPlan(seats, shapes, screen, canRotate, picture) {
   const sortedSeats = [...seats].sort((one, other) => (one.id ?? 0) - (other.id ?? 0));
-  const positionedLayout =
-    !sortedSeats.length || sortedSeats.some((seat) => !seat.position)
-      ? undefined
-      : picture?.hash
-        ? layoutOnPicture(sortedSeats, shapes, picture)
-        : layoutFromPositions(sortedSeats, shapes);
+  const placedSeats = sortedSeats.filter((seat) => seat.position);
+  const unplacedSeats = sortedSeats.filter((seat) => !seat.position);
+  const positionedLayout = !hasPlan(seats, { picture })
+    ? undefined
+    : picture?.hash
+      ? layoutOnPicture(placedSeats, shapes, picture)
+      : layoutFromPositions(placedSeats, shapes);
   // The space that hall.css leaves for the plan, either below or beside the free-seat count.
   const sizeBelowCount = {
     width: screen.width * 0.96,
@@ -57,7 +61,9 @@ export function layOutPlan(seats, shapes, screen, canRotate, picture) {
   const choices = (screen.width > screen.height ? [sizeBelowCount, sizeBesideCount] : [sizeBelowCount]).flatMap(
     (availableSize) =>
       (positionedLayout
-        ? [positionedLayout, ...(canRotate ? [rotateLayout(positionedLayout)] : [])]
+        ? [positionedLayout, ...(canRotate ? [rotateLayout(positionedLayout)] : [])].map((each) =>
+            withRowsBelow(each, unplacedSeats),
+          )
         : [layoutInRows(sortedSeats, availableSize)]
       ).map((layout, at) => ({
         ...layout,
@@ -73,7 +79,24 @@ const scaleToFit = (availableSize, plan) =>
   Math.min(availableSize.width / plan.width, availableSize.height / plan.height);
 
 /**
- * Lays out seats without positions in rows.
+ * Adds the seats that have no position to a plan.
+ * @param {Layout} plan @param {Schemas['Seat'][]} seats
+ * @returns {Layout}
+ */
+function withRowsBelow(plan, seats) {
+  const { corners, width, height } = rowsBelow(seats.length, plan, seatPitch);
+  const places = corners.map(({ x, y }, at) => ({ seat: seats[at], x: x + seatPitch / 2, y: y + seatPitch / 2 }));
+  const caption = { kind: 'LABEL', text: say('seats.unplaced'), x: 0, y: plan.height, width, height: seatPitch };
+  return {
+    width,
+    height,
+    places: [...plan.places, ...places],
+    shapes: [...plan.shapes, ...(seats.length ? [caption] : [])],
+  };
+}
+
+/**
+ * Lays out the seats of an area without a plan in rows.
  * @param {Schemas['Seat'][]} seats
  * @param {Size} availableSize
  * @returns {Layout}

@@ -1,4 +1,4 @@
-/** Renders the seats of an area: at their positions if every seat has one, otherwise in rows. */
+/** Renders the seats of an area: on its plan if it has one. Seats without a position come in rows below it. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
 import { formatClock, formatDayAndTime, formatLastDay, libraryNow, currentZone } from '../base/times.js';
@@ -25,7 +25,7 @@ import { planBackground, planExtent, rescaled } from './plan-picture.js';
 const seatDistance = 50;
 
 /** At this scale, seats are 25 pixels apart. WCAG 2.2 requires 24. */
-export const pressableScaleMin = 0.5;
+const pressableScaleMin = 0.5;
 
 /** The number of characters that fit on a seat. The seat's detail sheet shows the full name. */
 const labelCharsMax = 5;
@@ -106,8 +106,10 @@ function label({ seat, now }) {
  * @param {string} name
  * @param {boolean} isChosen
  * @param {boolean} isTabStop whether the tab key reaches it
+ * @param {boolean} isFirstUnplaced
  */
-const seatButton = (shownSeat, name, isChosen, isTabStop) => html`<li data-seat=${shownSeat.seat.id}>
+const seatButton = (shownSeat, name, isChosen, isTabStop, isFirstUnplaced) => html`<li data-seat=${shownSeat.seat.id}
+    data-caption=${isFirstUnplaced ? say('seats.unplaced') : nothing}>
     <button class=${`seat ${shownSeat.now.kind}${shownSeat.fits ? '' : ' other'}${
       shownSeat.marks ? ` ${shownSeat.marks}` : ''
     }`}
@@ -154,9 +156,30 @@ export function shortNames(names, widthMax = labelCharsMax) {
     .reduce((best, next) => (new Set(next).size > new Set(best).size ? next : best));
 }
 
-/** @param {Seat[]} seats @param {Area} [area] */
-const hasPositions = (seats, area) =>
-  seats.length > (area?.picture?.hash ? 0 : 1) && seats.every((seat) => seat.position);
+/**
+ * Whether an area is shown as a plan. One seat alone is no plan, unless it is on a picture.
+ * @param {Seat[]} seats @param {Area} [area]
+ */
+export const hasPlan = (seats, area) => seats.filter((seat) => seat.position).length > (area?.picture?.hash ? 0 : 1);
+
+/** The number of seats without a position in one row, if the plan is narrower than that. */
+const unplacedColumnsMin = 5;
+
+/**
+ * Lays out the seats without a position in rows below a plan, leaving one row for their caption.
+ * @param {number} count @param {Size} plan @param {number} pitch the distance between seats
+ * @returns {Size & {corners: Point[]}} the size with those rows, and the top left corner of each seat
+ */
+export function rowsBelow(count, plan, pitch) {
+  const columns = Math.max(Math.floor(plan.width / pitch), unplacedColumnsMin);
+  const corners = Array.from({ length: count }, (_, at) => ({
+    x: (at % columns) * pitch,
+    y: plan.height + (1 + Math.floor(at / columns)) * pitch,
+  }));
+  return count
+    ? { corners, width: Math.max(plan.width, columns * pitch), height: corners[count - 1].y + pitch }
+    : { corners, width: plan.width, height: plan.height };
+}
 
 /**
  * Returns an area's shapes in square units.
@@ -172,10 +195,11 @@ export const shapesOf = (area) => (area?.plan?.shapes ?? []).map((each) => resca
 export function planView(seats, chosenSeats, area) {
   const tabStopSeat = chosenSeats[0] ?? seats.find((each) => each.fits) ?? seats[0];
   const allSeats = seats.map((each) => each.seat);
-  const isPlan = hasPositions(allSeats, area);
+  const isPlan = hasPlan(allSeats, area);
   const names = isPlan ? shortNames(allSeats.map(seatLabel)) : allSeats.map(seatLabel);
   const picture = isPlan && area?.picture?.hash ? area.picture : undefined;
   const shapes = isPlan ? shapesOf(area).map(planShape) : [];
+  const firstUnplaced = isPlan && seats.find(({ seat }) => !seat.position);
   return html`
     <div class=${picture ? 'floor on-picture' : 'floor'}>
       ${
@@ -188,7 +212,9 @@ export function planView(seats, chosenSeats, area) {
       }
       <span id="filtered" hidden>${say('seats.filtered')}</span>
       <ul class="room" aria-label=${say('seats.plan')}>
-        ${seats.map((each, at) => seatButton(each, names[at], chosenSeats.includes(each), each === tabStopSeat))}</ul>
+        ${seats.map((each, at) =>
+          seatButton(each, names[at], chosenSeats.includes(each), each === tabStopSeat, each === firstUnplaced),
+        )}</ul>
       ${picture ? html`<button class="cover" hidden aria-label=${say('seats.closer')}></button>` : nothing}</div>`;
 }
 
@@ -219,7 +245,7 @@ function planShape({ kind, x = 0, y = 0, width = 0, height = 0, text }) {
 export function positionSeats(floor, allSeats, area) {
   const list = /** @type {HTMLElement} */ (floor.querySelector('.room'));
   const items = /** @type {HTMLElement[]} */ ([...list.children]);
-  const isPlan = hasPositions(allSeats, area);
+  const isPlan = hasPlan(allSeats, area);
   list.classList.toggle('plan', isPlan);
   list.classList.toggle('few', !isPlan && allSeats.length <= largeSeatCountMax);
   list.classList.toggle(
@@ -231,18 +257,22 @@ export function positionSeats(floor, allSeats, area) {
     items.forEach((item) => item.removeAttribute('style'));
     return undefined;
   }
+  const placedSeats = allSeats.filter((seat) => seat.position);
   const { cell, seats, corners } = area?.picture?.hash
-    ? layOutOnPicture(allSeats, area)
-    : layoutWithoutPicture(allSeats, area);
+    ? layOutOnPicture(placedSeats, area)
+    : layoutWithoutPicture(placedSeats, area);
   const points = [...seats, ...corners];
   const [left, right] = minAndMax(points.map((each) => each.x));
   const [top, bottom] = minAndMax(points.map((each) => each.y));
   const scale = seatDistance / cell;
-  seats.forEach(({ x, y }, at) => {
-    items[at].style.left = `${(x - left) * scale}px`;
-    items[at].style.top = `${(y - top) * scale}px`;
+  const plan = { width: (right - left) * scale + seatDistance, height: (bottom - top) * scale + seatDistance };
+  const { corners: unplacedSpots, ...size } = rowsBelow(allSeats.length - seats.length, plan, seatDistance);
+  const placedSpots = seats.map(({ x, y }) => ({ x: (x - left) * scale, y: (y - top) * scale }));
+  allSeats.forEach((seat, at) => {
+    const { x, y } = /** @type {Point} */ ((seat.position ? placedSpots : unplacedSpots).shift());
+    items[at].style.left = `${x}px`;
+    items[at].style.top = `${y}px`;
   });
-  const size = { width: (right - left) * scale + seatDistance, height: (bottom - top) * scale + seatDistance };
   list.style.width = `${size.width}px`;
   list.style.height = `${size.height}px`;
   const shapes = floor.querySelector('.shapes');

@@ -235,7 +235,7 @@ function tray() {
         nextSeat
           ? html`
         <p class="small">${say(placement.isActive ? 'plan.place-how' : 'plan.choose-how', { seat: seatName(nextSeat) })}
-          ${say('plan.unpublished')}</p>
+          ${say('plan.listed-below')}</p>
         <div class="unplaced" role="radiogroup" aria-labelledby="tray-title">
           ${unplacedSeats.map((seat) => trayItem(seat, seat === nextSeat))}</div>`
           : nothing

@@ -70,9 +70,8 @@ function ordinarySeats(freeSeats) {
 function distance(one, other) {
   const extent = planExtent(areaOf(one.area)?.picture);
   const [from, to] = [rescaled(seatPosition(one), extent), rescaled(seatPosition(other), extent)];
-  return (
-    (other.area === one.area ? 0 : 1e6) + Math.hypot(from.x - to.x, from.y - to.y) + Math.abs(other.id - one.id) / 1e6
-  );
+  const onPlan = !one.position === !other.position ? Math.hypot(from.x - to.x, from.y - to.y) : 1e5;
+  return (other.area === one.area ? 0 : 1e6) + onPlan + Math.abs(other.id - one.id) / 1e6;
 }
 
 /** @param {Seat | undefined} seat @param {Shown[]} freeSeats @returns {Shown | undefined} */
@@ -96,14 +95,16 @@ function medianDistance(seats) {
 }
 
 /**
- * Returns a predicate that tests whether two seats are adjacent. Areas without a plan use list order.
+ * Returns a predicate that tests whether two seats are adjacent. Areas without a plan use list order. On a
+ * plan, a seat without a position has no known neighbours.
  * @param {Shown[]} area all seats of the area
  * @returns {(one: Seat, other: Seat) => boolean}
  */
 export function adjacencyTest(area) {
-  if (area.every(({ seat }) => seat.position)) {
-    const distanceMax = adjacencyFactor * medianDistance(area.map(({ seat }) => seat));
-    return (one, other) => distance(one, other) <= distanceMax;
+  const placedSeats = area.map(({ seat }) => seat).filter((seat) => seat.position);
+  if (placedSeats.length > 1) {
+    const distanceMax = adjacencyFactor * medianDistance(placedSeats);
+    return (one, other) => Boolean(one.position) && distance(one, other) <= distanceMax;
   }
   const indexById = new Map(area.map(({ seat }, at) => [seat.id, at]));
   return (one, other) => Math.abs((indexById.get(one.id) ?? 0) - (indexById.get(other.id) ?? 0)) === 1;

@@ -1,6 +1,6 @@
 /** Pans and zooms a plan by touch, mouse, wheel and keyboard. Panning uses native scrolling, which is the smoothest. */
 
-import { coverSmallSeats, onCoverPressed, pressableScaleMin } from '../../shared/ui/seat-plan.js';
+import { coverSmallSeats, onCoverPressed } from '../../shared/ui/seat-plan.js';
 
 const zoomMax = 3;
 const zoomStep = 1.25;
@@ -41,8 +41,7 @@ export class PanZoom {
   }
 
   /**
-   * Fits the whole plan, or else its width, into the viewport, provided that the seats stay large enough. A picture
-   * is fitted even if they don't.
+   * Fits the whole plan, or else its width, into the viewport, provided that the seats stay large enough.
    * @param {import('../../shared/ui/seat-plan.js').Size} [size] undefined if the seats are laid out in rows
    */
   show(size) {
@@ -56,11 +55,9 @@ export class PanZoom {
     if (this.size && this.isFitted) {
       const widthZoom = (this.scroller.clientWidth - 2 * paddingPixels) / this.size.width;
       const heightZoom = (this.scroller.clientHeight - 2 * paddingPixels) / this.size.height;
-      const isPicture = this.floor.matches('.on-picture');
-      const wideZoom = isPicture ? Math.min(widthZoom, heightZoom) : wideInitialZoom;
       this.applyZoom(
-        widthZoom < (isPicture ? pressableScaleMin : fitZoomMin)
-          ? wideZoom
+        widthZoom < fitZoomMin
+          ? wideInitialZoom
           : Math.min(widthZoom, heightZoom >= fitZoomMin ? heightZoom : zoomStep, initialZoomMax),
       );
     } else if (!this.size) {
@@ -112,8 +109,10 @@ export class PanZoom {
     if (!this.size) {
       return;
     }
-    const { clientWidth, clientHeight } = this.scroller;
-    const zoomMin = Math.min(fitZoomMin, clientWidth / this.size.width, clientHeight / this.size.height);
+    const [width, height] = [this.scroller.clientWidth, this.scroller.clientHeight].map(
+      (each) => each - 2 * paddingPixels,
+    );
+    const zoomMin = Math.min(fitZoomMin, width / this.size.width, height / this.size.height);
     const newZoom = Math.min(Math.max(zoom, zoomMin), zoomMax);
     const zoomRatio = newZoom / this.zoom;
     const left = (this.scroller.scrollLeft + x) * zoomRatio - x;
