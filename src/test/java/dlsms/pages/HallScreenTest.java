@@ -1,9 +1,11 @@
 package dlsms.pages;
 
 import static dlsms.http.WebNode.BOB;
+import static dlsms.http.WebNode.json;
 import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
 import dlsms.http.JsonCalls;
@@ -13,6 +15,8 @@ import dlsms.tier.Tier;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 
@@ -142,6 +146,24 @@ class HallScreenTest {
         browser.await("footer", "Opens");
         browser.picture(PICTURES.resolve("hall-closed.png"));
         assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void screenOfAClosedAreaDoesNotShowTheHoursOfItsBranch() {
+        JsonObject seat = json(node.send(node.byStaff("/v1/seats/1")));
+        LocalDate today = LocalDate.ofInstant(node.testNode.clock.now(), ZoneOffset.UTC);
+        String closed = "{'branch':%s,'area':%s,'special_days':[{'date':'%s'},{'date':'%s'}]}"
+                .formatted(seat.get("branch"), seat.get("area"), today, today.plusDays(1))
+                .replace('\'', '"');
+        assertThat(node.send(post(node.byStaff("/v1/openingHours:set"), closed)).statusCode())
+                .isEqualTo(200);
+
+        setUp("/hall?branch=Main%20Library&area="
+                + seat.get("area").getAsString().replace(" ", "%20"));
+
+        browser.await(".area.closed strong", "closed");
+        browser.await("footer", "Opens");
+        assertThat(browser.text()).doesNotContain("Pick a free desk");
     }
 
     @Test

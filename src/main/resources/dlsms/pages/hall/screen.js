@@ -163,6 +163,7 @@ export class Screen {
     const isStale = this.isStale();
     const seatDataTime = isStale ? new Date(now.getTime() - (this.seats?.silentMillis() ?? 0)) : now;
     const textValues = { time: formatTimeWithDay(seatDataTime, now) };
+    const isOpen = Boolean(hours.nextClosing(area?.id ?? '', now));
     this.root.classList.toggle('stale', isStale);
     this.root.classList.toggle('plan', Boolean(layout));
     this.root.classList.toggle('beside', Boolean(layout?.isBeside));
@@ -173,12 +174,12 @@ export class Screen {
       ${this.parameters.get('branch') === this.branch?.id ? nothing : this.branchLinks()}
       ${
         layout
-          ? planView(layout, seatDataTime, Boolean(hours.nextClosing(area.id ?? '', now)))
+          ? planView(layout, seatDataTime, isOpen)
           : areaCards(this.areas, seats, hours, { now, known: seatDataTime }, (id) => this.urlOf(this.branch, id))
       }
       <footer>${nameAndLogo()}<p role="status" class=${isStale ? 'lost' : nothing}>${
-        isStale ? say('hall-lost', textValues) : hours.nextClosing('', now) ? say('hall-hint') : ''
-      }</p><p>${this.openingText(now)}</p></footer>`;
+        isStale ? say('hall-lost', textValues) : isOpen ? say('hall-hint') : ''
+      }</p><p>${this.openingText(area?.id ?? '', now)}</p></footer>`;
   }
 
   /** Renders links to all branches. They are hidden once a branch has been chosen. */
@@ -199,13 +200,13 @@ export class Screen {
     return (this.seats?.silentMillis() ?? 0) > staleMillis;
   }
 
-  /** @param {Date} now */
-  openingText(now) {
-    const closingTime = this.hours?.nextClosing('', now);
+  /** @param {string} area empty for the whole branch @param {Date} now */
+  openingText(area, now) {
+    const closingTime = this.hours?.nextClosing(area, now);
     if (closingTime) {
       return this.hours?.isEndless(closingTime, now) ? '' : say('hall-open', { time: formatClock(closingTime) });
     }
-    const openingTime = this.hours?.nextOpening('', now);
+    const openingTime = this.hours?.nextOpening(area, now);
     return !openingTime ? say('hall-closed') : say('hall-opens', { time: formatTimeWithDay(openingTime, now) });
   }
 }
