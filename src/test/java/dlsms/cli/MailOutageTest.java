@@ -48,6 +48,7 @@ class MailOutageTest {
             browser.run("localStorage.clear()");
             browser.resize(390, 780);
             signIn(browser, node.page("/#me"), "S2021002");
+            browser.press(".channels summary");
             browser.fill(".messages [name=email]", "ann@uni.example");
             browser.press(".messages .main");
             browser.await("body", "The email can’t be sent right now");

@@ -164,7 +164,6 @@ class StudentsPageIT {
         System.out.printf("checked in %d ms after the leader was killed%n", (System.nanoTime() - killed) / 1_000_000);
         reserveForAnotherUser(SEAT);
         browser.find("li[data-seat='" + SEAT + "'] .taken");
-        browser.press(".options");
         browser.pressText("30 min break");
         browser.await(".mine", "Be back by");
         browser.pressText("I’m back");

@@ -98,6 +98,7 @@ class DailyDrawPageTest {
         browser.await(".told", "You got seat 41");
 
         browser.press(".to-me");
+        browser.press(".booking-rules summary");
         browser.await(".me", "seats are drawn at 6:00 PM");
         alice.signOut();
         browser.find(".sign-in");

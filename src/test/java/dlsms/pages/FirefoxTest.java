@@ -91,7 +91,7 @@ class FirefoxTest {
         firefox.press(".to-mine");
         firefox.await(".entry", "Room G1");
         firefox.press(".entry");
-        firefox.await(".lifted .mine h2", "Room G1");
+        firefox.await(".lifted h2", "Room G1");
         otherGuest.ok("POST /v1/reservations/2:answer", "{'accept':true}");
         firefox.await(".party", "S3: confirmed");
         check("mine");

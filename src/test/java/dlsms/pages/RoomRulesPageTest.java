@@ -108,7 +108,7 @@ class RoomRulesPageTest {
         alice.open("/#mine");
         browser.await("main", "10:15");
         browser.press(".mine .options");
-        browser.await(".mine", "A gap of 15 min is kept between reservations");
+        browser.await(".choices", "A gap of 15 min is kept between reservations");
         alice.check("turnover-refusal");
     }
 
@@ -131,9 +131,10 @@ class RoomRulesPageTest {
         alice.open("/icon.svg");
         alice.open("/#mine");
         browser.press(".mine .options");
-        browser.await(".mine", "can add up to 4 h. Choose a shorter time or cancel one.");
+        browser.await(".choices", "can add up to 4 h. Choose a shorter time or cancel one.");
         alice.check("held-refusal");
         alice.open("/#me");
+        browser.press(".booking-rules summary");
         browser.await(".me", "Your current and upcoming reservations here can add up to 4 h.");
     }
 }

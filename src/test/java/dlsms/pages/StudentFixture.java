@@ -142,7 +142,7 @@ public final class StudentFixture implements AutoCloseable {
     }
 
     /** Adds a seat at a position on an area's plan, and returns its id. */
-    int newSeat(String area, String label, int x, int y, String feature) {
+    public int newSeat(String area, String label, int x, int y, String feature) {
         var position = Map.of("x", x, "y", y);
         var seat = Map.of("area", area, "label", label, "position", position, "features", List.of(feature));
         String body = new Gson().toJson(seat);

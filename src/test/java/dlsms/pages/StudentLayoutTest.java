@@ -6,6 +6,8 @@ import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +19,34 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StudentLayoutTest {
 
     private static final String HALL = "Reading hall";
+
+    /** Lists the times and periods in controls that wrap or don't fit. */
+    private static final String BROKEN_TIMES = """
+            const time = '\\\\d+:\\\\d\\\\d(?:\\\\s[AP]M)?';
+            const broken = [];
+            for (const control of document.querySelectorAll('button, select')) {
+              const box = control.getBoundingClientRect();
+              if (box.width && control.matches('select') && new RegExp(time).test(control.selectedOptions[0]?.text)) {
+                const natural = control.cloneNode();
+                natural.append(control.selectedOptions[0].cloneNode(true));
+                Object.assign(natural.style, { position: 'absolute', width: 'auto' });
+                control.after(natural);
+                broken.push(...(natural.offsetWidth > box.width + 1 ? [natural.textContent] : []));
+                natural.remove();
+              }
+              const texts = document.createTreeWalker(control, NodeFilter.SHOW_TEXT);
+              while (control.matches('button') && texts.nextNode()) {
+                for (const found of texts.currentNode.data.matchAll(new RegExp(`${time}(?: – ${time})?`, 'g'))) {
+                  const range = new Range();
+                  range.setStart(texts.currentNode, found.index);
+                  range.setEnd(texts.currentNode, found.index + found[0].length);
+                  const lines = [...range.getClientRects()];
+                  const isBroken = lines.some(each => each.top > lines[0].top + 5 || each.right > box.right);
+                  broken.push(...(isBroken ? [control.innerText] : []));
+                }
+              }
+            }
+            return broken;""";
 
     @TempDir
     private Path folder;
@@ -47,6 +77,7 @@ class StudentLayoutTest {
         browser.press(".mine .options");
         browser.find(".choices");
         alice.check(name + "-mine");
+        browser.press(".dismiss");
         browser.press(".view");
         alice.check(name + "-list");
         for (String tab : List.of("mine", "scan", "me")) {
@@ -85,6 +116,58 @@ class StudentLayoutTest {
             alice.browser.find("html[lang^=" + language + "] input");
             alice.signIn("S2021001", "password123");
             checkAllPages(alice, language);
+        }
+    }
+
+    @Test
+    void smallPhoneShowsWholeTimesAndTheCalendarsButtonInEveryLanguage() throws Exception {
+        try (var alice = new StudentFixture(folder, 320)) {
+            var browser = alice.browser;
+            browser.resize(320, 568);
+            alice.travelTo(Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(34)));
+            alice.signIn("/");
+            browser.press(".any .main");
+            browser.find(".dock .mine");
+            for (String language : List.of("en", "de", "es", "fr", "zh")) {
+                browser.ask("localStorage['dlsms.language'] = arguments[0]", language);
+                alice.open("/?" + language);
+                for (String control : List.of(
+                        ".options",
+                        ".choices .end",
+                        ".dismiss",
+                        ".when",
+                        ".asks .tomorrow",
+                        "[name=start] > :nth-child(89)")) {
+                    browser.press(control);
+                    browser.awaitResponses();
+                    assertThat((List<?>) browser.run("await new Promise(requestAnimationFrame);" + BROKEN_TIMES))
+                            .as("%s after %s", language, control)
+                            .isEmpty();
+                }
+                browser.press(".asks .later");
+                browser.find(".month");
+                assertThat((List<?>) browser.ask(BROKEN_TIMES)).as(language).isEmpty();
+                browser.awaitThat("const box = (css) => document.querySelector(css).getBoundingClientRect();"
+                        + " return box('.finish').bottom <= box('nav').top");
+                browser.press(".finish");
+                browser.press(".seat.free");
+                browser.find(".sheet .day");
+                assertThat((List<?>) browser.ask(BROKEN_TIMES)).as(language).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void newSeatWithoutAPositionIsListedBelowThePlan() throws Exception {
+        try (var alice = new StudentFixture(folder, 390)) {
+            furnish(alice);
+            alice.staff(
+                    "/v1/branches/" + StudentFixture.BRANCH + "/seats", "{\"area\":\"" + HALL + "\",\"label\":\"N1\"}");
+            alice.signIn("/");
+            alice.showArea(HALL);
+            alice.browser.press(".room.plan [data-caption='Not on the plan'] button");
+            alice.browser.await(".sheet h2", "Seat N1");
+            alice.check("unplaced");
         }
     }
 

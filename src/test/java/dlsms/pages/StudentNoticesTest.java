@@ -69,6 +69,25 @@ class StudentNoticesTest {
     }
 
     @Test
+    void noticesAreShortAndLeaveTheCurrentSeatOnTheScreen() {
+        reserve(ALICE, 40, 1);
+        for (int day = 1; day <= 5; day++) {
+            library.staff(
+                    reserve(ALICE, 41, 24 * day) + ":cancel", "{'reason':'%s'}".formatted("Wet paint. ".repeat(15)));
+        }
+        browser.resize(320, 568);
+
+        alice.signIn("/#mine");
+
+        browser.awaitThat("return document.querySelectorAll('.told li').length >= 5");
+        browser.awaitThat("const box = (css) => document.querySelector(css).getBoundingClientRect();"
+                + " return box('.mine').bottom <= box('nav').top && box('.told summary').height < 50");
+        browser.press(".told summary");
+        browser.awaitThat("return document.querySelector('.told summary').offsetHeight > 50");
+        alice.check("many-notices");
+    }
+
+    @Test
     void seatedStudentIsToldWhenTheLibraryEndsTheStay() {
         library.staff(reserve(ALICE, 40, 1) + ":checkIn", "{}");
         alice.signIn("/");
@@ -93,7 +112,7 @@ class StudentNoticesTest {
                         + library.by(ALICE, "/v1/reservations", stay).get("id") + ":checkIn",
                 "{}");
         alice.signIn("/");
-        browser.await(".dock .next", "Extend by 30 min");
+        browser.await(".dock .next", "Stay longer");
         alice.check("ends-soon");
         browser.awaitThat("const box = (css) => document.querySelector(css).getBoundingClientRect();"
                 + " return box('.dock .options').top < box('.dock .next').bottom");

@@ -10,6 +10,8 @@ import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -296,7 +298,7 @@ class StudentPageAccuracyTest {
         alice.signIn("/#mine");
         browser.press(".entry");
         alice.check("mine-sheet");
-        browser.press(".lifted .next");
+        browser.press(".choices button");
         browser.set("[name=end]", Long.toString(start.plus(Duration.ofHours(3)).toEpochMilli()));
 
         browser.press(".sheet .main");
@@ -310,25 +312,61 @@ class StudentPageAccuracyTest {
     }
 
     @Test
-    void refusedExtensionAppearsOnItsCardAndOffersAShorterOneOrAnotherSeat() {
+    void stayingLongerOffersThePossibleEndsAndThenAnotherSeat() {
+        alice.staff("/v1/bookingRules:set", "{\"day_minutes_max\":210}");
         Instant start = tomorrow();
         reserveForAlice(start.minus(Duration.ofHours(4)), Duration.ofHours(2));
         reserveForAlice(start, Duration.ofHours(1));
-        alice.othersTake(FIRST_SEAT, start.plus(Duration.ofMinutes(75)), Duration.ofHours(1));
+        alice.othersTake(FIRST_SEAT, start.plus(Duration.ofHours(2)), Duration.ofHours(1));
         alice.signIn("/#mine");
         browser.press(".entry");
+        browser.await(".choices .end", "free until 2:00 PM");
+        browser.press(".choices .end");
+        browser.find(".ends");
+        assertThat(browser.texts(".ends button")).containsExactly("1:15 PM", "1:30 PM", "1:45 PM", "2:00 PM");
 
-        browser.pressText("Extend by 30 min");
+        browser.press(".ends button:last-child");
 
-        browser.await(".lifted .notice button", "Extend by 15 min");
+        browser.await(".lifted .notice button", "Extend by 30 min"); // the rest of the quota
         alice.check("refused-extension");
         browser.press(".notice button");
-        browser.await("[role=status]", "is yours");
-        assertThat(lengths()).containsExactly(Duration.ofHours(2), Duration.ofMinutes(75));
-        browser.pressText("Extend by 30 min");
-        browser.await(".lifted .notice button", "Find a seat");
-        browser.press(".notice button");
-        browser.find(".sheet .beside");
+        browser.awaitNo(".lifted");
+        assertThat(lengths()).containsExactly(Duration.ofHours(2), Duration.ofMinutes(90));
+        alice.othersTake(FIRST_SEAT, start.plus(Duration.ofMinutes(90)), Duration.ofMinutes(30));
+        alice.open("/?#mine");
+        browser.press(".entry");
+        browser.press(".choices .end");
+        browser.pressText("Find a seat");
+        browser.find(".find .sheet");
+    }
+
+    @Test
+    void accountListsSettingsWithTheirValuesAndTheHoursLeft() {
+        alice.staff("/v1/bookingRules:set", "{\"week_minutes_max\":1200}");
+        reserveForAlice(alice.node.testNode.clock.now(), Duration.ofHours(7));
+
+        alice.signIn("/#me");
+
+        browser.await(".hours-left", "13 h left this week");
+        browser.await(".second-factor summary", "Off");
+        assertThat(browser.text()).doesNotContain("You can reserve");
+        alice.check("account");
+    }
+
+    @Test
+    void closedIsNeverGreen() {
+        Instant now = alice.node.testNode.clock.now();
+        String closed = "{\"time_zone\":\"UTC\",\"special_days\":[{\"date\":\"%s\"},{\"date\":\"%s\"}]}";
+        LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
+        alice.staff("/v1/openingHours:set", closed.formatted(today, today.plusDays(1)));
+        alice.open("/");
+        browser.await(".free-now", "closed");
+        assertThat(browser.find(".free-now span").getCssValue("color"))
+                .isNotEqualTo(browser.find(".free-now").getCssValue("color"));
+        alice.signIn("S2021001", "password123");
+        browser.press(".seat.closed");
+        browser.await(".sheet", "closed");
+        assertThat(browser.texts(".sheet .day")).as("the bar, which is green").isEmpty();
     }
 
     @Test

@@ -98,6 +98,7 @@ class StudentPagesTest {
     void studentConfirmsAnEmailAddressAndChecksInByLink() {
         String email = "alice@uni.example";
         alice.signIn("/#me");
+        browser.press(".channels summary");
         browser.fill(".messages [name=email]", email);
         alice.check("mail-address");
         browser.press(".messages .main");
@@ -147,6 +148,8 @@ class StudentPagesTest {
     private void checkBounceWarningAndRetry(String email) {
         alice.node.bounce(ALICE, email);
         browser.run("location.reload()");
+        browser.await(".channels summary", "Emails paused");
+        browser.press(".channels summary");
         browser.await(".messages .alert", "couldn’t deliver to " + email);
         alice.check("mail-bounced");
         browser.pressText("Try this address again");
@@ -192,9 +195,9 @@ class StudentPagesTest {
         browser.await(".mine", "Checked in");
         alice.check("desk-mine");
         browser.press(".options");
-        browser.await(".choices", "Extend by 30 min");
+        browser.press(".choices .end");
         String end = alice.reservations().getFirst().get("end_time").getAsString();
-        browser.press(".choices button");
+        browser.press(".ends button:nth-child(2)");
         Awaitility.await()
                 .until(
                         () -> Instant.parse(
@@ -297,6 +300,7 @@ class StudentPagesTest {
         browser.await("select[name=start]", "9:00");
         assertThat(browser.texts("select[name=start] option")).hasSize(1);
         browser.open(alice.node.uri("/#me"));
+        browser.press(".booking-rules summary");
         browser.await(".me", "Only on Saturday and Sunday.");
         browser.await(".me", "8:00 AM–1:00 PM");
         browser.ask("document.querySelector('.me .rules').scrollIntoView({block: 'center'})");
@@ -316,6 +320,7 @@ class StudentPagesTest {
         browser.press(".sheet .main");
         browser.await(".mine", "Seat 41");
         browser.open(alice.node.uri("/#me"));
+        browser.press(".booking-rules summary");
         browser.await(".me", "Seats can’t be reserved here.");
         assertThat(browser.texts(".me .rules").toString()).doesNotContain("Check in within", "desk staff");
     }
@@ -336,8 +341,9 @@ class StudentPagesTest {
         widest.put("start_step_minutes", BookingRule.START_STEP_MINUTES.min());
         alice.staff("/v1/bookingRules:set", new Gson().toJson(widest));
         alice.signIn("/#me");
+        browser.press(".booking-rules summary");
         browser.await(".me", "You can take a break of up to 4 h and keep your seat.");
-        assertThat(browser.ask("return document.querySelectorAll('.me .card li').length"))
+        assertThat(browser.ask("return document.querySelectorAll('.booking-rules li').length"))
                 .isEqualTo(1L);
     }
 
@@ -366,10 +372,11 @@ class StudentPagesTest {
     void accountPageExplainsTheRulesAndThePasswordCanBeChangedAndReset() {
         alice.staff("/v1/bookingRules:set", "{\"minutes_max\":90,\"away_minutes\":20,\"ahead_days_max\":1}");
         alice.signIn("/#me");
+        browser.press(".booking-rules summary");
         browser.await(".me", "You can reserve up to 1 h 30 min at a time.");
         browser.await(".me", "You can take a break of up to 20 min and keep your seat.");
         alice.check("me");
-        browser.press("summary");
+        browser.press(".password summary");
         browser.fill("input[name=password]", "another word");
         browser.fill("input[name=old_password]", "password124" + Keys.ENTER);
         browser.await("[role=alert]", "Your current password is incorrect.");
@@ -378,7 +385,7 @@ class StudentPagesTest {
         browser.fill("input[name=old_password]", "password123");
         browser.fill("input[name=password]", "another word");
         browser.awaitResponses();
-        browser.press("details .main");
+        browser.press(".password .main");
         browser.await("[role=status]", "Password changed.");
         alice.signOut();
         alice.signIn("S2021001", "another word");

@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import * as place from '/student/state/place.js';
 import * as selection from '/student/state/selection.js';
-import { daysAfter, extensionMinutesFor, possibleEnds } from '/shared/domain/slots.js';
+import { extensionEnds } from '/shared/domain/booking-times.js';
+import { daysAfter, possibleEnds } from '/shared/domain/slots.js';
 import {
   canReserve,
   canStartNow,
@@ -98,9 +99,18 @@ test('a reservation ends with one of the back-to-back slots, also after midnight
   assert.equal(possibleEnds({}, at('04T09:00')), undefined);
 });
 
-test('an extension is the next slot, or whole steps', () => {
-  const more = (rules) => extensionMinutesFor(rules, at('04T12:00'), 30);
-  assert.deepEqual([{}, { length_step_minutes: 20 }, { slots: '08:00-12:00, 12:00-16:00' }].map(more), [30, 40, 240]);
+test('an extension ends on a quarter hour, a step or a slot, within the limits', () => {
+  const ends = (rules, { closing = '04T22:00', freeUntil = '04T22:00', isCheckedIn = true } = {}) =>
+    extensionEnds({ start: at('04T10:00'), end: at('04T12:00'), isCheckedIn }, rules, +at(closing), +at(freeUntil))
+      .map(isoTime)
+      .join(' ');
+  assert.equal(ends({ minutes_min: 60 }, { freeUntil: '04T12:40' }), '12:15 12:30 12:40');
+  assert.equal(ends({}, { closing: '04T12:30' }), '12:15 12:30');
+  assert.equal(ends({}, { freeUntil: '04T12:00' }), '');
+  assert.equal(ends({ minutes_max: 135, extra_minutes: 15 }), '12:15 12:30');
+  assert.equal(ends({ minutes_max: 135, extra_minutes: 15 }, { isCheckedIn: false }), '12:15');
+  assert.equal(ends({ length_step_minutes: 40, minutes_max: 220 }), '12:40 13:20');
+  assert.equal(ends({ slots: '08:00-12:00, 12:00-16:00, 16:00-20:00' }, { closing: '04T19:00' }), '16:00 19:00');
 });
 
 for (const [start, end] of [

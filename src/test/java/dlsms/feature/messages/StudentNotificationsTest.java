@@ -48,6 +48,8 @@ class StudentNotificationsTest {
         browser.awaitNo(".tell-me");
         assertThat(browser.ask("return options.applicationServerKey.length")).isEqualTo(65L);
         browser.press(".to-me");
+        browser.await(".channels summary", "Notifications");
+        browser.press(".channels summary");
         alice.check("notifications");
         browser.pressText("Send a test");
         browser.await(".done", "on its way");

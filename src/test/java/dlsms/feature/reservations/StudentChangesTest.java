@@ -94,6 +94,52 @@ class StudentChangesTest {
     }
 
     @Test
+    void seatedStudentChangesSeatAndKeepsTheEnd() {
+        alice.signIn("/");
+        alice.showArea(HALL);
+        browser.press(".sheet .main");
+        browser.pressText("Check in");
+        browser.await(".mine", "Checked in");
+        Instant end = time(alice.reservations().getFirst(), "end_time");
+        browser.press(".mine .options");
+        assertThat(browser.texts(".lifted .mine, .lifted .status")).isEmpty();
+
+        browser.pressText("Change seat");
+        pressSeat(A1 + 8);
+        alice.check("change-seat");
+        browser.press(".sheet .move");
+
+        browser.await(".reads .mine h2", "Seat A9");
+        browser.await(".mine", "Checked in");
+        assertThat(alice.reservations())
+                .singleElement()
+                .satisfies(moved -> assertThat(time(moved, "end_time")).isEqualTo(end));
+    }
+
+    @Test
+    void reportOffersTheOtherSeatsIfNoSimilarOneIsFree() {
+        int onlyOfItsKind = alice.newSeat("Attic", "Z1", 500, 500, "accessible");
+        for (int seat = StudentFixture.FIRST_SEAT; seat < A1; seat++) {
+            alice.changeSeat(seat, "{\"accessible\":false}");
+        }
+        alice.signIn("/");
+        browser.press("select.area option[value='Attic']");
+        pressSeat(onlyOfItsKind);
+        browser.press(".sheet .main");
+        browser.press(".mine .options");
+        browser.pressText("Someone is in my seat");
+        browser.await(".notice", "No similar seat is free, but others are.");
+
+        browser.pressText("Change seat");
+        browser.press(".sheet .move");
+
+        browser.find(".reads .mine");
+        assertThat(alice.reservations())
+                .singleElement()
+                .satisfies(moved -> assertThat(moved.get("seat_id").getAsInt()).isNotEqualTo(onlyOfItsKind));
+    }
+
+    @Test
     @Tier.Release
     void myRulesShowsLaterPeriodsAndACardSaysThatNoCheckInIsNeeded() {
         alice.staff("/v1/bookingRules:set", "{\"no_check_in\":true,\"minutes_max\":240,\"no_shows_max\":3}");
@@ -107,6 +153,7 @@ class StudentChangesTest {
                 "{\"user\":\"1\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                         .formatted(A1, at(soon, 9), at(soon, 11)));
         alice.signIn("/#me");
+        browser.press(".booking-rules summary");
         browser.await("h3 + .rules", "up to 2 h");
         browser.await("h3 + .rules", "14 days");
         browser.await("h3 + .rules", "Exams");
@@ -162,6 +209,7 @@ class StudentChangesTest {
         browser.press(".to-mine");
         browser.await(".mine", "Reading hall · Floor 2 · Engineering Library");
         alice.check("where");
+        browser.press(".mine .options");
         browser.pressText("Show on plan");
         browser.await(".room.plan .seat.yours[aria-pressed=true]", "A21");
 
@@ -232,6 +280,7 @@ class StudentChangesTest {
         alice.check("series");
         browser.pressText("Release A5 only");
         browser.await(".undo", "A5 released");
+        browser.press(".mine .options");
         browser.pressText("Cancel all 5");
         browser.awaitNo(".mine");
         assertThat(held()).isEmpty();

@@ -264,7 +264,8 @@ class StudentRoomsTest {
         browser.press("li[data-seat='41'] button");
         browser.press(".sheet .main");
         browser.press(".options");
-        browser.pressText("Extend by 45 min");
+        browser.press(".choices .end");
+        browser.press(".ends button");
         browser.awaitThat("return !document.querySelector('#app[aria-busy], .alert')");
         assertThat(reserved("end_time")).isEqualTo(end.plus(Duration.ofMinutes(45)));
         assertThat(end.atZone(zone()).toLocalTime().toSecondOfDay() % (45 * 60)).isZero();
@@ -281,6 +282,7 @@ class StudentRoomsTest {
         setRules("{\"first_day\":\"%s\",\"last_day\":\"%s\",\"slots\":\"08:00-13:00\",\"explanation\":\"Exams\"}"
                 .formatted(today.minusDays(1), today.plusDays(9)));
         alice.signIn("/#me");
+        browser.press(".booking-rules summary");
         browser.await(".me", "You can only reserve these time slots: 8:00 AM–1:00 PM.");
         assertThat(browser.texts(".rules"))
                 .anySatisfy(list -> assertThat(list).contains("these time slots", "In effect from", "Reason: Exams"))

@@ -68,6 +68,9 @@ export const formatDay = (moment) => format(moment, { weekday: 'long', day: 'num
  */
 export const formatShortDay = (moment) => format(moment, { weekday: 'short', day: 'numeric', month: 'short' });
 
+/** Returns the short name of a date's weekday or month. @param {Date} moment @param {'weekday' | 'month'} part */
+export const formatDatePart = (moment, part) => format(moment, { [part]: 'short' });
+
 /**
  * Returns the name of a day of the week.
  * @param {number} number 1 for Monday, which is also the first day of 2024

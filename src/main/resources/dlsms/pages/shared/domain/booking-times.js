@@ -297,3 +297,17 @@ export function nearestEnd(stay, desiredEnd, limit) {
   const distance = (/** @type {number} */ end) => Math.abs(end - desiredEnd);
   return ends.reduce((one, other) => (distance(other) < distance(one) ? other : one), ends[0] ?? desiredEnd);
 }
+
+/**
+ * Returns the later ends to offer for a reservation, in order. Personal limits are left to the server.
+ * @param {{start: Date, end: Date, isCheckedIn: boolean}} reservation
+ * @param {BookingRules} rules
+ * @param {number} closing the next closing time after its end
+ * @param {number} freeUntil when its seat is next taken
+ */
+export function extensionEnds({ start, end, isCheckedIn }, rules, closing, freeUntil) {
+  const minutesMax = (rules.minutes_max ?? dayMinutes) + ((isCheckedIn && rules.extra_minutes) || 0);
+  const addedTime = { from: end, isNow: false, closing, rules: { ...rules, minutes_min: 0, minutes_max: minutesMax } };
+  const lengthLimit = +start + elapsedMillisMax(rules, start, Math.min(minutesMax, dayMinutes));
+  return offeredEnds(addedTime, Math.min(closing, freeUntil, lengthLimit)).map((each) => new Date(each));
+}

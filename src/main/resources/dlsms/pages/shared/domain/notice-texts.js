@@ -1,6 +1,6 @@
 /** Turns a notice into a sentence. */
 
-import { formatClock, formatDay, shownDeadline, formatEnd, parseTime } from '../base/times.js';
+import { formatDatedPeriod, formatDayAndTime, formatShortDay, shownDeadline, parseTime } from '../base/times.js';
 import { say } from '../base/words.js';
 import { suspensionText } from './suspensions.js';
 
@@ -11,10 +11,9 @@ import { suspensionText } from './suspensions.js';
  * @param {import('../base/words.js').Values} seatValues the values that name the seat or room
  */
 export function noticeText(notice, seatValues) {
-  const from = `${formatDay(parseTime(notice.start_time))}, ${formatClock(parseTime(notice.start_time))}`;
-  const when = `${from} – ${formatEnd(parseTime(notice.end_time), parseTime(notice.start_time))}`;
-  const end = shownDeadline(parseTime(notice.end_time));
-  const until = `${formatDay(end)}, ${formatClock(end)}`;
+  const from = formatDayAndTime(parseTime(notice.start_time));
+  const when = formatDatedPeriod(notice.start_time, notice.end_time);
+  const until = formatDayAndTime(shownDeadline(parseTime(notice.end_time)));
   const reasonSuffix = notice.reason ? ` ${say('news.reason', { reason: notice.reason })}` : '';
   switch (notice.kind) {
     case 'SEAT_FREE':
@@ -102,7 +101,9 @@ export function noticeText(notice, seatValues) {
     case 'DRAW_SKIPPED':
       return (
         say('news.DRAW_SKIPPED', { when })
-        + (notice.resume_time ? ` ${say('news.draw-resumes', { day: formatDay(parseTime(notice.resume_time)) })}` : '')
+        + (notice.resume_time
+          ? ` ${say('news.draw-resumes', { day: formatShortDay(parseTime(notice.resume_time)) })}`
+          : '')
         + reasonSuffix
       );
     case 'REPORTED_EMPTY':

@@ -103,14 +103,3 @@ export const clockShiftMillis = (rules, from, millis) =>
  */
 export const elapsedMillisMax = (rules, from, minutesMax) =>
   minutesMax * minute - Math.min(clockShiftMillis(rules, from, minutesMax * minute), 0);
-
-/**
- * Returns the length of an extension in minutes. It covers the next fixed slot, or is a multiple of the length step.
- * @param {BookingRules} rules
- * @param {Date} end
- * @param {number} defaultMinutes the default if neither slots nor steps are set
- */
-export function extensionMinutesFor(rules, end, defaultMinutes) {
-  const ends = possibleEnds(rules, end)?.map((each) => (each - end.getTime()) / minute);
-  return ends?.find((each) => rules.slots || each >= defaultMinutes) ?? defaultMinutes;
-}

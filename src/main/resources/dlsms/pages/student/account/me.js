@@ -1,4 +1,4 @@
-/** The user's account page: personal data, rules, language, password and calendar. */
+/** The user's account page: the hours that are left, and a list of settings with their values. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
@@ -16,10 +16,10 @@ import { nameAndLogo, legalLinks, loadLibrary } from '../../shared/ui/library.js
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { attempt } from '../actions/attempt.js';
 import { messageSettings, settingsRead, setEmailLanguage } from '../messages/messages.js';
-import { turnOffPush, pushSettingsCard } from '../messages/phone.js';
+import { isPushOn, turnOffPush, pushSettings } from '../messages/phone.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
-import { areaOf } from '../state/names.js';
+import { areaOf, locationText } from '../state/names.js';
 import { onDemand } from '../state/on-demand.js';
 import * as place from '../state/place.js';
 import { createReader, loadingStatus } from '../state/reads.js';
@@ -28,8 +28,12 @@ import * as route from '../state/route.js';
 import * as session from '../state/session.js';
 import { clearSession } from '../state/sign-in-and-out.js';
 import { suspensionTexts } from './barred.js';
+import { hoursLeft, quotasRead } from './hours-left.js';
 import { currentRulesView, laterRulesView, laterRulesRead } from './later-rules.js';
+import { setting } from './setting.js';
 import { termsCard, termsRead } from './terms-card.js';
+
+/** @typedef {Partial<import('../state/types.js').Schemas['User']>} User */
 
 const signOut = () =>
   attempt(async () => {
@@ -110,15 +114,12 @@ const closeCounts = { subscription: 0, 'my-data': 0 };
  * @param {keyof closeCounts} name @param {string} title @param {(subject: string) => unknown} content
  */
 function section(name, title, content) {
-  const toggle = (/** @type {Event} */ event) => {
+  const onToggle = (/** @type {Event} */ event) => {
     closeCounts[name] += Number(!(/** @type {HTMLDetailsElement} */ (event.target).open));
     show();
   };
-  return html`
-    <details class="card ${name}" @toggle=${toggle}><summary>${title}</summary>
-      ${
-        document.querySelector(`.${name}[open]`) ? content([route.visit, closeCounts[name]].join()) : nothing
-      }</details>`;
+  const isOpen = document.querySelector(`.${name}[open]`);
+  return setting({ name, title, onToggle }, isOpen ? content([route.visit, closeCounts[name]].join()) : nothing);
 }
 
 const readCalendar = createReader(() => /** @type {Promise<{path: string}>} */ (ask('/v1/users/me/calendarAddress')));
@@ -147,74 +148,97 @@ export function accountTab() {
     isLogoRequested = true;
     loadLibrary(show);
   }
-  const user = /** @type {Partial<import('dlsms/api').components['schemas']['User']>} */ (session.user ?? {});
-  const methods = mine.cachedAt ? undefined : signInMethods(show);
-  const password = newPasswordOptions(methods);
-  const hasNoPassword = isFromUniversity() || (methods?.directory && user.linked_services?.length);
+  /** @type {User} */
+  const user = session.user ?? {};
   const noShowCount = user.no_show_times?.length ?? 0;
-  const branch = place.branches.find((each) => each.id === place.branch);
-  const area = areaOf();
   return html`
     <main class="reads me">
       ${nameAndLogo()}
-      <h1>${say('me.title')}</h1>
-      <section class="card">
-        <h2>${user.name}</h2>
-        <dl>
-          <dt>${say('me.student-id')}</dt><dd>${user.student_id}</dd>
-          <dt>${say('me.card')}</dt><dd>${user.card || say('me.no-card')}</dd>
-          ${user.group ? html`<dt>${say('me.group')}</dt><dd>${user.group}</dd>` : nothing}
-        </dl>
-        ${suspensionTexts().map((each) => html`<p class="alert">${each}</p>`)}
-        ${noShowCount ? html`<p>${sayCount('me.missed', noShowCount)}</p>` : nothing}
-      </section>
-      <section class="card">
-        <h2>${say('me.rules')}</h2>
-        <p class="small">${[branch?.name, area?.name ?? place.area].filter(Boolean).join(' · ')}</p>
-        ${currentRulesView(user.group ?? '')}
-        ${laterRulesView(user.group ?? '')}
-        ${branch?.contact ? html`<p>${say('me.contact', { contact: area?.contact || branch.contact })}</p>` : nothing}
-      </section>
-      ${loadingStatus(laterRulesRead(), settingsRead(), termsRead())}
-      ${messageSettings()}
-      ${pushSettingsCard()}
-      <section class="card">
-        <label>${say('me.language')}
+      <h1 class="unseen">${say('me.title')}</h1>
+      <div><h2 class="name">${user.name}</h2>
+        <small>${[user.student_id, settingsRead().value?.email].filter(Boolean).join(' · ')}</small></div>
+      ${suspensionTexts().map((each) => html`<p class="alert">${each}</p>`)}
+      ${noShowCount ? html`<p>${sayCount('me.missed', noShowCount)}</p>` : nothing}
+      ${hoursLeft()}
+      <div class="settings">
+        ${messagesSetting()}
+        ${section('subscription', say('me.calendar'), calendar)}
+        <label class="entry"><span>${say('me.language')}</span>
           <select name="language" @change=${chooseLanguage}>${Object.entries(languages).map(
             ([key, name]) => html`
             <option value=${key} lang=${key} ?selected=${key === language}>${name}</option>`,
           )}</select></label>
-      </section>
-      <details class="card">
-        <summary>${say('me.change-password')}</summary>
-        <form @submit=${setPassword}>
-          <input name="user" type="hidden" autocomplete="username" value=${user.student_id ?? ''} disabled>
-          <label>${say('me.old-password')}
-            <input name="old_password" type="password" autocomplete="current-password" required></label>
-          <label>${password.label}
-            <input name="password" type="password" autocomplete="new-password" minlength=${password.min} required>
-          </label>
-          <p class="small">${say('me.signs-out')}</p>
-          <button class="main">${say('me.set-password')}</button>
-        </form>
-      </details>
-      ${
-        hasNoPassword && !user.second_factor
-          ? nothing
-          : html`
-        <details class="card second-factor">
-          <summary>${say('me.factor')}</summary>
-          <p>${say(user.second_factor ? 'me.factor-on' : 'me.factor-off')} ${say('me.signs-out')}</p>
-          <p><button @click=${user.second_factor ? removeSecondFactor : setUpSecondFactor}>
-            ${say(user.second_factor ? 'me.factor-remove' : 'me.factor-add')}</button></p>
-        </details>`
-      }
-      ${section('subscription', say('me.calendar'), calendar)}
-      ${termsCard()}
-      ${section('my-data', say('me.data'), (subject) => onDemand(({ myDataView }) => myDataView(subject)))}
+      </div>
+      <h2>${say('me.library')}</h2>
+      <div class="settings">${librarySettings(user)}</div>
+      <h2>${say('me.security')}</h2>
+      <div class="settings">
+        ${signInSettings(user)}
+        ${section('my-data', say('me.data'), (subject) => onDemand(({ myDataView }) => myDataView(subject)))}
+      </div>
+      ${loadingStatus(quotasRead(), laterRulesRead(), settingsRead(), termsRead())}
       ${feedback.statusMessage ? html`<p class="done">${feedback.statusMessage}</p>` : nothing}
-      <button class="wide sign-out" @click=${signOut}>${say('sign-out')}</button>
+      <button class="sign-out" @click=${signOut}>${say('sign-out')}</button>
       <button class="quiet" @click=${signOutEverywhere}>${say('me.everywhere')}</button>
       ${legalLinks()}
     </main>`;
+}
+
+function messagesSetting() {
+  const controls = [messageSettings(), pushSettings()].filter((each) => each !== nothing);
+  const { sends_mail: sendsMail, email, email_bounce_time: bounceTime } = settingsRead().value ?? {};
+  const channels = [
+    sendsMail && email && say(bounceTime ? 'messages.paused' : 'messages.title'),
+    isPushOn() && say('phone.title'),
+  ];
+  const value = channels.filter(Boolean).join(' · ') || (settingsRead().value && say('me.off'));
+  return controls.length ? setting({ name: 'channels', title: say('me.messages'), value }, controls) : nothing;
+}
+
+/** @param {User} user */
+function librarySettings({ group = '', card }) {
+  const contact = areaOf()?.contact || place.branches.find((each) => each.id === place.branch)?.contact;
+  const fact = (/** @type {string} */ title, /** @type {string} */ value) =>
+    html`<p class="entry acts"><span>${title}</span><small>${value}</small></p>`;
+  return [
+    setting(
+      { name: 'booking-rules', title: say('me.rules') },
+      html`<small>${locationText({ branch: place.branch, area: place.area })}</small>
+        ${currentRulesView(group)}${laterRulesView(group)}`,
+    ),
+    contact
+      ? setting({ name: 'contact', title: say('me.ask'), value: contact }, say('me.contact', { contact }))
+      : nothing,
+    termsCard(),
+    fact(say('me.card'), card || say('me.no-card')),
+    group ? fact(say('me.group'), group) : nothing,
+  ];
+}
+
+/** @param {User} user */
+function signInSettings(user) {
+  const methods = mine.cachedAt ? undefined : signInMethods(show);
+  const password = newPasswordOptions(methods);
+  const hasNoPassword = isFromUniversity() || (methods?.directory && user.linked_services?.length);
+  const passwordForm = html`
+    <form @submit=${setPassword}>
+      <input name="user" type="hidden" autocomplete="username" value=${user.student_id ?? ''} disabled>
+      <label>${say('me.old-password')}
+        <input name="old_password" type="password" autocomplete="current-password" required></label>
+      <label>${password.label}
+        <input name="password" type="password" autocomplete="new-password" minlength=${password.min} required></label>
+      <p class="small">${say('me.signs-out')}</p>
+      <button class="main">${say('me.set-password')}</button>
+    </form>`;
+  const secondFactor = setting(
+    { name: 'second-factor', title: say('me.factor'), value: say(user.second_factor ? 'me.on' : 'me.off') },
+    html`
+      <p>${say(user.second_factor ? 'me.factor-on' : 'me.factor-off')} ${say('me.signs-out')}</p>
+      <button @click=${user.second_factor ? removeSecondFactor : setUpSecondFactor}>
+        ${say(user.second_factor ? 'me.factor-remove' : 'me.factor-add')}</button>`,
+  );
+  return [
+    setting({ name: 'password', title: say('me.change-password') }, passwordForm),
+    hasNoPassword && !user.second_factor ? nothing : secondFactor,
+  ];
 }

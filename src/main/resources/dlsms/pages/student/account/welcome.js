@@ -58,7 +58,7 @@ export function totalFreeText() {
     ? ''
     : cache.branches.some((each) => each.open)
       ? sayCount('welcome.free', free)
-      : say('welcome.closed');
+      : html`<span class="closed">${say('welcome.closed')}</span>`;
 }
 
 /** @param {Place[]} places */

@@ -11,12 +11,11 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { isPending, isTaken } from '../../shared/domain/availability.js';
+import { availability, isPending, isReported, isRoom, isTaken } from '../../shared/domain/availability.js';
 import { areaQuotas } from '../../shared/domain/rule-texts.js';
-import { extensionMinutesFor } from '../../shared/domain/slots.js';
 import * as feedback from '../state/feedback.js';
 import { rememberSeat } from '../state/last-seat.js';
-import { addOwnRecords, refreshAfterAction, rulesAt, showSeatOnPlan } from '../state/load.js';
+import { addOwnRecords, refreshAfterAction, showSeatOnPlan } from '../state/load.js';
 import * as mine from '../state/mine.js';
 import { seatName, seatTextValues, groupTextValues, areaName } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
@@ -49,11 +48,15 @@ const postPersistently = (path, body, intent) => ask(path, { verb: 'POST', body,
 export const act = (work, showsResult = false) =>
   attempt(async () => {
     const previousUndo = feedback.undo;
+    const openCard = selection.openCard;
     let isOutcomeKnown = true;
     let hasFailed = false;
     try {
       feedback.confirm(await work());
       selection.clearSeat();
+      if (selection.openCard === openCard) {
+        selection.closeCard(); // unless the user has opened it while waiting
+      }
     } catch (error) {
       isOutcomeKnown = !(error instanceof Problem && error.isOutage);
       hasFailed = true;
@@ -306,10 +309,9 @@ export const reportProblem = (oldReservation, kind, description = '') =>
     const currentReservation = await post(path, { kind, description: description || undefined, code }).catch((error) =>
       description && error.needsUpgrade ? post(path, { kind, code }) : Promise.reject(error),
     );
-    selection.closeCard();
     rememberSeat(currentReservation.seat_id);
     if (currentReservation.id === oldReservation.id) {
-      feedback.showNotice(say('problem.none-free'));
+      offerOtherSeats(currentReservation);
       return '';
     }
     const text = say('problem.moved', seatTextValues(currentReservation.seat_id));
@@ -320,6 +322,31 @@ export const reportProblem = (oldReservation, kind, description = '') =>
     });
     return text;
   });
+
+/** Points to the free seats that the server didn't consider similar. @param {Reservation} reservation */
+function offerOtherSeats(reservation) {
+  const [from, until] = [notBeforeNow(parseTime(reservation.start_time)), parseTime(reservation.end_time)];
+  const areas = [...(place.live?.seats.values() ?? [])]
+    .filter(
+      (seat) =>
+        seat.branch === reservation.branch
+        && isRoom(seat) === Boolean(reservation.group_room)
+        && !isReported(seat, from)
+        && availability(seat, { from, until, closing: until }, [reservation]).kind === 'free',
+    )
+    .map((seat) => seat.area);
+  const area = areas.includes(reservation.area) ? reservation.area : areas[0];
+  const values = seatTextValues(reservation.seat_id);
+  feedback.showNotice(say(area ? 'problem.others-free' : 'problem.none-free', values));
+  feedback.suggest(area ? { text: say('mine.move', values), act: () => beginMove(reservation, area) } : undefined);
+}
+
+/** Lets the user choose another seat for the rest of a reservation. @param {Reservation} reservation */
+export function beginMove(reservation, area = reservation.area) {
+  goToTab('seats');
+  showSeatOnPlan({ ...reservation, area, seat_id: undefined });
+  selection.change(reservation, true);
+}
 
 /** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} method */
 export function changePresence(group, method) {
@@ -419,30 +446,32 @@ const undoOne = (oldReservation, code) =>
     });
   });
 
-/** The length of the shorter extension that is offered if the requested extension is refused. */
-const shortExtensionMinutes = 15;
+/** Shows the seats that are free after a reservation. @param {Reservation} reservation @param {Date} until */
+export function findSeatAfter(reservation, until) {
+  goToTab('seats');
+  showSeatOnPlan({ ...reservation, start_time: reservation.end_time, end_time: until.toISOString() });
+}
 
-/** @param {Reservation[]} group reservations for the same time @param {Date} end @returns {Promise<void>} */
-export function changeEnd(group, end) {
+/**
+ * @param {Reservation[]} group reservations for the same time
+ * @param {Date} end
+ * @param {Date[]} offeredEnds the ends among which to look for an earlier one after a refusal
+ * @returns {Promise<void>}
+ */
+export function changeEnd(group, end, offeredEnds = []) {
   const [oldReservation] = group;
-  const minutes = extensionMinutesFor(
-    rulesAt(oldReservation),
-    parseTime(oldReservation.end_time),
-    shortExtensionMinutes,
-  );
-  const findAnother = () => {
-    goToTab('seats');
-    showSeatOnPlan({ ...oldReservation, start_time: oldReservation.end_time, end_time: end.toISOString() });
-  };
   const onRefusal = alternativeOfferHandler({
     wanted: { seat_id: oldReservation.seat_id, start_time: parseTime(oldReservation.start_time), end_time: end },
     old: oldReservation,
-    ends: group.length > 1 ? [] : [new Date(+parseTime(oldReservation.end_time) + minutes * 60_000)],
+    ends: group.length > 1 ? [] : offeredEnds,
     until: (earlierEnd) => ({
-      text: say('mine.extend', { span: formatMinutes(minutes) }),
+      text: say('mine.extend', {
+        span: formatMinutes(Math.round((+earlierEnd - +parseTime(oldReservation.end_time)) / 60_000)),
+      }),
       act: () => changeEnd(group, earlierEnd),
     }),
-    otherwise: (refusal) => (isTaken(refusal) ? { text: say('mine.find'), act: findAnother } : undefined),
+    otherwise: (refusal) =>
+      isTaken(refusal) ? { text: say('mine.find'), act: () => findSeatAfter(oldReservation, end) } : undefined,
   });
   return act(async () => {
     for (const { id } of group) {

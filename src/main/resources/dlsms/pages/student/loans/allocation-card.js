@@ -89,9 +89,9 @@ function applicationStatus(allocation, application) {
   }
   switch (application.status) {
     case 'APPLIED':
-      return [statusBlock(loanText('applied'), loanText('applied-how', until)), nextSteps(allocation)];
+      return steps(allocation, statusBlock(loanText('applied'), loanText('applied-how', until)));
     case 'LISTED':
-      return [statusBlock(loanText('listed')), nextSteps(allocation)];
+      return steps(allocation, statusBlock(loanText('listed')));
     case 'OFFERED':
       return statusBlock(
         loanText('offered', place),
@@ -108,9 +108,10 @@ function applicationStatus(allocation, application) {
   }
 }
 
-/** @param {Allocation} allocation */
-const nextSteps = (allocation) => html`
-  <ol class="next-steps"><li>${numberState(allocation)}</li>
+/** @param {Allocation} allocation @param {unknown} done what the user has done so far */
+const steps = (allocation, done) => html`
+  <ol class="next-steps"><li class="is-done"><div>${done}</div></li>
+    <li>${numberState(allocation)}</li>
     <li>${loanText('next-answer', { time: formatAmount(allocation.terms.answer_hours, 'hour') })}</li></ol>`;
 
 /** @param {number} count */

@@ -82,8 +82,8 @@ export function messageSettings() {
   const { unconfirmed, isChanging } = emailState;
   return settings?.sends_mail
     ? html`
-    <section class="card messages">
-      <h2>${say('messages.title')}</h2>
+    <section class="messages">
+      <h3>${say('messages.title')}</h3>
       ${unconfirmed ? codeForm() : settings.email && !isChanging ? currentAddress(settings) : addressForm(settings)}
     </section>`
     : nothing;

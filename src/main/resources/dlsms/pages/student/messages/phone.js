@@ -138,13 +138,16 @@ export function enablePushButton() {
 }
 
 /** Renders the push notification settings on the account page. */
-export function pushSettingsCard() {
+export function pushSettings() {
   syncPushSubscription();
   return pushState.key && (supportsPush() || mustInstall())
     ? html`
-    <section class="card phone"><h2>${say('phone.title')}</h2>${pushControls()}</section>`
+    <section class="phone"><h3>${say('phone.title')}</h3>${pushControls()}</section>`
     : nothing;
 }
+
+/** Whether this browser shows notifications for the user. */
+export const isPushOn = () => pushState.isOn;
 
 function pushControls() {
   if (mustInstall() || Notification.permission === 'denied') {

@@ -10,7 +10,8 @@ import { displayWidth, seatStateText } from '../../shared/ui/seat-plan.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { reasonCannotReserve } from '../account/barred.js';
 import { reserve, sitDown } from '../actions/actions.js';
-import { offlineNotice, reservationCard, disabledOfflineNote, refusalMessage } from '../reservations/card.js';
+import { offlineNotice, reservationCard, disabledOfflineNote } from '../reservations/card.js';
+import { refusalMessage } from '../reservations/menu.js';
 import { invitationList } from '../reservations/invitations.js';
 import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
 import { nearestTo } from '../seats/choice.js';
@@ -32,7 +33,7 @@ import { reportButton } from './empty.js';
 
 /** @typedef {import('../state/types.js').Seat} Seat */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
-/** @typedef {import('../reservations/card.js').SeatAction} SeatAction */
+/** @typedef {import('../reservations/menu.js').SeatAction} SeatAction */
 
 /** Reads the scanned seat and its actions, and switches to its area. The result is undefined if it doesn't exist. */
 const readDesk = createReader(async () => {

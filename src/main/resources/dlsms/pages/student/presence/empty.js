@@ -6,14 +6,14 @@ import { formatClock, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { actWithProof } from '../actions/actions.js';
-import { refusalMessage } from '../reservations/card.js';
+import { refusalMessage } from '../reservations/menu.js';
 import { seatTextValues } from '../state/names.js';
 import { createReader } from '../state/reads.js';
 import * as route from '../state/route.js';
 
 /**
  * @typedef {object} Report
- * @property {import('../reservations/card.js').SeatAction} [action] undefined if the seat can't be reported
+ * @property {import('../reservations/menu.js').SeatAction} [action] undefined if the seat can't be reported
  * @property {string} [said] the confirmation of the user's report
  */
 

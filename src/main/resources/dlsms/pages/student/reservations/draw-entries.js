@@ -103,7 +103,7 @@ export const drawEntryRows = () =>
       end: entry.end_time,
       title: say('mine.draw'),
       details: [statusText(entry)],
-      card: card(entry),
+      card: () => card(entry),
     }),
   );
 

@@ -10,8 +10,9 @@ import { idsOfClosureNotices } from '../state/closures.js';
 import { loadAreaNames, noticesMax } from '../state/load.js';
 import { loanRows, loansRead } from '../state/loan-data.js';
 import * as mine from '../state/mine.js';
-import { seatTextValues, rememberSeatName, locationText, seatAndArea } from '../state/names.js';
+import { seatTextValues, rememberSeatName, locationText, areaName } from '../state/names.js';
 import { goToTab, linkedStayId } from '../state/navigation.js';
+import * as place from '../state/place.js';
 import { createReader, loadingStatus } from '../state/reads.js';
 import * as route from '../state/route.js';
 import * as session from '../state/session.js';
@@ -23,6 +24,7 @@ import { rowList } from './rows.js';
 import { freeSeatCard, waitlistCards, waitlistRow } from './waits.js';
 
 /** @typedef {import('../state/types.js').Reservation} Reservation */
+/** @typedef {import('../state/types.js').Notice} Notice */
 
 const statusTextKeys = /** @type {const} */ ({
   COMPLETED: 'mine.was-completed',
@@ -103,22 +105,18 @@ function allStaysView() {
   const pastReservations = (pastReservationsRequest().value ?? []).filter(
     (each) => !each.continued || each.status === 'COMPLETED',
   );
+  const unreadList = (/** @type {Notice[]} */ notices) =>
+    notices.length ? html`<div class="told">${noticeList(notices, closureNoticeIds)}</div>` : nothing;
+  // Only the newest notice comes before the cards, so that the current seat is always on the screen.
   return html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
       ${offlineNotice()}
-      ${
-        unreadNotices.length
-          ? html`
-        <section class="card told" aria-label=${say('news.title')}>${noticeList(
-          unreadNotices,
-          closureNoticeIds,
-        )}</section>`
-          : nothing
-      }
+      ${unreadList(unreadNotices.slice(0, 1))}
       ${waitlistCards(mine.waiting.filter(hasOffer))}
-      ${waiting.map(freeSeatCard)}
       ${cards}
+      ${unreadList(unreadNotices.slice(1))}
+      ${waiting.map(freeSeatCard)}
       ${invitationCards}
       ${rowList('mine.later', rows)}
       ${rowList('mine.waiting', [...waiting.map(waitlistRow), ...drawRows])}
@@ -143,24 +141,27 @@ function allStaysView() {
 }
 
 /**
- * @param {import('../state/types.js').Notice[]} notices
+ * Renders notices with up to two lines each. A tap shows the rest, with the area and the time of sending.
+ * @param {Notice[]} notices
  * @param {string[]} closureNoticeIds see {@link idsOfClosureNotices}
  */
 const noticeList = (notices, closureNoticeIds) => html`
-  <ul class="plain news">${notices.slice(0, noticesMax).map(
+  <ul class="plain news" aria-label=${say('news.title')}>${notices.slice(0, noticesMax).map(
     (each) => html`
-    <li><small>${formatDayAndTime(parseTime(each.create_time))}</small>
-      ${noticeText(each, seatAndArea(each.seat_id))}
-      ${closureNoticeIds.includes(each.id) ? html`<p>${say('news.library-closed')}</p>` : nothing}</li>`,
+    <li><details><summary><span>${noticeText(each, seatTextValues(each.seat_id))}
+      ${closureNoticeIds.includes(each.id) ? say('news.library-closed') : nothing}</span></summary>
+      <small>${[formatDayAndTime(parseTime(each.create_time)), areaName(place.live?.seats.get(each.seat_id)?.area)]
+        .filter(Boolean)
+        .join(' · ')}</small></details></li>`,
   )}</ul>`;
 
 /** @param {Reservation} reservation */
-function pastReservation({ id, seat_id: seat, start_time: start, end_time: end, status, ...place }) {
+function pastReservation({ id, seat_id: seat, start_time: start, end_time: end, status, ...where }) {
   const cause = mine.notices.find((each) => each.reservation_id === id && each.kind in causeTextKeys);
   const outcomeText = say(cause ? causeTextKeys[cause.kind] : statusTextKeys[/** @type {'COMPLETED'} */ (status)]);
   return html`
     <li><small>${formatDatedPeriod(start, end)}</small>
       ${say('mine.was', { ...seatTextValues(seat), what: outcomeText })}
       ${cause?.reason ? html`<small>${say('news.reason', { reason: cause.reason })}</small>` : nothing}
-      <small>${locationText(place)}</small></li>`;
+      <small>${locationText(where)}</small></li>`;
 }

@@ -11,8 +11,8 @@ import { seatTextValues } from '../state/names.js';
 import { endChoices, notBeforeNow, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
 import * as session from '../state/session.js';
-import { isCheckInDue } from './card.js';
 import { approvalWarning, peopleMin } from './party.js';
+import { isCheckInDue } from './stay.js';
 
 /** @typedef {import('../state/types.js').Reservation} Reservation */
 /** @typedef {import('../state/types.js').Seat} Seat */
@@ -43,6 +43,9 @@ const canMoveToKind = (ownReservation, seat) =>
  * @returns {{until: Date, old?: Reservation}}
  */
 export function resolveOverlap(seat, from, until) {
+  if (selection.isMoving) {
+    return { until, old: selection.changing };
+  }
   const overlappingStays = selection.changing ? [] : mine.reservations.filter((each) => overlaps(each, from, until));
   const currentStay = overlappingStays.find(
     (each) => canMoveToKind(each, seat) && (parseTime(each.start_time) <= libraryNow() || isCheckInDue(each)),

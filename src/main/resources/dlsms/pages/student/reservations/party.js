@@ -78,7 +78,7 @@ function updatePeopleCount(event) {
  * Renders the form for the number of people, the guests, and the answer to the question in the `room_question` rule.
  * The fields keep their input across renders.
  * @param {{seat: Seat | undefined, rules: BookingRules, known?: People}} room
- * @param {string} button
+ * @param {unknown} button its label
  * @param {(people: People) => void} send
  */
 export function peopleForm({ seat, rules, known: initialParty }, button, send) {

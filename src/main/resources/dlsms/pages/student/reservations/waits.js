@@ -36,7 +36,7 @@ export const waitlistRow = (entry) =>
     end: entry.desired_end_time,
     title: titleOf(entry),
     details: [say('waiting.place', { place: entry.place ?? 0 })],
-    card: waitingCard(entry),
+    card: () => waitingCard(entry),
   });
 
 /** @param {WaitlistEntry} entry */

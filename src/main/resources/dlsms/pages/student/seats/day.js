@@ -11,7 +11,7 @@ import {
   isoTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { nextClosing, takenPeriods } from '../../shared/domain/availability.js';
+import { availability, nextClosing, takenPeriods } from '../../shared/domain/availability.js';
 import * as mine from '../state/mine.js';
 import * as place from '../state/place.js';
 
@@ -80,6 +80,14 @@ export function dayBar(seat, from, until) {
   const segment = (/** @type {string} */ kind, /** @type {number} */ first, /** @type {number} */ last) =>
     svg`<rect class=${kind} height="100%" x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
   const takenSpans = takenPeriods(seat, mine.reservations).filter((each) => each.start < end && each.end > start);
+  const state = availability(
+    seat,
+    { from, until: new Date(+from + 1), closing: nextClosing(place.openPeriods, from) },
+    [],
+  );
+  if (state.kind === 'closed' && !state.until) {
+    return nothing; // the bar would show it as free
+  }
   const times = takenSpans
     .filter((each) => !each.turnover)
     .map(

@@ -4,8 +4,10 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { formatPeriod, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { hasPressingOffer, overlaps } from '../../shared/domain/availability.js';
-import { reservationCard, isCheckInDue } from '../reservations/card.js';
+import { withWholePeriods } from '../../shared/ui/periods.js';
+import { reservationCard } from '../reservations/card.js';
 import { entryCardFor } from '../reservations/draw-entries.js';
+import { isCheckInDue } from '../reservations/stay.js';
 import { waitlistCards } from '../reservations/waits.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
@@ -68,7 +70,7 @@ export function dock(wish, area, reserveControls) {
     && !selection.changing
     && mine.reservations.find((each) => each.seat_id === selection.chosen && overlaps(each, wish.from, wish.until));
   return html`
-    <div class="dock ${chosenSeat || selection.isPickingTime ? 'raised' : ''}">
+    <div class="dock ${chosenSeat || selection.isPickingTime ? 'raised' : ''} ${selection.openCard ? 'on-top' : ''}">
       ${selection.changing ? changeBanner(selection.changing) : nothing}
       ${timePicker(wish, chosenSeat)}
       ${chosenSeat && selection.series ? seriesView(selection.series) : nothing}
@@ -125,9 +127,11 @@ function isWaitingFor({ branch, area, seat_id: seat, desired_time: start, desire
 /** @param {import('../state/types.js').Reservation} old */
 const changeBanner = ({ seat_id: seat, start_time: start, end_time: end }) => html`
   <section class="row changing" aria-label=${say('change.act')}>
-    <p class="grow">${say('change.title', {
-      ...seatTextValues(seat),
-      when: formatPeriod(parseTime(start), parseTime(end)),
-    })}</p>
+    <p class="grow">${withWholePeriods(
+      say('change.title', {
+        ...seatTextValues(seat),
+        when: formatPeriod(parseTime(start), parseTime(end)),
+      }),
+    )}</p>
     <button class="quiet" @click=${() => goToTab('mine')}>${say('change.keep')}</button>
   </section>`;

@@ -88,7 +88,7 @@ export function seatsHeader(wish, kind, showsSeats = true) {
       ${areaDescription()}
       <div class="filters" role="group" aria-label=${say('seats.filters')}>
         <button class="chip when" aria-expanded=${selection.isPickingTime} aria-haspopup="dialog"
-            @click=${toggleTimePicker}>
+            ?disabled=${selection.isMoving} @click=${toggleTimePicker}>
           ${selection.start ? formatTimeOrDate(wish.from) : say('when.now')} –
           ${formatEnd(wish.until, wish.from)}</button>
         ${sizeFilter(seats)}

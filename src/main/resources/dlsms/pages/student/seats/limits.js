@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatClock, formatEnd, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { refusalMessage } from '../reservations/card.js';
+import { refusalMessage } from '../reservations/menu.js';
 import { asksForPeople } from '../reservations/party.js';
 import * as mine from '../state/mine.js';
 import * as place from '../state/place.js';

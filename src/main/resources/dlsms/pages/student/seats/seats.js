@@ -52,8 +52,8 @@ import { requestedSeatCount } from './together.js';
 /** @typedef {import('../../shared/ui/seat-plan.js').Shown} Shown */
 /** @typedef {import('../../shared/domain/availability.js').Wish} Wish */
 
-/** Returns the user's reservations, excluding the reservation being changed. */
-const otherReservations = () => mine.reservations.filter((each) => each !== selection.changing);
+/** Returns the user's reservations, excluding one whose times are being changed. */
+const otherReservations = () => mine.reservations.filter((each) => selection.isMoving || each !== selection.changing);
 
 /**
  * @param {import('dlsms/api').components['schemas']['Taken']} turnover
@@ -207,7 +207,10 @@ export function seatsTab() {
         place.live?.mayBeStale() || mine.cachedAt ? html`<p role="status">${say('seats.unknown')}</p>` : loading()
       }</main>`;
   }
-  selection.change(mine.reservations.find((each) => each.id === selection.changing?.id));
+  selection.change(
+    mine.reservations.find((each) => each.id === selection.changing?.id),
+    selection.isMoving,
+  );
   adjustStart();
   const wish = requestedPeriod();
   const seats = areaSeats(wish);
@@ -240,7 +243,7 @@ function seatsPage(wish, seats, isStale) {
     : proposeSeats(wish, seats, freeSeats);
   const candidates = isWalkIn ? [] : anySeatCandidates(wish, seats, proposal ?? []);
   const group = candidates.length ? [] : (proposal ?? []);
-  seatToReveal = (proposal?.[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
+  seatToReveal = (proposal?.[0] ?? seats.find((each) => each.now.kind === 'yours') ?? seats[0])?.seat.id;
   // "Any free seat" can be in another area, where this area's quota doesn't apply.
   const mayAvoidQuota = candidates.length > 0 && areaQuotas(rulesAtRequestedStart()).length > 0;
   const limit =
@@ -337,7 +340,7 @@ function legend({ from, until, closing }, freeCount, seats) {
 function closedUntil(from, closing) {
   const opens = nextOpening(place.openPeriods ?? [], from);
   return closing > from
-    ? say('seats.closes-at', { time: formatClock(closing) })
+    ? say('seats.area-closes-at', { time: formatClock(closing) })
     : opens
       ? say('seats.opens', { day: formatDay(opens), time: formatClock(opens) })
       : say('seats.closed-long');
@@ -381,9 +384,7 @@ function layOutIfChanged(viewport) {
     return false;
   }
   panZoom =
-    panZoom?.scroller === viewport
-      ? panZoom
-      : new PanZoom(viewport, () => Boolean(document.querySelector('.raised, .dock .open')));
+    panZoom?.scroller === viewport ? panZoom : new PanZoom(viewport, () => Boolean(document.querySelector('.raised')));
   lastLayout = layoutKey;
   const floor = /** @type {HTMLElement} */ (viewport.querySelector('.floor'));
   const seats = areaSeats(requestedPeriod()).map((each) => each.seat);

@@ -7,6 +7,7 @@ import { say } from '../../shared/base/words.js';
 import { isReported, isRoom, seatLabel, overlaps, textContext } from '../../shared/domain/availability.js';
 import { nextStepText, plannedStep } from '../../shared/domain/next-step.js';
 import { isWalkInOnly } from '../../shared/domain/slots.js';
+import { withWholePeriods } from '../../shared/ui/periods.js';
 import { seatStateText } from '../../shared/ui/seat-plan.js';
 import { moveTo, reserveAll, reserveAny, sitDown, joinWaitlist } from '../actions/actions.js';
 import { hasSpace, moveOffer, resolveOverlap, tooSmallNote } from '../reservations/own-seat.js';
@@ -54,7 +55,7 @@ export function seatSheet(group, wish, area, restriction) {
   const title = group.length > 1 ? say('several.title', { seat: seats.map(seatLabel).join(', ') }) : seatTitle(seat);
   const commonFeatures = featuresOf(seat).filter((feature) => seats.every((each) => each.features.includes(feature)));
   const details = [...commonFeatures.map(featureName), seatStateText(seatState)].join(' · ');
-  const isFree = canReserve({ now: seatState }, wish);
+  const isFree = selection.isMoving ? seatState.kind === 'free' : canReserve({ now: seatState }, wish);
   if (!isOpen && isFree && isRoom(seat) && !selection.changing && peopleMin(seat, rulesAtRequestedStart()) === 1) {
     return roomBar(seat, wish.from, endForSeat(wish, seatState));
   }
@@ -83,7 +84,8 @@ export function seatSheet(group, wish, area, restriction) {
         isOpen
           ? html`<div class="row bar"><div class="grow">
         ${dayBar(seat, wish.from, isFree ? until : wish.from)}${dayAxis(wish.from)}</div>
-        <button class="retime" @click=${toggleTimePicker}>${say('when.change')}</button></div>`
+        <button class="retime" ?hidden=${selection.isMoving} @click=${toggleTimePicker}>
+          ${say('when.change')}</button></div>`
           : nothing
       }
       ${isOpen ? turnoverNote(seat) : nothing}
@@ -163,7 +165,7 @@ const roomBar = (seat, from, until) => html`
     <button class="main wide"
       @click=${() =>
         rulesAtRequestedStart().room_question ? openSheet(seat) : reserveAll(requestsFor([seat], from, until))}>
-      ${say('room.reserve', { seat: seatLabel(seat), when: formatPeriod(from, until) })}</button>
+      ${withWholePeriods(say('room.reserve', { seat: seatLabel(seat), when: formatPeriod(from, until) }))}</button>
     <button class="quiet more" @click=${() => openSheet(seat)}>${say('party.begin')}</button>
   </section>`;
 
@@ -192,7 +194,7 @@ export function anySeatSheet(group, wish, freeSeats) {
       ${approvalHint(rulesAtRequestedStart())}
       <button class="main wide" @click=${send}>${
         selection.start
-          ? say(`any.${kind}`, { count, when: formatPeriod(from, until) })
+          ? withWholePeriods(say(`any.${kind}`, { count, when: formatPeriod(from, until) }))
           : say(`any.${kind}-now`, { count, time: formatEnd(until) })
       }</button>
       <p class="small">${say(
@@ -246,7 +248,7 @@ function changeButton(oldReservation, seat, from, until) {
     : html`
     ${approvalWarning(oldReservation)}
     <button class="main wide" @click=${() => moveTo(oldReservation, seat, { start_time: from, end_time: until })}>
-      ${say('change.to', { when: formatPeriod(from, until) })}</button>`;
+      ${withWholePeriods(say('change.to', { when: formatPeriod(from, until) }))}</button>`;
 }
 
 /**
@@ -258,7 +260,7 @@ function changeButton(oldReservation, seat, from, until) {
  */
 function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
   const [seat] = seats;
-  if (selection.changing) {
+  if (selection.changing && !selection.isMoving) {
     return changeButton(selection.changing, seat, from, until);
   }
   const rules = rulesAtRequestedStart();
@@ -278,7 +280,7 @@ function reserveButton(seats, from, { until, old: oldReservation }, isOpen) {
       ${say('party.begin')}</button>`;
   }
   const text = selection.start
-    ? say('seats.reserve', { when: formatPeriod(from, until) })
+    ? withWholePeriods(say('seats.reserve', { when: formatPeriod(from, until) }))
     : say('seats.reserve-now', { time: formatEnd(until) });
   const send = (/** @type {import('../reservations/party.js').People | undefined} */ people) =>
     reserveAll(requestsFor(seats, from, until), people);

@@ -1,6 +1,7 @@
 /** Shows the refusal of the user's last action beside its button. Views provide the slots in which it can appear. */
 
 import { html, nothing, render } from '../../lib/lit-html.js';
+import { withWholePeriods } from '../../shared/ui/periods.js';
 import * as feedback from './feedback.js';
 import * as place from './place.js';
 import { show } from './render.js';
@@ -41,19 +42,23 @@ const refusal = () => html`
   <div class="alert notice" role="alert"><p>${feedback.notice}</p>
     ${
       feedback.suggestion
-        ? html`<button class="main wide" @click=${feedback.suggestion.act}>${feedback.suggestion.text}</button>`
+        ? html`<button class="main wide" @click=${feedback.suggestion.act}>
+          ${withWholePeriods(feedback.suggestion.text)}</button>`
         : nothing
     }
   </div>`;
 
 /**
- * Shows the refusal in the most suitable slot. A refusal beside the main button is cleared when the selection changes.
+ * Shows the refusal in the most suitable slot; an open sheet covers all others. A refusal beside the main button is
+ * cleared when the selection changes.
  */
 export function placeRefusal() {
   const slots = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.refusal'))];
-  const bestSlot = ['main', feedback.actionCard, 'top']
-    .map((name) => slots.find((each) => each.dataset.name === name))
-    .find(Boolean);
+  const bestSlot =
+    slots.find((each) => each.closest('.lifted'))
+    ?? ['main', feedback.actionCard, 'top']
+      .map((name) => slots.find((each) => each.dataset.name === name))
+      .find(Boolean);
   const isNew = shownRefusal.text !== feedback.notice;
   const fingerprint = currentSelection();
   if (feedback.notice && !isNew && shownRefusal.fingerprint !== fingerprint && bestSlot?.dataset.name === 'main') {

@@ -172,7 +172,7 @@ const keepsStart = () =>
  * stays chosen even if it has no start, so that the page can say why.
  */
 export function adjustStart() {
-  if (keepsStart()) {
+  if (selection.isMoving || keepsStart()) {
     return;
   }
   const chosenStart =
@@ -214,7 +214,7 @@ export function requestedPeriod() {
   const from = notBeforeNow(selection.start);
   const closing = new Date(latestEnd(currentSchedule(), from));
   const ownEnd = parseTime(selection.changing?.end_time);
-  if (keepsStart() && selection.minutes === (ownEnd.getTime() - from.getTime()) / minute) {
+  if (selection.isMoving || (keepsStart() && selection.minutes === (ownEnd.getTime() - from.getTime()) / minute)) {
     return { from, closing, until: ownEnd };
   }
   const stay = stayAt(from);

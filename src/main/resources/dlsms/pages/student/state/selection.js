@@ -33,6 +33,8 @@ export let chosen;
  * @type {Reservation | undefined}
  */
 export let changing;
+/** Whether that reservation keeps its times, so that only a seat is being chosen. */
+export let isMoving = false;
 /** Whether the time picker is open. */
 export let isPickingTime = false;
 /** Whether the user has asked for the time picker's calendar. */
@@ -114,8 +116,9 @@ export function closeTimePicker() {
 }
 
 /** @param {Reservation | undefined} reservation */
-export function change(reservation) {
+export function change(reservation, keepsTimes = false) {
   changing = reservation;
+  isMoving = keepsTimes && Boolean(reservation);
 }
 
 /** @param {string} name */
@@ -157,7 +160,7 @@ export function clear() {
 }
 
 function resetTime() {
-  changing = undefined;
+  change(undefined);
   start = undefined;
   minutes = defaultMinutes;
 }

@@ -98,6 +98,7 @@ class MessageDefaultsPageTest {
         alice.signOut();
         alice.signIn("S2021001", "password123");
         alice.open("/?#me");
+        browser.press(".channels summary");
         browser.find(".messages [name=REMINDERS]:checked");
         browser.press(".messages [name=RESERVATIONS]:checked");
         browser.awaitResponses();

@@ -65,6 +65,7 @@ class PageLanguageTest {
                 const send = window.fetch;
                 window.fetch = async (path, how) => how?.body?.includes('page_language')
                   ? Response.json({ reason: 'UPGRADE_UNDER_WAY' }, { status: 409 }) : send(path, how);""");
+        browser.press(".channels summary");
         browser.fill(".messages [name=email]", "alice@uni.example\n");
         browser.find(".messages [name=code]");
         browser.fill(".messages [name=code]", alice.node.testNode.emailCodes.get("alice@uni.example"));
