@@ -11,7 +11,10 @@ import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
 import dlsms.core.model.SeriesPreview;
+import dlsms.core.model.TimeQuota;
+import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.AccountCommand;
 import dlsms.core.model.command.AllocationCommand;
@@ -55,6 +58,7 @@ import dlsms.core.rules.eligibility.BookingRuleChecks;
 import dlsms.core.rules.eligibility.Eligibility;
 import dlsms.core.rules.eligibility.PeriodQuotaRules;
 import dlsms.core.rules.eligibility.QuotaChargeRules;
+import dlsms.core.rules.eligibility.TimeQuotas;
 import dlsms.core.rules.loans.AllocationRules;
 import dlsms.core.rules.loans.LoanRules;
 import dlsms.core.rules.presence.DeadlineExtensions;
@@ -234,6 +238,11 @@ public final class LibraryRules {
         return first.datesUntil(last.plusDays(1))
                 .map(new BookingDays(state, scope)::on)
                 .toList();
+    }
+
+    /** Returns how much is left of the user's current quotas of time at a seat. */
+    public static List<TimeQuota> timeQuotas(LibraryState state, User user, Seat seat, Instant now) {
+        return TimeQuotas.allAt(state, user, seat, now);
     }
 
     /** Returns what would become of each date of a series, or a refusal that concerns the whole request. */

@@ -416,7 +416,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                         .build());
     }
 
-    private static TimeQuota toProto(dlsms.core.rules.eligibility.TimeQuota quota) {
+    private static TimeQuota toProto(dlsms.core.model.TimeQuota quota) {
         return TimeQuota.newBuilder()
                 .setRule(quota.rule().field())
                 .setMinutesMax(quota.minutesMax())

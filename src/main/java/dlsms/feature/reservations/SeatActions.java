@@ -5,6 +5,7 @@ import dlsms.core.model.PartyRequest;
 import dlsms.core.model.PresenceRequirement;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.TimeQuota;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PresenceCommand;
@@ -13,8 +14,8 @@ import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.eligibility.SlotRules;
-import dlsms.core.rules.eligibility.TimeQuota;
 import dlsms.service.Call;
 import dlsms.service.DryRun;
 import dlsms.service.Failure;
@@ -156,7 +157,7 @@ public final class SeatActions {
         return new Actions(
                 ownReservation,
                 all,
-                TimeQuota.allAt(state, user, state.seat(seat).orElseThrow(), now));
+                LibraryRules.timeQuotas(state, user, state.seat(seat).orElseThrow(), now));
     }
 
     private static Optional<Instant> newEndOf(LibraryCommand command) {

@@ -2,9 +2,9 @@ package dlsms.core.rules.eligibility;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.Actor;
-import dlsms.core.model.BookingRule;
 import dlsms.core.model.QuotaPeriod;
 import dlsms.core.model.Seat;
+import dlsms.core.model.TimeQuota;
 import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Micros;
@@ -17,8 +17,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** How much is left of a user's daily, weekly, monthly or term quota of time. */
-public record TimeQuota(BookingRule rule, int minutesMax, int minutesLeft) {
+/** Tells users how much of their quotas of time is left, counted as for a reservation. */
+public final class TimeQuotas {
+
+    private TimeQuotas() {}
 
     /** Returns the quotas that a reservation of the seat from now on would count towards, shortest period first. */
     public static List<TimeQuota> allAt(LibraryState state, User user, Seat seat, Instant now) {
