@@ -354,6 +354,24 @@ class StudentPageAccuracyTest {
     }
 
     @Test
+    void areaThatClosesIsNotCalledTheLibrary() {
+        Instant now = alice.node.testNode.clock.now();
+        var local =
+                now.atOffset(ZoneOffset.ofHours(12 - now.atZone(ZoneOffset.UTC).getHour()));
+        alice.newSeat("Attic", "Z1", 500, 500, "power");
+        String hours = "{'branch':'Engineering Library','area':'Attic',"
+                + "'week':[{'days':['%s'],'opens':'08:00','closes':'%tR'}]}";
+        alice.staff(
+                "/v1/openingHours:set",
+                hours.formatted(local.getDayOfWeek(), local.plusMinutes(10)).replace('\'', '"'));
+        alice.signIn("/");
+
+        browser.press("select.area option[value='Attic']");
+
+        browser.await(".legend", "This area closes at");
+    }
+
+    @Test
     void closedIsNeverGreen() {
         Instant now = alice.node.testNode.clock.now();
         String closed = "{\"time_zone\":\"UTC\",\"special_days\":[{\"date\":\"%s\"},{\"date\":\"%s\"}]}";

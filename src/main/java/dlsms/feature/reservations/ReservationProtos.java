@@ -50,6 +50,7 @@ public final class ReservationProtos {
                 .details()
                 .origin()
                 .ifPresent(first -> message.setFirstId(first.id().value()));
+        reservation.details().stay().start().map(Convert::timestamp).ifPresent(message::setStayStartTime);
         reservation.details().source().ifPresent(source -> message.setSourceId(source.id()));
         reservation.details().series().ifPresent(first -> message.setSeriesId(first.value()));
         reservation.details().proof().map(Proof::apiName).ifPresent(message::setProof);

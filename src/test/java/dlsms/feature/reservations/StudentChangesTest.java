@@ -94,13 +94,15 @@ class StudentChangesTest {
     }
 
     @Test
-    void seatedStudentChangesSeatAndKeepsTheEnd() {
+    void seatedStudentChangesSeatAndKeepsTheEndAndTheMaximumLength() {
+        alice.staff("/v1/bookingRules:set", "{\"minutes_max\":180}");
         alice.signIn("/");
         alice.showArea(HALL);
         browser.press(".sheet .main");
         browser.pressText("Check in");
         browser.await(".mine", "Checked in");
         Instant end = time(alice.reservations().getFirst(), "end_time");
+        Instant start = time(alice.reservations().getFirst(), "start_time");
         browser.press(".mine .options");
         assertThat(browser.texts(".lifted .mine, .lifted .status")).isEmpty();
 
@@ -114,6 +116,10 @@ class StudentChangesTest {
         assertThat(alice.reservations())
                 .singleElement()
                 .satisfies(moved -> assertThat(time(moved, "end_time")).isEqualTo(end));
+        browser.press(".mine .options");
+        browser.press(".choices .end");
+        assertThat(browser.find(".ends button:last-child").getDomProperty("value"))
+                .isEqualTo(String.valueOf(start.plus(Duration.ofHours(3)).toEpochMilli()));
     }
 
     @Test

@@ -300,7 +300,7 @@ export function nearestEnd(stay, desiredEnd, limit) {
 
 /**
  * Returns the later ends to offer for a reservation, in order. Personal limits are left to the server.
- * @param {{start: Date, end: Date, isCheckedIn: boolean}} reservation
+ * @param {{start: Date, end: Date, isCheckedIn: boolean}} reservation `start` is that of the whole stay
  * @param {BookingRules} rules
  * @param {number} closing the next closing time after its end
  * @param {number} freeUntil when its seat is next taken

@@ -128,6 +128,7 @@ function reservationRow(reservation) {
     title: seatsText(reservation),
     details: [
       ...(isPending(reservation) ? pendingText(reservation) : [where]),
+      !isPending(reservation) && !hasDeadline(reservation) && stepText(reservation), // the usual check-in goes unsaid
       dates.length && sayCount('several.more-dates', dates.length),
     ],
     card: () =>

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
-import { formatEnd, formatPeriod, isoDate } from '../../shared/base/times.js';
+import { formatEnd, formatPeriod, isoDate, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { nextClosing } from '../../shared/domain/availability.js';
 import { extensionEnds } from '../../shared/domain/booking-times.js';
@@ -85,7 +85,7 @@ const readOptions = createReader((subject) =>
  */
 async function loadOptions(group) {
   const [reservation] = group;
-  const { start, end } = timesOf(reservation);
+  const [start, end] = [reservation.stay_start_time ?? reservation.start_time, reservation.end_time].map(parseTime);
   const query = new URLSearchParams({ from_date: daysAfter(isoDate(end), -2), day_count: '5', area: reservation.area });
   const [answer, { days }, ...seats] = await Promise.all([
     ask(`/v1/seats/${reservation.seat_id}/actions`),
