@@ -146,14 +146,21 @@ function allStaysView() {
  * @param {string[]} closureNoticeIds see {@link idsOfClosureNotices}
  */
 const noticeList = (notices, closureNoticeIds) => html`
-  <ul class="plain news" aria-label=${say('news.title')}>${notices.slice(0, noticesMax).map(
-    (each) => html`
-    <li><details><summary><span>${noticeText(each, seatTextValues(each.seat_id))}
-      ${closureNoticeIds.includes(each.id) ? say('news.library-closed') : nothing}</span></summary>
-      <small>${[formatDayAndTime(parseTime(each.create_time)), areaName(place.live?.seats.get(each.seat_id)?.area)]
-        .filter(Boolean)
-        .join(' · ')}</small></details></li>`,
-  )}</ul>`;
+  <ul class="plain news" aria-label=${say('news.title')}>${notices
+    .slice(0, noticesMax)
+    .map((each) => noticeItem(each, closureNoticeIds.includes(each.id)))}</ul>`;
+
+/** @param {Notice} notice @param {boolean} isClosure */
+function noticeItem(notice, isClosure) {
+  const text = `${noticeText(notice, seatTextValues(notice.seat_id))} ${isClosure ? say('news.library-closed') : ''}`;
+  const details = [
+    formatDayAndTime(parseTime(notice.create_time)),
+    areaName(place.live?.seats.get(notice.seat_id)?.area),
+  ];
+  return html`
+    <li><details><summary><span title=${text}>${text}</span></summary>
+      <small>${details.filter(Boolean).join(' · ')}</small></details></li>`;
+}
 
 /** @param {Reservation} reservation */
 function pastReservation({ id, seat_id: seat, start_time: start, end_time: end, status, ...where }) {
