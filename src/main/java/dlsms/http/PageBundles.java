@@ -74,6 +74,7 @@ final class PageBundles {
                     "NOT_OVER",
                     "CARD_TAKEN",
                     "CLOSING_HITS_",
+                    "SETTINGS_CHANGED",
                     "NUMBER_",
                     "SUBSTITUTE_",
                     "NO_KEY_OUT",

@@ -24,6 +24,7 @@ import dlsms.feature.loans.LoanApi;
 import dlsms.feature.messages.MessageApi;
 import dlsms.feature.messages.MessageQueueApi;
 import dlsms.feature.messages.MessageQueues;
+import dlsms.feature.messages.delivery.MessageExamples;
 import dlsms.feature.notices.NoticeApi;
 import dlsms.feature.overview.OverviewApi;
 import dlsms.feature.overview.Overviews;
@@ -117,8 +118,12 @@ public record ApiServices(
                 new OverviewApi(
                         new Overviews(gateway, useCases.noticeList()), useCases.pushSubscriptions(), access.accounts()),
                 new MessageApi(
-                        useCases.messageSettings(), useCases.pushSubscriptions(), useCases.linkedActions(), access),
-                new MessageQueueApi(queues),
+                        useCases.messageSettings(),
+                        useCases.pushSubscriptions(),
+                        useCases.linkedActions(),
+                        new MessageExamples(gateway, config.externalServices().site()),
+                        access),
+                new MessageQueueApi(queues, channels.contains(MessageChannel.PHONE)),
                 new BookingRulesApi(useCases.bookingSettings(), useCases.ruleTrials()),
                 new OpeningHoursApi(useCases.openingSettings(), channels),
                 new ImportApi(gateway, imports, access.logIns().signInMethods().isStrict(), channels),

@@ -19,6 +19,7 @@ import java.util.function.BooleanSupplier;
  * @param isCancelled returns whether the caller has stopped waiting before the timeout; must be thread-safe
  * @param address the caller's address
  * @param inputHash a hash of the request message, or empty; see {@link Gateway#orOriginalOutcome}
+ * @param expectedRevision the revision that the settings must have for the call to change them, or empty for any
  */
 public record Call(
         Actor actor,
@@ -27,7 +28,8 @@ public record Call(
         Freshness freshness,
         BooleanSupplier isCancelled,
         CallerAddress address,
-        String inputHash) {
+        String inputHash,
+        String expectedRevision) {
 
     public Call(
             Actor actor,
@@ -36,7 +38,7 @@ public record Call(
             Freshness freshness,
             BooleanSupplier isCancelled,
             CallerAddress address) {
-        this(actor, requestId, timeout, freshness, isCancelled, address, "");
+        this(actor, requestId, timeout, freshness, isCancelled, address, "", "");
     }
 
     /** Creates a call that is never cancelled and whose address is unknown. */
@@ -67,12 +69,20 @@ public record Call(
     }
 
     public Call withActor(Actor newActor) {
-        return new Call(newActor, requestId, timeout, freshness, isCancelled, address, inputHash);
+        return new Call(newActor, requestId, timeout, freshness, isCancelled, address, inputHash, expectedRevision);
     }
 
     /** Returns a copy of this call with a reason to show to the affected users. */
     public Call withReason(String reason) {
-        return new Call(actor.withReason(reason), requestId, timeout, freshness, isCancelled, address, inputHash);
+        return new Call(
+                actor.withReason(reason),
+                requestId,
+                timeout,
+                freshness,
+                isCancelled,
+                address,
+                inputHash,
+                expectedRevision);
     }
 
     /** Returns a copy of this call with a different request id, for one step of a larger operation. */
@@ -97,17 +107,30 @@ public record Call(
      * changed and the same request now results in a different command.
      */
     public Call withInputHash(String hash) {
-        return new Call(actor, requestId, timeout, freshness, isCancelled, address, hash);
+        return new Call(actor, requestId, timeout, freshness, isCancelled, address, hash, expectedRevision);
+    }
+
+    /** Returns a copy of this call that changes settings only if they have this revision, unless it is empty. */
+    public Call withExpectedRevision(String revision) {
+        return new Call(actor, requestId, timeout, freshness, isCancelled, address, inputHash, revision);
     }
 
     /** Returns a copy of this call with the given remaining time as its timeout. */
     public Call withTimeout(Duration remainingTime) {
-        return new Call(actor, requestId, remainingTime, freshness, isCancelled, address, inputHash);
+        return new Call(actor, requestId, remainingTime, freshness, isCancelled, address, inputHash, expectedRevision);
     }
 
     /** Returns a copy of this call that reads this node's possibly stale state, once {@code minIndex} is applied. */
     public Call withLocalRead(long minIndex) {
-        return new Call(actor, requestId, timeout, new Freshness(true, minIndex), isCancelled, address, inputHash);
+        return new Call(
+                actor,
+                requestId,
+                timeout,
+                new Freshness(true, minIndex),
+                isCancelled,
+                address,
+                inputHash,
+                expectedRevision);
     }
 
     /** Returns the deadline of this call, counting the timeout from now. */

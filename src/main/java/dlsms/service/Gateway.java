@@ -36,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * The interface through which all use cases send commands and reads to the node. Results complete on the I/O thread,
@@ -45,6 +46,8 @@ public final class Gateway implements AutoCloseable {
 
     /** The delay before a failed proposal is retried. */
     private static final long RETRY_DELAY_MILLIS = 20;
+
+    private static final Pattern REVISION = Pattern.compile("([0-9a-f]{16})?");
 
     private final Node node;
     private final LibraryMachine machine;
@@ -83,11 +86,18 @@ public final class Gateway implements AutoCloseable {
      * @param mapper maps the answer to the result; not called if the command is refused
      */
     public <R> CompletableFuture<Result<R>> propose(
-            Call call, LibraryCommand command, Function<CommandAnswer, R> mapper) {
+            Call call, LibraryCommand unguarded, Function<CommandAnswer, R> mapper) {
+        LibraryCommand command = call.expectedRevision().isEmpty()
+                ? unguarded
+                : new LibraryCommand.IfUnchanged(call.expectedRevision(), unguarded);
         String reason = call.actor().reason();
         return Inputs.check(
                         Inputs.text(TextRule.REQUEST_ID, call.requestId()),
                         Inputs.text(TextRule.REASON, reason),
+                        Inputs.require(
+                                REVISION.matcher(call.expectedRevision()).matches(),
+                                "expected_revision",
+                                "expected_revision must be the revision from a response"),
                         reason.isEmpty() ? Optional.empty() : checkLevel(Behaviour.CHANGE_REASONS),
                         checkLevel(command.requiredLevel()))
                 .then(valid -> heapGuard

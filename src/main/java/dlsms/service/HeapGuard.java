@@ -155,7 +155,8 @@ public final class HeapGuard {
             case LibraryCommand.ReportProblem _, LibraryCommand.EndSeatReport _ -> false;
             case LibraryCommand.LeaveWaitlist _, LibraryCommand.Notify _, LibraryCommand.Operation _ -> false;
             case LibraryCommand.ChangeSeat _, LibraryCommand.ChangePlace _, LibraryCommand.SetPicture _ -> false;
-            case LibraryCommand.SetBookingRules _, LibraryCommand.SetOpeningHours _ -> false;
+            case LibraryCommand.SetBookingRules _, LibraryCommand.SetOpeningHours _, LibraryCommand.IfUnchanged _ ->
+                false;
             case LibraryCommand.RenewTimeZone _, LibraryCommand.SetTexts _, OwnFeatureCommand _ -> false;
             case LibraryCommand.LinkPerson _, LibraryCommand.ChangeUser _, LibraryCommand.EraseUser _ -> false;
             case LibraryCommand.SetPassword _, LibraryCommand.SetCode _, LibraryCommand.SignOut _ -> false;

@@ -161,8 +161,9 @@ class OldClientsTest {
                     listed.getAsJsonArray("booking_rules").get(0).toString().replace(":60", ":70");
             node.send(post(old(staff.request("/v1/bookingRules:set")), changed), ofText());
 
-            assertThat(staff.get("/v1/bookingRules"))
-                    .hasToString(before.toString().replace(":60", ":70"));
+            JsonObject after = staff.get("/v1/bookingRules");
+            assertThat(after.remove("revision")).isNotEqualTo(before.remove("revision"));
+            assertThat(after).hasToString(before.toString().replace(":60", ":70"));
         }
     }
 

@@ -5,6 +5,7 @@ import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Actor;
 import dlsms.core.model.IssuedKey;
+import dlsms.core.model.Outcome;
 import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.Picture;
 import dlsms.core.model.PresenceRequirement;
@@ -32,6 +33,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.SeatChanges;
+import dlsms.core.rules.settings.Preconditions;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -49,6 +51,7 @@ final class Staff {
     private final SimulatedService service;
     private final LibraryState state;
     private final StaffView pages;
+    private Optional<String> seenHoursRevision = Optional.empty();
 
     Staff(SimulatedTerm term) {
         this.term = term;
@@ -207,12 +210,30 @@ final class Staff {
                 dice.oneOf(List.of(List.of(), List.of(OpenSpan.of(480, 720)), List.of(OpenSpan.of(660, 1_200))));
         var days = new TreeMap<>(
                 Map.of(pages.today().plusDays(dice.between(0, 5)), new SpecialDay(open, "Staff meeting")));
-        service.send(new LibraryCommand.SetOpeningHours(
+        saveFromOpenPage(new LibraryCommand.SetOpeningHours(
                 dice.chance(50) ? Scope.ALL : new Scope(Layout.MAIN, ""),
                 Optional.empty(),
                 days,
                 new TreeSet<>(),
                 true));
+    }
+
+    /** Saves from a page that has been open since its last save. If a colleague was faster, reloads it and repeats. */
+    private void saveFromOpenPage(LibraryCommand.SetOpeningHours change) {
+        if (!state.has(Behaviour.SETTINGS_REVISIONS)) {
+            service.send(change);
+            return;
+        }
+        String current = Preconditions.currentRevision(state, change);
+        String seen = seenHoursRevision.orElse(current);
+        Outcome outcome = service.send(new LibraryCommand.IfUnchanged(seen, change));
+        if (!seen.equals(current)) {
+            if (!(outcome instanceof Outcome.Rejected)) {
+                throw new IllegalStateException("a colleague's opening hours were overwritten");
+            }
+            service.send(new LibraryCommand.IfUnchanged(current, change));
+        }
+        seenHoursRevision = Optional.of(Preconditions.currentRevision(state, change));
     }
 
     private void setHours(SeededRandom dice, ZoneOffsets zone) {

@@ -206,7 +206,10 @@ final class CommandDecoder {
     private CommandDecoder() {}
 
     static LibraryCommand decode(Command command) {
-        return DECODERS.get(command.getBodyCase()).apply(command);
+        LibraryCommand body = DECODERS.get(command.getBodyCase()).apply(command);
+        return command.getExpectedRevision().isEmpty()
+                ? body
+                : new LibraryCommand.IfUnchanged(command.getExpectedRevision(), body);
     }
 
     private static Map.Entry<BodyCase, Function<Command, LibraryCommand>> decoderEntry(

@@ -173,6 +173,8 @@ final class CommandDescriptions {
             case LibraryCommand.SetCode code -> "let user " + code.user() + " set a password with a code";
             case LibraryCommand.ImportUsers users -> "import " + users.users().size() + " users";
             case LibraryCommand.ImportSeats seats -> "import " + seats.seats().size() + " seats";
+            case LibraryCommand.IfUnchanged guarded ->
+                describe(guarded.command()) + ", if at revision " + toOneLine(guarded.revision());
             case LibraryCommand.SetTexts set ->
                 (set.replace() ? "replace the own texts with " : "change ")
                         + set.texts().size() + " texts in " + set.language();

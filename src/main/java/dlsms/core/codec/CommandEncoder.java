@@ -118,6 +118,8 @@ final class CommandEncoder {
                         .setUserId(user.value())
                         .setPasswordHash(hash)
                         .setProof(proof));
+            case LibraryCommand.IfUnchanged guarded ->
+                put(target.setExpectedRevision(guarded.revision()), guarded.command());
             case LibraryCommand.SetTexts set -> target.setSetTexts(CustomTextCodec.encode(set));
             case OwnFeatureCommand.SetSeatFeature set -> target.setSetSeatFeature(SeatCodec.encode(set));
             case OwnFeatureCommand.RemoveSeatFeature remove ->

@@ -61,6 +61,7 @@ public final class CommandIdentity {
             case LibraryCommand.SetTexts _, LibraryCommand.SetPicture _, LibraryCommand.EndSeatReport _ -> false;
             case LibraryCommand.ChangePlace _, LibraryCommand.SetBookingRules _, LibraryCommand.SetOpeningHours _ ->
                 false;
+            case LibraryCommand.IfUnchanged guarded -> variesBetweenAttempts(guarded.command());
             case LibraryCommand.ChangeUser _, LibraryCommand.LinkPerson _, LibraryCommand.ImportUsers _ -> false;
             case LibraryCommand.SetCode _, LibraryCommand.SignOut _, LibraryCommand.EraseUser _, AccountCommand _ ->
                 false;

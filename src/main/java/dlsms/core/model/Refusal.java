@@ -332,7 +332,9 @@ public enum Refusal {
      * The time is too close to another user's. Reports that user's period including its turnovers, and the next start
      * at which the seat is free for the same length.
      */
-    SEAT_TURNOVER(Kind.EXISTS, "The seat stays free for %3$s minutes between two users", "turnover_minutes");
+    SEAT_TURNOVER(Kind.EXISTS, "The seat stays free for %3$s minutes between two users", "turnover_minutes"),
+    /** The settings no longer have the revision that the caller expects. */
+    SETTINGS_CHANGED(Kind.PRECONDITION, "The settings have changed since they were read");
 
     private final Kind kind;
     private final String text;

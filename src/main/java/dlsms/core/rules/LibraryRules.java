@@ -76,6 +76,7 @@ import dlsms.core.rules.settings.MessageRules;
 import dlsms.core.rules.settings.OwnFeatureRules;
 import dlsms.core.rules.settings.PictureRules;
 import dlsms.core.rules.settings.PlaceRules;
+import dlsms.core.rules.settings.Preconditions;
 import dlsms.core.rules.settings.TimeRules;
 import dlsms.core.rules.waitlist.OfferChecks;
 import dlsms.core.rules.waitlist.WaitlistRules;
@@ -300,6 +301,10 @@ public final class LibraryRules {
             case LibraryCommand.ImportSeats seats -> importRules.importSeats(context, seats);
             case LibraryCommand.ChangeUser change -> UserChangeRules.change(context, change);
             case LibraryCommand.SetOpeningHours hours -> OpeningHoursRules.setHours(context, hours);
+            case LibraryCommand.IfUnchanged guarded ->
+                Preconditions.currentRevision(context.state(), guarded.change()).equals(guarded.revision())
+                        ? decide(context, guarded.command())
+                        : Decision.of(Refusal.SETTINGS_CHANGED.rejected());
             case LibraryCommand.SetTexts set -> CustomTextRules.set(context, set);
             case LibraryCommand.SetPicture set -> PictureRules.set(context, set);
             case LibraryCommand.ChangePlace change -> PlaceRules.change(context, change);

@@ -67,7 +67,7 @@ final class StaffRights {
         List<Optional<String>> affectedBranches =
                 affectedBranches(state, command).toList();
         boolean isPermitted = affectedBranches.isEmpty()
-                ? rights.has(Permission.ADMINISTER) && isAllowedForAdministrator(state, command)
+                ? rights.has(Permission.ADMINISTER) && isAllowedForAdministrator(state, command.withoutPrecondition())
                 : rights.has(requiresManager(command) ? Permission.MANAGE : Permission.DESK)
                         && affectedBranches.stream()
                                 .allMatch(
@@ -188,6 +188,7 @@ final class StaffRights {
                 Stream.of(resolveBranch(state, set.scope().branch()));
             case LibraryCommand.SetOpeningHours set ->
                 Stream.of(resolveBranch(state, set.scope().branch()));
+            case LibraryCommand.IfUnchanged guarded -> affectedBranches(state, guarded.command());
             case LibraryCommand.SetPicture set ->
                 Stream.of(
                         set.seat().isPresent()

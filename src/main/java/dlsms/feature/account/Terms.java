@@ -2,10 +2,10 @@ package dlsms.feature.account;
 
 import dlsms.core.model.LibraryDetail;
 import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.Scope;
 import dlsms.core.model.TermsOfUse;
 import dlsms.core.model.User;
 import dlsms.core.model.command.PrivacyCommand;
-import dlsms.core.model.state.LibraryState;
 import dlsms.integration.language.LanguageTags;
 import dlsms.service.Call;
 import dlsms.service.Failure;
@@ -27,8 +27,9 @@ public final class Terms {
         this.gateway = gateway;
     }
 
-    CompletableFuture<Result<TermsOfUse>> get(Call call) {
-        return gateway.read(call, LibraryState::terms);
+    /** Returns the library's details, which contain the terms. */
+    CompletableFuture<Result<PlaceDetails>> get(Call call) {
+        return gateway.read(call, state -> state.places().detailsOf(Scope.ALL));
     }
 
     /** @param translations the text by language tag, as in {@link PrivacyCommand.SetTerms} */

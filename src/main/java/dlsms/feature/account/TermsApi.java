@@ -1,5 +1,6 @@
 package dlsms.feature.account;
 
+import dlsms.core.model.state.Revisions;
 import dlsms.service.grpc.Replies;
 import dlsms.wire.v1.AcceptTermsRequest;
 import dlsms.wire.v1.GetTermsRequest;
@@ -20,7 +21,12 @@ public final class TermsApi extends TermsServiceGrpc.TermsServiceImplBase {
 
     @Override
     public void getTerms(GetTermsRequest request, StreamObserver<TermsOfUse> to) {
-        Replies.send(to, incoming -> terms.get(incoming.read()), TermsApi::toMessage);
+        Replies.send(
+                to,
+                incoming -> terms.get(incoming.read()),
+                library -> toMessage(dlsms.core.model.TermsOfUse.of(library)).toBuilder()
+                        .setRevision(Revisions.ofPlace(library))
+                        .build());
     }
 
     @Override
@@ -28,7 +34,7 @@ public final class TermsApi extends TermsServiceGrpc.TermsServiceImplBase {
         Replies.send(
                 to,
                 incoming -> terms.set(
-                        incoming.call(""),
+                        incoming.call("").withExpectedRevision(request.getExpectedRevision()),
                         request.getText(),
                         request.getUrl(),
                         request.getCorrection(),

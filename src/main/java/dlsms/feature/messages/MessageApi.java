@@ -6,11 +6,13 @@ import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.PushSubscription;
 import dlsms.core.model.User;
+import dlsms.core.model.state.Revisions;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Access;
 import dlsms.feature.account.Accounts;
 import dlsms.feature.account.SignInFlow;
+import dlsms.feature.messages.delivery.MessageExamples;
 import dlsms.feature.messages.links.LinkedActions;
 import dlsms.feature.messages.push.PushSubscriptions;
 import dlsms.feature.reservations.ReservationProtos;
@@ -27,7 +29,10 @@ import dlsms.wire.v1.ConfirmEmailRequest;
 import dlsms.wire.v1.GetActionLinkRequest;
 import dlsms.wire.v1.GetMessageDefaultsRequest;
 import dlsms.wire.v1.GetMessageSettingsRequest;
+import dlsms.wire.v1.ListMessageExamplesRequest;
+import dlsms.wire.v1.ListMessageExamplesResponse;
 import dlsms.wire.v1.MessageChoice;
+import dlsms.wire.v1.MessageExample;
 import dlsms.wire.v1.MessageServiceGrpc;
 import dlsms.wire.v1.MessageSettings;
 import dlsms.wire.v1.RemovePushSubscriptionRequest;
@@ -55,6 +60,7 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     private final dlsms.feature.messages.MessageSettings settings;
     private final PushSubscriptions subscriptions;
     private final LinkedActions links;
+    private final MessageExamples examples;
     private final Accounts accounts;
     private final SignInFlow signInFlow;
 
@@ -62,10 +68,12 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
             dlsms.feature.messages.MessageSettings settings,
             PushSubscriptions subscriptions,
             LinkedActions links,
+            MessageExamples examples,
             Access access) {
         this.settings = settings;
         this.subscriptions = subscriptions;
         this.links = links;
+        this.examples = examples;
         this.accounts = access.accounts();
         this.signInFlow = access.logIns();
     }
@@ -192,7 +200,12 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
     @Override
     public void getMessageDefaults(
             GetMessageDefaultsRequest request, StreamObserver<dlsms.wire.v1.MessageDefaults> to) {
-        Replies.send(to, incoming -> settings.defaults(incoming.read()), this::toDefaultsMessage);
+        Replies.send(
+                to,
+                incoming -> settings.library(incoming.read()),
+                library -> toDefaultsMessage(MessageDefaults.of(library)).toBuilder()
+                        .setRevision(Revisions.ofPlace(library))
+                        .build());
     }
 
     @Override
@@ -201,8 +214,10 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
         Replies.send(
                 to,
                 incoming -> parseChoices(request.getChoicesList())
-                        .then(choices ->
-                                settings.setDefaults(incoming.call(""), choices, request.getEarlyReminderHours())),
+                        .then(choices -> settings.setDefaults(
+                                incoming.call("").withExpectedRevision(request.getExpectedRevision()),
+                                choices,
+                                request.getEarlyReminderHours())),
                 this::toDefaultsMessage);
     }
 
@@ -211,6 +226,30 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                 .addAllChoices(toChoices(defaults::channelsFor))
                 .setEarlyReminderHours(defaults.earlyReminderHours())
                 .setSendsMail(settings.sendsMail())
+                .setSendsPush(subscriptions.isEnabled())
+                .build();
+    }
+
+    @Override
+    public void listMessageExamples(
+            ListMessageExamplesRequest request, StreamObserver<ListMessageExamplesResponse> to) {
+        Replies.send(
+                to,
+                incoming -> examples.list(incoming.read(), request.getBranch(), request.getLanguage()),
+                all -> ListMessageExamplesResponse.newBuilder()
+                        .addAllExamples(all.stream().map(MessageApi::toExample).toList())
+                        .build());
+    }
+
+    private static MessageExample toExample(MessageExamples.Example example) {
+        return MessageExample.newBuilder()
+                .setTopic(MessageChoice.Topic.valueOf(example.topic().name()))
+                .setSubject(example.text().subject())
+                .setAdvice(example.text().advice())
+                .setNextStep(example.text().nextStep())
+                .addAllDetails(example.text().details())
+                .addAllLinkLabels(example.linkLabels())
+                .addAllOwnParagraph(example.text().customParagraph())
                 .build();
     }
 

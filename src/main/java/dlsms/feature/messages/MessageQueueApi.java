@@ -34,8 +34,10 @@ import java.util.concurrent.CompletableFuture;
 public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueServiceImplBase {
 
     private final MessageQueues queues;
+    private final boolean sendsPush;
 
-    public MessageQueueApi(MessageQueues queues) {
+    public MessageQueueApi(MessageQueues queues, boolean sendsPush) {
+        this.sendsPush = sendsPush;
         this.queues = queues;
     }
 
@@ -64,6 +66,7 @@ public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueS
                 .setSent(queueStatus.progress().map(MessageProgress::sent).orElse(0L))
                 .setDropped(queueStatus.progress().map(MessageProgress::dropped).orElse(0L))
                 .setMailProblem(mailProblem.orElse(""))
+                .setSendsPush(sendsPush)
                 .setMailOff(!queues.hasMailServer())
                 .build();
     }

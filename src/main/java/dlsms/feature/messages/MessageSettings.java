@@ -54,6 +54,11 @@ public final class MessageSettings {
         return gateway.read(call, LibraryState::messageDefaults);
     }
 
+    /** Returns the library's details, which contain the defaults. */
+    CompletableFuture<Result<PlaceDetails>> library(Call call) {
+        return gateway.read(call, state -> state.places().detailsOf(Scope.ALL));
+    }
+
     /** @param choices a topic that is missing gets its built-in channels */
     CompletableFuture<Result<MessageDefaults>> setDefaults(
             Call call, Map<MessagePreferences.Group, Set<MessageChannel>> choices, int earlyReminderHours) {

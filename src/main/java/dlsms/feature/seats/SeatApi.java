@@ -5,6 +5,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.Revisions;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -162,7 +163,9 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
 
     private List<Area> buildAreas(List<Seats.SeatView> found, Map<Scope, PlaceDetails> details) {
         return areaSizeCache.get(found).entrySet().stream()
-                .map(each -> SeatProtos.area(each.getKey(), each.getValue(), details))
+                .map(each -> SeatProtos.area(each.getKey(), each.getValue(), details).toBuilder()
+                        .setRevision(Revisions.ofPlace(Optional.ofNullable(details.get(each.getKey()))))
+                        .build())
                 .sorted(Comparator.comparing(Area::getName, SearchText.NATURAL_ORDER))
                 .toList();
     }
@@ -174,7 +177,8 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                 to,
                 incoming -> UpdateMasks.apply(request)
                         .flatMap(SeatChangeProtos::toChange)
-                        .then(change -> places.change(incoming.call(""), scope, change))
+                        .then(change -> places.change(
+                                incoming.call("").withExpectedRevision(request.getExpectedRevision()), scope, change))
                         .thenCompose(result -> result.thenRead(savedDetails -> buildAreas(
                                         incoming.read(), request.getBranch())
                                 .thenApply(all -> all.map(found -> found.stream()

@@ -6,6 +6,7 @@ import dlsms.core.model.BookingRule;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.Revisions;
 import dlsms.core.model.state.RuleBook;
 import dlsms.core.rules.eligibility.BookingRuleChecks;
 import dlsms.service.Inputs;
@@ -44,7 +45,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
     }
 
     private static ListBookingRulesResponse toListResponse(List<dlsms.core.model.BookingRules> all) {
-        var response = ListBookingRulesResponse.newBuilder();
+        var response = ListBookingRulesResponse.newBuilder().setRevision(Revisions.ofRules(all));
         for (dlsms.core.model.BookingRules each : all) {
             if (each.terms().weekdays().isEmpty()) {
                 response.addBookingRules(message(each));
@@ -72,7 +73,11 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
         Replies.send(
                 to,
                 incoming -> command(request)
-                        .then(set -> settings.set(incoming.call("").withReason(request.getReason()), set)),
+                        .then(set -> settings.set(
+                                incoming.call("")
+                                        .withReason(request.getReason())
+                                        .withExpectedRevision(request.getExpectedRevision()),
+                                set)),
                 BookingRulesApi::message);
     }
 

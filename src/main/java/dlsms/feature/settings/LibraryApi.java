@@ -4,6 +4,7 @@ import dlsms.core.codec.NamedFieldCodec;
 import dlsms.core.model.LibraryDetail;
 import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.state.Revisions;
 import dlsms.integration.language.LanguageTags;
 import dlsms.service.grpc.Replies;
 import dlsms.service.grpc.UpdateMasks;
@@ -33,7 +34,12 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
 
     @Override
     public void getLibrary(GetLibraryRequest request, StreamObserver<Library> to) {
-        Replies.send(to, incoming -> places.library(incoming.read()), LibraryApi::library);
+        Replies.send(
+                to,
+                incoming -> places.library(incoming.read()),
+                details -> library(details).toBuilder()
+                        .setRevision(Revisions.ofPlace(details))
+                        .build());
     }
 
     @Override
@@ -41,7 +47,9 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
         Replies.send(
                 to,
                 incoming -> UpdateMasks.apply(request)
-                        .then(changed -> places.changeLibrary(incoming.call(""), toChange(changed))),
+                        .then(changed -> places.changeLibrary(
+                                incoming.call("").withExpectedRevision(request.getExpectedRevision()),
+                                toChange(changed))),
                 LibraryApi::library);
     }
 
@@ -70,7 +78,10 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
         var names = new OwnFeatures.Names(request.getName().strip(), translations);
         Replies.send(
                 to,
-                incoming -> places.setSeatFeature(incoming.call(""), request.getFeatureId(), names),
+                incoming -> places.setSeatFeature(
+                        incoming.call("").withExpectedRevision(request.getExpectedRevision()),
+                        request.getFeatureId(),
+                        names),
                 library -> toProto(request.getFeatureId(), names));
     }
 
@@ -85,6 +96,7 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
     private static ListSeatFeaturesResponse toFeatureList(PlaceDetails library) {
         return ListSeatFeaturesResponse.newBuilder()
                 .addAllSeatFeatures(seatFeatures(library))
+                .setRevision(Revisions.ofPlace(library))
                 .build();
     }
 

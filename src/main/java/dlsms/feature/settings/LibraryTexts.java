@@ -1,6 +1,7 @@
 package dlsms.feature.settings;
 
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.Revisions;
 import dlsms.integration.language.LanguageFiles;
 import dlsms.integration.language.LanguageTags;
 import dlsms.integration.language.LocalizedText;
@@ -45,8 +46,8 @@ public final class LibraryTexts {
         this.gateway = gateway;
     }
 
-    /** A language tag in its standard spelling, and the current texts of all languages. */
-    record LanguageState(String tag, Translations translations) {}
+    /** A language tag in its standard spelling, its revision, and the current texts of all languages. */
+    record LanguageState(String tag, String revision, Translations translations) {}
 
     /** Reads an existing language. */
     CompletableFuture<Result<LanguageState>> read(Call call, String language) {
@@ -86,10 +87,11 @@ public final class LibraryTexts {
      */
     private CompletableFuture<Result<LanguageState>> readLanguageState(Call call, String language) {
         return parseTag(language)
-                .then(tag -> gateway.read(call, state -> tag))
-                .thenApplyAsync(
-                        result -> result.map(tag -> new LanguageState(tag, gateway.translations())),
-                        Threads.threadPerTaskExecutor("texts"));
+                .then(tag -> gateway.read(call, state -> Revisions.ofTexts(state, tag))
+                        .thenApplyAsync(
+                                result -> result.map(
+                                        revision -> new LanguageState(tag, revision, gateway.translations())),
+                                Threads.threadPerTaskExecutor("texts")));
     }
 
     private static Result<String> parseTag(String input) {

@@ -4,6 +4,7 @@ import dlsms.core.hours.Calendar;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Scope;
+import dlsms.core.model.state.Revisions;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
@@ -48,6 +49,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                 to,
                 incoming -> settings.all(incoming.read()),
                 all -> ListOpeningHoursResponse.newBuilder()
+                        .setRevision(Revisions.ofHours(all))
                         .addAllOpeningHours(
                                 all.stream().map(OpeningHoursProtos::toProto).toList())
                         .build());
@@ -107,7 +109,9 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                 incoming -> OpeningHoursProtos.parseWeek(request)
                         .then(week -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
                                 .then(specialDays -> settings.set(
-                                        incoming.callWithInputHash(request).withReason(request.getReason()),
+                                        incoming.callWithInputHash(request)
+                                                .withReason(request.getReason())
+                                                .withExpectedRevision(request.getExpectedRevision()),
                                         scope,
                                         new OpeningSettings.RegularHoursInput(request.getTimeZone(), week),
                                         specialDays,
@@ -176,7 +180,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                 incoming -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
                         .then(specialDays -> OpeningHoursProtos.parseDates("usual_dates", request.getUsualDatesList())
                                 .then(regularDates -> settings.setSpecialDays(
-                                        incoming.call(""),
+                                        incoming.call("").withExpectedRevision(request.getExpectedRevision()),
                                         scope,
                                         specialDays,
                                         regularDates,

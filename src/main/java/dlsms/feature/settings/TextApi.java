@@ -41,13 +41,20 @@ public final class TextApi extends TextServiceGrpc.TextServiceImplBase {
     public void updateTexts(UpdateTextsRequest request, StreamObserver<TextsChange> to) {
         Replies.send(
                 to,
-                incoming -> texts.update(incoming.call(""), request.getLanguage(), request.getTextsMap()),
+                incoming -> texts.update(
+                        incoming.call("").withExpectedRevision(request.getExpectedRevision()),
+                        request.getLanguage(),
+                        request.getTextsMap()),
                 TextApi::toChangeProto);
     }
 
     @Override
     public void deleteTexts(DeleteTextsRequest request, StreamObserver<TextsChange> to) {
-        Replies.send(to, incoming -> texts.delete(incoming.call(""), request.getLanguage()), TextApi::toChangeProto);
+        Replies.send(
+                to,
+                incoming -> texts.delete(
+                        incoming.call("").withExpectedRevision(request.getExpectedRevision()), request.getLanguage()),
+                TextApi::toChangeProto);
     }
 
     @Override
@@ -66,7 +73,7 @@ public final class TextApi extends TextServiceGrpc.TextServiceImplBase {
         Replies.send(
                 to,
                 incoming -> texts.replace(
-                        incoming.call(""),
+                        incoming.call("").withExpectedRevision(request.getExpectedRevision()),
                         request.getLanguage(),
                         request.getContent().toByteArray()),
                 TextApi::toChangeProto);
@@ -90,6 +97,7 @@ public final class TextApi extends TextServiceGrpc.TextServiceImplBase {
         Map<String, LocalizedText> custom = languageState.translations().customFile(tag);
         var message = Texts.newBuilder()
                 .setLanguage(tag)
+                .setRevision(languageState.revision())
                 .setBundled(!Translations.bundledFile(tag).isEmpty())
                 .putAllLanguages(languageState.translations().names());
         Stream.concat(defaults.keySet().stream(), custom.keySet().stream())

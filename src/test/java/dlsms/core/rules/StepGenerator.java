@@ -6,6 +6,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Level;
+import dlsms.core.rules.settings.Preconditions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -55,8 +56,17 @@ public final class StepGenerator implements CommandGenerator {
                     Duration.ZERO, Actor.SYSTEM, RandomImports.next(steps.peek(), state, now, importRandom));
         }
         Step step = steps.poll();
-        return new GeneratedCommand(
-                step.delay(), step.toActor(), step.command(now.plus(step.delay()), state.lastIds()));
+        LibraryCommand command = step.command(now.plus(step.delay()), state.lastIds());
+        return new GeneratedCommand(step.delay(), step.toActor(), sometimesGuarded(command, state));
+    }
+
+    /** Gives every second change of settings a precondition, which fails if another change is applied before it. */
+    private LibraryCommand sometimesGuarded(LibraryCommand command, LibraryState state) {
+        return command instanceof LibraryCommand.SettingsChange change
+                        && state.has(Behaviour.SETTINGS_REVISIONS)
+                        && steps.size() % 2 == 0
+                ? new LibraryCommand.IfUnchanged(Preconditions.currentRevision(state, change), command)
+                : command;
     }
 
     // Draws one step list. Only {@code sample()} works both inside and outside a property, but it takes no seed, so the

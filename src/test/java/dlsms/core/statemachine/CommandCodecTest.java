@@ -96,6 +96,8 @@ class CommandCodecTest {
                                             new TreeMap<>(Map.of("de", "Hell")))),
                             new LibraryCommand.ChooseMessages(USER, new TreeMap<>(), false, Optional.of("pt-BR")),
                             new PrivacyCommand.SetTerms("Quiet", "", false, new TreeMap<>(Map.of("de", "Ruhe"))),
+                            new LibraryCommand.IfUnchanged(
+                                    "00112233aabbccdd", new PrivacyCommand.SetTerms("Quiet", "", true)),
                             new PrivacyCommand.AcceptTerms(1, "de"),
                             new LibraryCommand.SetRetention(-1)))
             .toList();

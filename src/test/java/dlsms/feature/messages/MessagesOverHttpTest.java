@@ -78,6 +78,7 @@ class MessagesOverHttpTest extends SingleNodeTestBase {
     void libraryDefaultsApplyToTheTopicsThatAUserHasNotChosen() {
         JsonCalls staff = JsonCalls.staff(node);
         JsonObject builtIn = staff.get("/v1/messageDefaults");
+        builtIn.remove("revision");
         assertThat(builtIn.get("choices")).isEqualTo(settings("{}").get("choices"));
         settings("{\"choices\":[{\"topic\":\"RESERVATIONS\"}]}");
 
@@ -86,7 +87,9 @@ class MessagesOverHttpTest extends SingleNodeTestBase {
                 "{'choices':[{'topic':'RESERVATIONS','mail':true},{'topic':'REMINDERS','mail':true}],"
                         + "'early_reminder_hours':168}");
 
-        assertThat(staff.get("/v1/messageDefaults")).isEqualTo(saved);
+        JsonObject read = staff.get("/v1/messageDefaults");
+        read.remove("revision");
+        assertThat(read).isEqualTo(saved);
         assertThat(saved.get("early_reminder_hours").getAsInt()).isEqualTo(168);
         assertThat(choice(saved, "OFFERS")).isEqualTo(choice(builtIn, "OFFERS"));
         JsonObject own = settings("{\"language\":\"de\"}");

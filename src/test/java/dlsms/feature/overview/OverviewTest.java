@@ -3,6 +3,7 @@ package dlsms.feature.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dlsms.core.model.Scope;
 import dlsms.core.model.User;
@@ -134,9 +135,14 @@ class OverviewTest extends SingleNodeTestBase {
 
     private void assertPlaceIsCurrent() {
         JsonObject place = place(LAB);
-        assertThat(place.get("library")).isEqualTo(ada.get("/v1/library"));
+        // Revisions are only for editing.
+        JsonObject library = ada.get("/v1/library");
+        library.remove("revision");
+        JsonArray areas = ada.get(BRANCH + "/areas").getAsJsonArray("areas");
+        areas.forEach(area -> area.getAsJsonObject().remove("revision"));
+        assertThat(place.get("library")).isEqualTo(library);
         assertThat(place.get("branches")).isEqualTo(ada.get("/v1/branches").get("branches"));
-        assertThat(place.get("areas")).isEqualTo(ada.get(BRANCH + "/areas").get("areas"));
+        assertThat(place.get("areas")).isEqualTo(areas);
         assertThat(place.get("booking_rules")).isEqualTo(ada.get(BRANCH + "/bookingRules?area=Computer Lab"));
         assertThat(place.get("open_days")).isEqualTo(ada.get(BRANCH + "/openDays?area=Computer Lab&day_count=14"));
     }

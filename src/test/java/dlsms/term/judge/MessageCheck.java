@@ -120,7 +120,7 @@ final class MessageCheck {
                                     .getOrPlaceholder(member)
                                     .isErased())) {
                 report(
-                        step.command() instanceof LibraryCommand.SetOpeningHours
+                        step.command().withoutPrecondition() instanceof LibraryCommand.SetOpeningHours
                                 ? "new opening hours or a new zone change a stay without a word"
                                 : "a stay changes without a word",
                         member,

@@ -52,7 +52,7 @@ final class TimelinessCheck {
 
     void prepareFor(LibraryCommand command) {
         boolean mayChangeSettings = command instanceof LibraryCommand.SetBookingRules
-                || command instanceof LibraryCommand.SetOpeningHours
+                || command.withoutPrecondition() instanceof LibraryCommand.SetOpeningHours
                 || command instanceof LibraryCommand.ChangeUser
                 || command instanceof LibraryCommand.EraseUser;
         possible = mayChangeSettings

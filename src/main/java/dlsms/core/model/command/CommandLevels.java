@@ -11,6 +11,7 @@ import dlsms.core.model.Webhook;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Level;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -76,6 +77,8 @@ final class CommandLevels {
                 requiredBehaviour(rules).level();
             case LibraryCommand.SetOpeningHours _, LibraryCommand.RenewTimeZone _ -> Behaviour.OPENING_HOURS.level();
             case LibraryCommand.ChangePlace change -> requiredBehaviour(change).level();
+            case LibraryCommand.IfUnchanged guarded ->
+                Collections.max(List.of(Behaviour.SETTINGS_REVISIONS.level(), of(guarded.command())));
             case LibraryCommand.SetPicture _ -> Behaviour.PICTURES.level();
             case LibraryCommand.SetTexts _ -> Behaviour.OWN_TEXTS.level();
             case LibraryCommand.LinkPerson link

@@ -50,6 +50,11 @@ public sealed interface LibraryCommand {
         return this;
     }
 
+    /** Returns the command that {@link IfUnchanged} guards, or else this command. */
+    default LibraryCommand withoutPrecondition() {
+        return this;
+    }
+
     /** A command that belongs to a feature. Each feature groups its commands in a sealed subinterface of this one. */
     sealed interface FeatureCommand extends LibraryCommand
             permits MessageSettingsCommand,
@@ -329,13 +334,45 @@ public sealed interface LibraryCommand {
 
     // --- Settings of the library, its branches and areas
 
+    /** A command that {@link IfUnchanged} can guard. */
+    sealed interface SettingsChange
+            permits SetBookingRules,
+                    SetOpeningHours,
+                    ChangePlace,
+                    SetTexts,
+                    PrivacyCommand.SetTerms,
+                    OwnFeatureCommand.SetSeatFeature {}
+
+    /**
+     * Applies a command only if the settings that it changes still have this revision.
+     *
+     * @param command must be a {@link SettingsChange}
+     */
+    record IfUnchanged(String revision, LibraryCommand command) implements LibraryCommand, StaffOnly {
+
+        public IfUnchanged {
+            if (revision.isEmpty() || !(command instanceof SettingsChange)) {
+                throw new IllegalArgumentException("a precondition needs a revision and a change of settings");
+            }
+        }
+
+        public SettingsChange change() {
+            return (SettingsChange) command;
+        }
+
+        @Override
+        public LibraryCommand withoutPrecondition() {
+            return command;
+        }
+    }
+
     /**
      * Replaces all booking rules of a scope.
      *
      * @param values the rules to set; the others are inherited from the enclosing scope
      */
     record SetBookingRules(Scope scope, SortedMap<BookingRule, Integer> values, RuleTerms terms)
-            implements LibraryCommand, StaffOnly {
+            implements LibraryCommand, StaffOnly, SettingsChange {
 
         public SetBookingRules(Scope scope, SortedMap<BookingRule, Integer> values) {
             this(scope, values, RuleTerms.NONE);
@@ -356,7 +393,7 @@ public sealed interface LibraryCommand {
             SortedMap<LocalDate, SpecialDay> special,
             SortedSet<LocalDate> usualAgain,
             boolean cancelReservations)
-            implements LibraryCommand, StaffOnly {}
+            implements LibraryCommand, StaffOnly, SettingsChange {}
 
     /**
      * The regular opening hours and the time zone of a scope.
@@ -370,7 +407,7 @@ public sealed interface LibraryCommand {
     record RenewTimeZone(ZoneOffsets zone) implements LibraryCommand, StaffOnly {}
 
     /** Changes the details of a branch, an area or the library. */
-    record ChangePlace(Scope scope, PlaceDetails.Change change) implements LibraryCommand, StaffOnly {}
+    record ChangePlace(Scope scope, PlaceDetails.Change change) implements LibraryCommand, StaffOnly, SettingsChange {}
 
     /**
      * Changes the picture of a seat, or of an area if no seat is given.
@@ -387,7 +424,7 @@ public sealed interface LibraryCommand {
      * @param replace true to remove all other texts of the language
      */
     record SetTexts(String language, SortedMap<String, String> texts, boolean replace)
-            implements LibraryCommand, StaffOnly {}
+            implements LibraryCommand, StaffOnly, SettingsChange {}
 
     // --- Accounts
 

@@ -7,7 +7,8 @@ import dlsms.core.model.SeatFeature;
 public sealed interface OwnFeatureCommand extends LibraryCommand.FeatureCommand, LibraryCommand.StaffOnly {
 
     /** Adds a feature, or replaces its names. */
-    record SetSeatFeature(SeatFeature feature, OwnFeatures.Names names) implements OwnFeatureCommand {}
+    record SetSeatFeature(SeatFeature feature, OwnFeatures.Names names)
+            implements OwnFeatureCommand, LibraryCommand.SettingsChange {}
 
     /** Removes a feature that is not in use. */
     record RemoveSeatFeature(SeatFeature feature) implements OwnFeatureCommand {}

@@ -53,7 +53,7 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
      *     different text
      */
     record SetTerms(String text, String url, boolean correction, SortedMap<String, String> translations)
-            implements PrivacyCommand, LibraryCommand.StaffOnly {
+            implements PrivacyCommand, LibraryCommand.StaffOnly, LibraryCommand.SettingsChange {
 
         public SetTerms(String text, String url, boolean correction) {
             this(text, url, correction, Collections.emptySortedMap());

@@ -32,6 +32,7 @@ import dlsms.core.model.value.StableHash;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Hashes the whole state field by field, because the JVM's hash codes of enums and objects differ between processes.
@@ -42,12 +43,12 @@ final class StateHash {
     private final StableHash hash = new StableHash();
     private final boolean usesLevelTwoStrings;
 
-    private StateHash(Level level) {
-        usesLevelTwoStrings = !level.has(Behaviour.FIELD_BASED_HASH);
+    private StateHash(boolean usesLevelTwoStrings) {
+        this.usesLevelTwoStrings = usesLevelTwoStrings;
     }
 
     static long of(LibraryState state, Collection<LiveReservation> reservations, Collection<WaitlistEntry> waitlist) {
-        var hasher = new StateHash(state.level());
+        var hasher = new StateHash(!state.has(Behaviour.FIELD_BASED_HASH));
         state.cluster().ifPresent(hasher::add);
         hasher.add(state.lastIds());
         hasher.add(state.retention());
@@ -76,6 +77,13 @@ final class StateHash {
         state.loans().all().forEach(hasher::add);
         state.draws().all().forEach(record -> record.hashInto(hasher.hash));
         state.customTexts().forEach(hasher::add);
+        return hasher.hash.value();
+    }
+
+    /** Hashes some records, each of which {@code add} passes to one of this class's methods. */
+    static <R> long of(Collection<R> records, BiConsumer<StateHash, R> add) {
+        var hasher = new StateHash(false);
+        hasher.addSize(records).forEach(record -> add.accept(hasher, record));
         return hasher.hash.value();
     }
 
@@ -223,7 +231,7 @@ final class StateHash {
         }
     }
 
-    private void add(BookingRules rules) {
+    void add(BookingRules rules) {
         add(rules.number(), rules.scope());
         rules.values().forEach((rule, value) -> hash.add(rule.name()).add(value));
         rules.terms().texts().forEach((rule, text) -> hash.add(rule.name()).add(text));
@@ -238,7 +246,7 @@ final class StateHash {
         rules.since().values().forEach(moment -> hash.add(Micros.of(moment)));
     }
 
-    private void add(OpeningHours settings) {
+    void add(OpeningHours settings) {
         add(settings.number(), settings.scope());
         settings.zone().ifPresent(zone -> {
             hash.add(zone.zone()).add(zone.data()).add(Micros.of(zone.until()));
@@ -254,7 +262,7 @@ final class StateHash {
         });
     }
 
-    private void add(PlaceDetails settings) {
+    void add(PlaceDetails settings) {
         add(settings.number(), settings.scope());
         hash.add(settings.name()).add(settings.floor()).add(settings.contact());
         settings.plan().forEach(this::add);
@@ -270,7 +278,7 @@ final class StateHash {
         });
     }
 
-    private void add(CustomTexts customTexts) {
+    void add(CustomTexts customTexts) {
         hash.add(customTexts.number())
                 .add(customTexts.language())
                 .add(customTexts.texts().size());

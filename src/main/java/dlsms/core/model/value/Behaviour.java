@@ -427,6 +427,8 @@ public enum Behaviour {
     DISPLACED_WINNERS_FIRST_FOR_OTHER_DESK(Level.SIX),
     /** A user gets a message, and their calendar an update, if rules or other people change their next step. */
     NEXT_STEP_NOTICES(Level.SIX),
+    /** A change of settings can depend on their revision, so that it doesn't overwrite another change. */
+    SETTINGS_REVISIONS(Level.SIX),
     /** Seat notes keep signs such as "²", and a new area whose id loses them gets them in its display name. */
     TYPED_SPELLING(Level.SIX),
     /** The rules that need several people don't apply to a seat for one. */
