@@ -155,6 +155,7 @@ class RuleSetsTest {
 
     private void todayAndTomorrow() {
         assertReserves(1, onDay(1, 0, 4));
+        refused(Refusal.HAS_SEAT_THEN, 2, onDay(1, 3, 4));
         refused(Refusal.DAY_TOO_LONG, 2, onDay(1, 4, 7));
         assertReserves(2, onDay(1, 4, 5));
         refused(Refusal.DAY_HAS_ENOUGH, 1, onDay(1, 6, 7));
