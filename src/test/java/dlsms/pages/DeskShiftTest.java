@@ -251,8 +251,8 @@ class DeskShiftTest {
     @Test
     void administratorGivesAUserTheDeskRole() {
         assertThat(signIn("ADMINISTRATOR"))
-                .contains("#people", "#library", "#log")
-                .doesNotContain("#cluster", "#messages");
+                .contains("#people", "#library", "#messages", "#log")
+                .doesNotContain("#cluster", "#retention");
         browser.press("nav a[href='#people']");
         browser.find(".shared-cards"); // it moves the table down when it appears
         browser.pressText("Bob Smith");

@@ -170,6 +170,27 @@ class StaffEditingTest {
     }
 
     @Test
+    void planKeepsWhatAColleagueDrawsBeforeAndWhileItIsEdited() {
+        String area = "PATCH /v1/branches/Main%20Library/areas/Group%20Study%20Zone";
+        String wall = "{'kind':'WALL','x':20,'y':20,'width':900,'height':900}";
+        String table = "{'kind':'TABLE','x':100,'y':1000,'width':400,'height':100,'text':'Atlases'}";
+        JsonCalls colleague = JsonCalls.staff(node);
+        open("seats");
+        browser.find(".area-card");
+        colleague.ok(area, "{'plan':{'shapes':[%s]}}".formatted(wall));
+        browser.press("a[href='#seats/Group%20Study%20Zone']");
+        browser.find(".item.wall");
+        browser.pressText("Text");
+        colleague.ok(area, "{'plan':{'shapes':[%s,%s]}}".formatted(wall, table));
+        browser.pressText("Save");
+        browser.await(".alert", "a colleague has changed this plan");
+        browser.await(".item.table text", "Atlases");
+        browser.pressText("Save");
+        browser.await(".said", "Plan saved.");
+        assertThat(colleague.ok(area, "{}").toString()).contains("WALL", "Atlases", "LABEL");
+    }
+
+    @Test
     void importedHolidayClosesADayThatStaffCanReopen() throws IOException {
         // Use the day after tomorrow: late in the evening, other tests' reservations last until tomorrow.
         var day = node.testNode.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(2);
@@ -312,8 +333,11 @@ class StaffEditingTest {
         browser.pressText("Edit");
         browser.press("dialog [name=blocked]");
         checkLayout("edit-person");
+        JsonCalls colleague = JsonCalls.staff(node);
+        colleague.ok("PATCH /v1/users/student:0042", "{'group':'doctoral'}");
         browser.pressText("Save");
         browser.await("td", "blocked");
+        assertThat(colleague.get("/v1/users/student:0042").toString()).contains("doctoral");
         browser.pressText("Zoë \"Z\" <i>Zander</i>");
         browser.pressText("Create sign-in code");
         browser.find("dialog .code");

@@ -57,7 +57,7 @@ class StaffViewStatesTest {
             "(?im)\\b(none|no one|nobody|nothing|done|not set up|confirm that)\\b|^no |\\b0 (of|seats)\\b");
 
     private static final List<String> UNLISTED =
-            List.of("#accounts", "#terms", "#texts", "#emails", "#loans/places", "#loans/allocations");
+            List.of("#accounts", "#terms", "#texts", "#loans/places", "#loans/allocations");
 
     /** The pages that show only what the browser has stored, or what the stream of seats delivers. */
     private static final List<String> WITHOUT_READS = List.of("#import", "#seats");

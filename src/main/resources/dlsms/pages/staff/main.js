@@ -35,7 +35,7 @@ import {
 } from './common/desk.js';
 import * as feedback from './common/feedback.js';
 import { zoneNotice } from './common/time-zone.js';
-import { hasFailedWith } from './common/view-state.js';
+import { hasFailedWith, isLoaded } from './common/view-state.js';
 import { setPersonOpener } from './reservations/find.js';
 import { attentionCount } from './reservations/needs.js';
 import { todayPage } from './reservations/today.js';
@@ -90,6 +90,11 @@ const pages = {
     page: async () => (await import('./settings/rules.js')).rulesPage,
     needs: ['manage'],
     isOfLibrary: true,
+  },
+  messages: {
+    title: 'staff.messages',
+    page: async () => (await import('./messages/messages.js')).messagesPage,
+    needs: ['administer', 'operate'],
   },
   screens: {
     title: 'screens.title',
@@ -150,21 +155,10 @@ const pages = {
     needs: ['administer'],
     tabOf: 'library',
   },
-  emails: {
-    title: 'staff.defaults',
-    page: async () => (await import('./messages/defaults.js')).messageDefaultsPage,
-    needs: ['administer'],
-    tabOf: 'library',
-  },
   import: {
     title: 'transfer.title',
     page: async () => (await import('./imports/transfer.js')).importExportPage,
     needs: ['administer'],
-  },
-  messages: {
-    title: 'staff.messages',
-    page: async () => (await import('./messages/messages.js')).messagesPage,
-    needs: ['operate'],
   },
   log: {
     title: 'staff.log',
@@ -172,12 +166,20 @@ const pages = {
     needs: ['administer', 'operate'],
     group: 'insights',
   },
+  retention: {
+    title: 'names.title',
+    page: async () => (await import('./cluster/retention.js')).retentionPage,
+    needs: ['operate'],
+  },
   cluster: {
     title: 'staff.cluster',
     page: async () => (await import('./cluster/cluster.js')).clusterPage,
     needs: ['operate'],
   },
 };
+
+/** The addresses of earlier releases, and the pages that now have their content. */
+const formerNames = new Map([['emails', 'messages']]);
 
 /** @param {Entry} page */
 const isPermitted = (page) => page.needs.some(may);
@@ -187,7 +189,8 @@ const isPermitted = (page) => page.needs.some(may);
  * user's start page.
  */
 function requestedPage() {
-  const name = location.hash.slice(1).split('/')[0];
+  const [fragment] = location.hash.slice(1).split('/');
+  const name = formerNames.get(fragment) ?? fragment;
   const isAvailable = name in pages && (isPermitted(pages[name]) || !desk.user);
   return isAvailable ? name : (['today', 'reports', 'cluster'].find((each) => isPermitted(pages[each])) ?? 'today');
 }
@@ -291,19 +294,38 @@ function collapseMenu(event) {
 /** @param {string} name */
 const entryOf = (name) => pages[name].tabOf ?? name;
 
-/** Renders the title and the tabs of a menu entry that has several pages. */
-function entryTabs() {
-  const { menuTitle } = pages[entryOf(visiblePage)];
+/** Whether the page has no title of its own, because it is a form or a tab. */
+const hasSharedHead = () =>
+  Boolean(desk.page?.saveButtons || pages[entryOf(visiblePage)].menuTitle)
+  && Boolean(desk.branch || !pages[visiblePage].isOfLibrary);
+
+/** Renders the title with the buttons that save, and the tabs of a menu entry that has several pages. */
+function pageHead() {
+  const { menuTitle, title } = pages[entryOf(visiblePage)];
   const names = Object.keys(pages).filter((name) => entryOf(name) === entryOf(visiblePage));
-  return menuTitle
-    ? html`
-    <div class="title"><h1>${say(menuTitle)}</h1></div>
-    ${tabs(
-      say(menuTitle),
-      names.map((name) => [`#${name}`, pages[name].title]),
-      `#${visiblePage}`,
-    )}`
-    : nothing;
+  return html`
+    <div class="page-head"><div class="title"><h1>${say(menuTitle ?? title)}</h1>
+      ${isLoaded() ? desk.page?.saveButtons?.() : nothing}</div>${pageAlert()}</div>
+    ${
+      menuTitle
+        ? tabs(
+            say(menuTitle),
+            names.map((name) => [`#${name}`, pages[name].title]),
+            `#${visiblePage}`,
+          )
+        : nothing
+    }`;
+}
+
+function pageAlert() {
+  if (desk.dialog) {
+    return nothing;
+  }
+  if (desk.live?.mayBeStale()) {
+    return html`<p class="alert" role="status">
+      ${say('hall-stale', { time: formatClock(new Date(desk.live.lostAt ?? 0)) })}</p>`;
+  }
+  return hasFailedWith(feedback.problem) ? nothing : errorAlert();
 }
 
 /** @param {typeof groups[number]} group */
@@ -360,20 +382,11 @@ const workspace = () => html`
     </footer>
   </aside>
   <main id="content" tabindex="-1" class=${visiblePage === 'today' && desk.branch ? 'at-today' : nothing}>
-    ${
-      desk.dialog
-        ? nothing
-        : desk.live?.mayBeStale()
-          ? html`<p class="alert" role="status">
-      ${say('hall-stale', { time: formatClock(new Date(desk.live.lostAt ?? 0)) })}</p>`
-          : hasFailedWith(feedback.problem)
-            ? nothing
-            : errorAlert()
-    }
+    ${hasSharedHead() ? nothing : pageAlert()}
     ${capacityNotice()}
     ${visiblePage === 'cluster' ? nothing : healthNotice()}
     ${['start', 'today', 'seats', 'hours'].includes(visiblePage) ? zoneNotice() : nothing}
-    ${entryTabs()}
+    ${hasSharedHead() ? pageHead() : nothing}
     ${!desk.branch && pages[visiblePage].isOfLibrary ? welcome() : desk.page?.view()}
   </main>
   <p class="said" role="status">${desk.dialog || desk.isDialogJustClosed ? '' : feedback.statusMessage}</p>

@@ -39,7 +39,7 @@ class RuleReferenceTest {
     private static final Pattern RULE = Pattern.compile("(?ms)^    (\\w+): (.*?)(?=^    \\w|\\z)");
 
     private static final Pattern DEFAULT_IN_API = Pattern.compile(" Defaults to `?([^.`]+)`?\\.");
-    private static final Pattern DEFAULT_IN_CATALOGUE = Pattern.compile("byDefault: (\\d+)");
+    private static final Pattern DEFAULT_IN_CATALOGUE = Pattern.compile("(?:byDefault: |shownDefault\\()([\\d_]+)");
 
     private static final String INTRODUCTION = """
             # Booking rule reference
@@ -99,7 +99,7 @@ class RuleReferenceTest {
     private String ruleRow(BookingRule rule, String properties) {
         String comment = apiComment(rule);
         String defaultValue = firstGroup(DEFAULT_IN_API, comment)
-                .or(() -> firstGroup(DEFAULT_IN_CATALOGUE, properties))
+                .or(() -> firstGroup(DEFAULT_IN_CATALOGUE, properties).map(number -> number.replace('_', ',')))
                 .orElse(rule.kind() == BookingRule.Kind.FLAG ? "false" : "");
         String meaning = DEFAULT_IN_API.matcher(comment).replaceAll("").replace(", " + values(rule) + ".", ".");
         return row("`" + rule.field() + "`", text("rules.label-" + rule.field()), values(rule), defaultValue, meaning);

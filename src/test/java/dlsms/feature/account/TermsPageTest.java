@@ -115,7 +115,7 @@ class TermsPageTest {
         browser.press(".terms-editor summary");
         browser.fill("[name=de]", "Bitte Ruhe.");
         alice.check("terms-translations");
-        browser.press(".terms-editor .main");
+        browser.press(".page-head .main");
         browser.await(".terms-editor", "Version 1");
 
         staff.ok("PATCH /v1/users/1", "{'role':'STUDENT'}");
@@ -134,7 +134,7 @@ class TermsPageTest {
         staff.ok("PATCH /v1/users/1", "{'role':'STAFF'}");
         alice.signIn("/staff#terms");
         browser.fill("[name=text]", "No food.");
-        browser.press(".terms-editor .main");
+        browser.press(".page-head .main");
         browser.await("dialog", "Deutsch");
         browser.find(".terms-editor details[open]");
         browser.picture(Path.of("target/pictures/student/terms-unchanged.png"));
@@ -144,7 +144,7 @@ class TermsPageTest {
         browser.await(".terms-editor", "Version 2");
 
         browser.fill("[name=de]", " ");
-        browser.press(".terms-editor .main");
+        browser.press(".page-head .main");
         browser.await(".terms-editor", "Version 3");
         assertThat(staff.get("/v1/terms").toString()).doesNotContain("Ruhe");
     }
@@ -155,10 +155,10 @@ class TermsPageTest {
         alice.signIn("/staff#terms");
         browser.fill("[name=text]", "Keep qiuet.");
         browser.fill("[name=url]", "library.example");
-        browser.press(".terms-editor .main");
+        browser.press(".page-head .main");
         browser.await("[role=alert]", "https://");
         browser.fill("[name=url]", "https://library.example/terms");
-        browser.press(".terms-editor .main");
+        browser.press(".page-head .main");
         browser.await(".terms-editor", "Version 1");
         browser.fill("[name=text]", "Keep quiet.");
         alice.check("terms-staff");

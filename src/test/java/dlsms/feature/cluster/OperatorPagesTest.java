@@ -34,7 +34,7 @@ class OperatorPagesTest {
         browser.fill("input[name=password]", "password123" + Keys.ENTER);
         browser.await(".states", "The server is online");
         assertThat(browser.ask("return [...document.querySelectorAll('nav a')].map(each => each.hash).join()"))
-                .isEqualTo("#log,#messages,#cluster");
+                .isEqualTo("#log,#messages,#retention,#cluster");
         browser.await(".doctor .warning[open]", "No node reports a backup");
         for (var finding : WebNode.json(Librarian.ask(node, node.byStaff("/v1/cluster/diagnosis")))
                 .getAsJsonArray("findings")) {

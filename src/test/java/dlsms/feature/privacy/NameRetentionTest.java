@@ -317,7 +317,7 @@ class NameRetentionTest {
                         .statusCode())
                 .isEqualTo(403);
         Librarian.signIn(node, browser);
-        browser.open(node.uri("/staff#cluster"));
+        browser.open(node.uri("/staff#retention"));
         browser.await(".keep-names", "kept indefinitely");
         browser.fill("input[name=keep_names_days]", Integer.toString(DAYS));
         browser.enter();

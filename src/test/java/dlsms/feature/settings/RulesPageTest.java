@@ -77,6 +77,20 @@ class RulesPageTest {
     }
 
     @Test
+    void colleaguesValueIsReplacedOnlyAfterAWarningAndTheirOtherRulesStay() {
+        browser.pressText("+ Seats at the same time");
+        browser.await("[data-rule=seats_at_a_time_max]", "No limit");
+        browser.keys("1");
+        set("{'branch':'Main Library','seats_at_a_time_max':2,'away_minutes':20}");
+        browser.pressText("Save");
+        browser.await(".alert", "Seats at the same time (Main Library): 2");
+        checkLayout("colleague");
+        assertThat(rules("")).contains("\"seats_at_a_time_max\":2");
+        save();
+        assertThat(rules("")).contains("\"seats_at_a_time_max\":1", "\"away_minutes\":20");
+    }
+
+    @Test
     void dailyDrawIsTurnedOnInOneStep() {
         browser.fill(".rule-tools [type=search]", "lots");
         browser.set("[name=daily_draw]", "true");
@@ -110,6 +124,7 @@ class RulesPageTest {
         assertThat(shownRules()).containsExactly("Hours per day", "Check in within");
         browser.keys(Keys.ENTER, Keys.END, ".5");
         browser.await("[data-rule=day_minutes_max]", "Was: 4 h");
+        browser.await(".changed-scopes", "Hours per day: 4 h → 4 h 30 min");
         browser.await(".student-text", "4 h 30 min");
         browser.await(".effect", "would not have prevented any");
         browser.pressText("Undo");
@@ -150,7 +165,7 @@ class RulesPageTest {
         browser.find(".calendar");
         browser.press("nav a[href='#rules']");
         browser.await(".effect", "2 unsaved changes");
-        browser.press(".changed-scopes li:last-child button");
+        browser.press(".changed-scopes > li:last-child button");
         assertThat(browser.find("[name=minutes_max]").getDomProperty("value")).isEqualTo("1,5");
         assertThat(browser.ask("return document.querySelector('select.branch').value"))
                 .isEqualTo("Main Library");

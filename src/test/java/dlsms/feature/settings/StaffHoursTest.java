@@ -109,6 +109,32 @@ class StaffHoursTest {
     }
 
     @Test
+    void closingADayNamesAnOpenAreaAndAColleaguesChange() {
+        String hours = "{\"branch\":\"Main Library\",\"area\":\"%s\",\"special_days\":[{\"date\":\"%s\","
+                + "\"reason\":\"Exams\",\"open_times\":[{\"opens\":\"10:00\",\"closes\":\"14:00\"}]}]}";
+        LocalDate date = TODAY.withDayOfMonth(1);
+        set("setSpecialDays", hours.formatted("Group Study Zone", date));
+        open();
+        browser.press(".day[data-date='" + date + "']");
+        browser.press("dialog [value=closed]");
+        browser.await("dialog .stays-open", "Group Study Zone stays open");
+        browser.fill("dialog [name=reason]", "Flood");
+        set("setSpecialDays", hours.formatted("", date));
+        browser.pressText("Save");
+        browser.await("dialog .alert", "Exams");
+        assertThat(browser.barriers()).isEmpty();
+        browser.pressText("Save");
+        browser.awaitNo("dialog");
+        String saved = day(date);
+        for (String area : List.of("", "Group Study Zone")) {
+            set(
+                    "setSpecialDays",
+                    "{\"branch\":\"Main Library\",\"area\":\"%s\",\"usual_dates\":[\"%s\"]}".formatted(area, date));
+        }
+        assertThat(saved).contains("Flood");
+    }
+
+    @Test
     void dayFormShowsTheSelectedArea() {
         open();
         browser.set("select[name=area]", "Group Study Zone");

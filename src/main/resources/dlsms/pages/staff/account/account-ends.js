@@ -7,7 +7,7 @@ import { ask } from '../../shared/api/api.js';
 import { formatDay, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { capacity, formatNumber, usageTextValues } from '../cluster/capacity.js';
-import { submittedValues, form, saveTable, select } from '../common/components.js';
+import { submittedValues, form, saveButton, saveTable, select } from '../common/components.js';
 import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { isMailOff, loadChannels } from '../common/recipients.js';
@@ -41,8 +41,8 @@ const refresh = () => refreshInBackground(read);
 /** @type {import('../common/desk.js').Page} */
 export const accountExpiryPage = {
   enter: () => loadPageData(read),
+  saveButtons: () => saveButton('unused-accounts'),
   view: () => html`
-    <div class="title"><h1>${say('ends.title')}</h1></div>
     <p class="lead">${say('ends.expiry-how')}</p>
     ${withPageData(() =>
       capacity.known
@@ -68,10 +68,9 @@ function unusedAccountsCard({ unused_months: months = 0 }) {
     }, say('ends.saved'));
   };
   return html`
-    <form class="card" @submit=${send}><h2>${say('ends.unused')}</h2>
+    <form id="unused-accounts" class="card" @submit=${send}><h2>${say('ends.unused')}</h2>
       <p>${say('ends.unused-how')}</p>
-      <div class="row">${select(say('ends.announce'), 'months', choices, months)}
-        <button>${say('staff.save')}</button></div></form>`;
+      <div class="row">${select(say('ends.announce'), 'months', choices, months)}</div></form>`;
 }
 
 const missingAccountsCard = () => html`
@@ -94,7 +93,7 @@ const capacityCard = (accountSummary) => html`
       }></progress></label></section>`;
 
 /** @param {User[]} users @param {string} name */
-const saveButton = (users, name) =>
+const saveListButton = (users, name) =>
   html`<button type="button" @click=${() =>
     saveTable(name, [
       ['student_id', 'name', 'group', 'email'],
@@ -113,7 +112,7 @@ const expiringAccountList = ({ ending_count: total = 0 }) =>
   state.ending.length
     ? html`
   <div class="title ending"><h2 class="grow">${sayCount('ends.ending', total)}</h2>
-    ${saveButton(state.ending, 'ending-accounts.xlsx')}
+    ${saveListButton(state.ending, 'ending-accounts.xlsx')}
     <button id="keep-all" @click=${() => keepAccounts(state.ending)}>${say('ends.keep-all')}</button></div>
   <div class="sheets" tabindex="0" role="region" aria-label=${say('ends.title')}><table class="table">
     <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
@@ -172,7 +171,7 @@ function compareWithFile() {
       <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${onFileChosen}></label>
     ${missingUsers ? missingList(missingUsers, selectedUsers) : progressBar()}`,
       missingUsers && selectedUsers.size ? { text: sayCount('ends.end', selectedUsers.size), send } : undefined,
-      missingUsers?.users.length ? saveButton(missingUsers.users, 'missing-accounts.xlsx') : nothing,
+      missingUsers?.users.length ? saveListButton(missingUsers.users, 'missing-accounts.xlsx') : nothing,
     ),
   );
 }

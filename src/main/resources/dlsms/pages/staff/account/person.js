@@ -6,7 +6,7 @@ import { fetchPersonalData, savePersonalData } from '../../shared/api/personal-f
 import { formatDay, formatFullDate, libraryNow, parseTime } from '../../shared/base/times.js';
 import { sayCount, languageName, languages, say } from '../../shared/base/words.js';
 import { copyableText } from '../../shared/ui/copy.js';
-import { checkbox, field, form, reasonField, select } from '../common/components.js';
+import { checkbox, field, form, formValues, reasonField, select } from '../common/components.js';
 import {
   attempt,
   dismissDialog,
@@ -19,6 +19,7 @@ import {
   seatNameOf,
 } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
+import { changedValues } from '../common/guarded-save.js';
 import { loading, reloadPageData } from '../common/view-state.js';
 import { userLoanLists, loadUserLoans } from '../loans/person-loans.js';
 import { openBookingForm } from '../reservations/booking.js';
@@ -278,9 +279,6 @@ const languageChoices = (currentLanguage = '') => [
     : []),
 ];
 
-/** @param {string | undefined} oldValue @param {string} newValue */
-const valueIfChanged = (oldValue, newValue) => (newValue === (oldValue ?? '') ? undefined : newValue);
-
 /** @param {User} user */
 function openEditDialog(user) {
   const roles = roleFields(user);
@@ -308,16 +306,12 @@ function openEditDialog(user) {
         text: say('staff.save'),
         said: say('staff.said-changed', { name: user.name ?? '' }),
         send: async (values) => {
+          const { name, student_id: id, card, group, email, language } = values;
           const body = {
-            name: values.name,
-            student_id: values.student_id,
-            card: values.card,
-            group: values.group,
-            // Older nodes refuse these fields, so omit unchanged values to keep other edits working during an upgrade.
-            email: valueIfChanged(user.email, values.email),
-            language: valueIfChanged(user.language, values.language),
-            ...(isOwn ? {} : roles.changes(values)),
-            blocked: Boolean(values.blocked),
+            // Only what staff have changed, so that a colleague's change, such as a block, isn't undone.
+            ...changedValues(user, { name, student_id: id, card, group, email, language }),
+            ...(isOwn || JSON.stringify(roles.changes(values)) === shownRoles ? {} : roles.changes(values)),
+            blocked: Boolean(values.blocked) === Boolean(user.blocked) ? undefined : Boolean(values.blocked),
             forgive_no_shows: Boolean(values.forgive),
             unlink: Boolean(values.unlink) || undefined,
             reason: values.reason,
@@ -347,6 +341,9 @@ function openEditDialog(user) {
     }
     <button type="button" class="danger" @click=${() => openEraseDialog(user)}>${say('staff.erase')}</button>`,
     ),
+  );
+  const shownRoles = JSON.stringify(
+    roles.changes(formValues(/** @type {HTMLFormElement} */ (document.querySelector('dialog form')))),
   );
 }
 

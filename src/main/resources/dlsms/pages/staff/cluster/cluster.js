@@ -1,14 +1,12 @@
-/** The page for servers: their status, the health checks, and the retention settings. */
+/** The page for servers: their status and the health checks. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { idleMinutes } from '../../shared/api/session.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { field, submittedValues } from '../common/components.js';
 import { attempt, desk, refreshInBackground } from '../common/desk.js';
 import { isLoaded, loadPageData, withPageData } from '../common/view-state.js';
 import { diagnose, diagnosisView } from './doctor.js';
-import { nameRetentionForm } from './keep-names.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
 
@@ -39,15 +37,11 @@ const state = {
   node: undefined,
   /** @type {Schemas['Member'][]} */
   members: [],
-  /** @type {number | undefined} */
-  retention: undefined,
-  keepNamesDays: 0,
 };
 
 async function read() {
-  const [node, members, settings] = await Promise.all([ask('/v1/node'), ask('/v1/members'), ask('/v1/settings')]);
-  Object.assign(state, { node, members: members.members, retention: settings.retention_days });
-  state.keepNamesDays = settings.keep_names_days ?? 0;
+  const [node, { members }] = await Promise.all([ask('/v1/node'), ask('/v1/members')]);
+  Object.assign(state, { node, members });
 }
 
 const refresh = () => refreshInBackground(read);
@@ -67,11 +61,7 @@ export const clusterPage = {
       )}</a>
     </div>
     ${withPageData(() => (state.node ? summary(state.node) : nothing))}${diagnosisView()}
-    ${
-      isLoaded() && state.node
-        ? html`${table(state.node)}${nameRetentionForm(state.keepNamesDays, refresh)}${retentionForm()}`
-        : nothing
-    }`,
+    ${isLoaded() && state.node ? table(state.node) : nothing}`,
 };
 
 /** @param {Schemas['Node']} node */
@@ -105,18 +95,3 @@ const table = (node) => html`
         .filter(Boolean)
         .join(', ')}</td></tr>`,
     )}</tbody></table></div>`;
-
-/** @param {SubmitEvent} event */
-function saveRetention(event) {
-  const days = Number(submittedValues(event).days);
-  return attempt(async () => {
-    await ask('/v1/settings', { verb: 'PATCH', body: { retention_days: days } });
-    await refresh();
-  }, say('staff.said-history'));
-}
-
-const retentionForm = () => html`
-  <form class="card history" @submit=${saveRetention}><h2>${say('staff.history')}</h2>
-    <p class="small">${say('staff.history-how')}</p>
-    <div class="row">${field(say('staff.days'), 'days', state.retention ?? 0, { type: 'number', least: 0 })}
-      <button>${say('staff.save')}</button></div></form>`;

@@ -48,6 +48,10 @@ export const tabs = (label, links, currentAddress) => html`
     <a href=${address} aria-current=${address === currentAddress ? 'true' : nothing}>${say(title)}</a>`,
   )}</nav>`;
 
+/** Renders the button that submits a page's form. @param {string} formId */
+export const saveButton = (formId, isDisabled = false) =>
+  html`<button class="main" form=${formId} ?disabled=${isDisabled}>${say('staff.save')}</button>`;
+
 export const errorAlert = () =>
   feedback.problem ? html`<p class="alert" role="alert">${feedback.problem}</p>` : nothing;
 

@@ -22,6 +22,7 @@ import * as feedback from './feedback.js';
  * @property {() => void} [enter] called when the page is opened, and when another branch is chosen
  * @property {() => void} [seatsChanged]
  * @property {() => Drawn} view
+ * @property {() => Drawn} [saveButtons] of a page that is a form. They appear beside its title, which it doesn't render
  * @property {() => void} [drawn] called after each render
  */
 
@@ -345,7 +346,11 @@ export async function refreshBranches() {
 }
 
 export async function refreshAreas() {
-  state.areas = desk.branch ? (await ask(`${branchPath(desk.branch)}/areas`)).areas : [];
+  const { branch } = desk;
+  const areas = branch ? (await ask(`${branchPath(branch)}/areas`)).areas : [];
+  if (branch === desk.branch) {
+    state.areas = areas;
+  }
 }
 
 /** @returns {Promise<Schemas['OpeningHours'][]>} */

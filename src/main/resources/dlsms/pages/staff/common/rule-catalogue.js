@@ -19,6 +19,10 @@ import { locale, toSearchText, say, texts } from '../../shared/base/words.js';
  * @property {string} [needs] the rule without which this one has no effect
  * @property {Record<string, string | number>} [brings] the values to suggest if it is enabled while `needs` is unset
  * @property {Value} [byDefault] the value that applies if no scope sets one
+ * @property {boolean} [showsDefault] whether the page lists the rule while its default is in effect
+ * @property {Text} [unset] what applies if there is neither a value nor a default; otherwise the rule is off
+ * @property {boolean} [zeroIsUnset] whether 0 has the same effect as no value
+ * @property {string} [replacedBy] the rule that takes precedence if it is on
  */
 
 const unitMinutes = { minute: 1, hour: 60, day: 1_440 };
@@ -35,7 +39,16 @@ const days = numberIn(['day'], 'day');
 
 /** @param {Value[]} choices @returns {Rule} */
 const oneOf = (...choices) => ({ kind: 'choice', choices });
-const flag = oneOf(true, false);
+const flag = { ...oneOf(true, false), byDefault: false };
+
+/** @param {Rule} rule @returns {Rule} */
+const limit = (rule) => ({ ...rule, unset: 'rules.no-limit' });
+
+/** @param {Rule} rule @returns {Rule} */
+const zeroOrUnset = (rule) => ({ ...rule, zeroIsUnset: true });
+
+/** @param {Value} byDefault */
+const shownDefault = (byDefault) => ({ byDefault, showsDefault: true });
 
 /** @param {string} example @returns {Rule} */
 const list = (example) => ({ kind: 'list', example });
@@ -43,63 +56,68 @@ const list = (example) => ({ kind: 'list', example });
 /** @type {Record<string, Record<string, Rule>>} */
 export const topics = {
   length: {
-    minutes_min: shortDuration(0, 1_440),
-    minutes_max: seatTime(1, 1_440),
+    minutes_min: zeroOrUnset(limit(shortDuration(0, 1_440))),
+    minutes_max: { ...seatTime(1, 1_440), byDefault: 1_440 },
     slots: list('08:00-13:00, 13:00-18:00'),
     start_step_minutes: shortDuration(1, 1_440),
     length_step_minutes: shortDuration(1, 1_440),
-    extend_within_minutes: shortDuration(0, 1_440),
-    extensions_max: number(0, 100),
-    extra_minutes: { ...seatTime(0, 1_440), needs: 'minutes_max' },
+    extend_within_minutes: { ...shortDuration(0, 1_440), unset: 'rules.any-time', zeroIsUnset: true },
+    extensions_max: limit(number(0, 100)),
+    extra_minutes: { ...seatTime(0, 1_440), needs: 'minutes_max', zeroIsUnset: true },
   },
   limits: {
-    day_minutes_max: seatTime(1, 1_500),
-    day_reservations_max: number(1, 1_000),
-    week_minutes_max: seatTime(1, 10_080),
-    week_reservations_max: number(1, 1_000),
-    week_start: oneOf(1, 2, 3, 4, 5, 6, 7),
-    month_minutes_max: seatTime(1, 44_640),
-    month_reservations_max: number(1, 1_000),
-    term_minutes_max: seatTime(1, 527_040),
-    term_reservations_max: number(1, 10_000),
-    term_starts: list('04-01, 10-01'),
-    open_reservations_max: number(1, 1_000),
-    open_minutes_max: seatTime(1, 527_040),
-    seats_at_a_time_max: number(1, 1_000),
-    gap_minutes: shortDuration(0, 1_440),
+    day_minutes_max: limit(seatTime(1, 1_500)),
+    day_reservations_max: limit(number(1, 1_000)),
+    week_minutes_max: limit(seatTime(1, 10_080)),
+    week_reservations_max: limit(number(1, 1_000)),
+    week_start: { ...oneOf(1, 2, 3, 4, 5, 6, 7), byDefault: 1 },
+    month_minutes_max: limit(seatTime(1, 44_640)),
+    month_reservations_max: limit(number(1, 1_000)),
+    term_minutes_max: limit(seatTime(1, 527_040)),
+    term_reservations_max: limit(number(1, 10_000)),
+    term_starts: { ...list('04-01, 10-01'), byDefault: '01-01' },
+    open_reservations_max: limit(number(1, 1_000)),
+    open_minutes_max: limit(seatTime(1, 527_040)),
+    seats_at_a_time_max: limit(number(1, 1_000)),
+    gap_minutes: zeroOrUnset(shortDuration(0, 1_440)),
     sitting_down_is_free: flag,
     no_shows_use_quota: flag,
   },
   ahead: {
-    ahead_days_max: days(0, 366),
-    ahead_from: { kind: 'time', needs: 'ahead_days_max', byDefault: '00:00' },
+    ahead_days_max: { ...days(0, 366), byDefault: 366 },
+    ahead_from: { kind: 'time', needs: 'ahead_days_max', ...shownDefault('00:00') },
     daily_draw: { ...flag, needs: 'ahead_days_max', brings: { ahead_days_max: 1, ahead_from: '18:00' } },
-    ahead_hours_max: hours(1, 8_784),
-    reserve_before_minutes: leadTime(0, 10_080),
-    reserve_before_days: days(0, 366),
-    cancel_before_minutes: leadTime(0, 10_080),
+    ahead_hours_max: { ...hours(1, 8_784), byDefault: 8_784 },
+    reserve_before_minutes: zeroOrUnset(leadTime(0, 10_080)),
+    reserve_before_days: zeroOrUnset(days(0, 366)),
+    cancel_before_minutes: zeroOrUnset(leadTime(0, 10_080)),
     only_for_now: flag,
     reservation_needed: flag,
   },
   'check-in': {
-    check_in_late_minutes: { ...shortDuration(0, 1_440), byDefault: 15 },
-    check_in_early_minutes: shortDuration(0, 120),
+    check_in_late_minutes: {
+      ...shortDuration(0, 1_440),
+      ...shownDefault(15),
+      zeroIsUnset: true,
+      replacedBy: 'no_check_in',
+    },
+    check_in_early_minutes: { ...shortDuration(0, 120), byDefault: 0 },
     no_check_in: flag,
-    presence: oneOf('none', 'network', 'code', 'desk'),
+    presence: { ...oneOf('none', 'network', 'code', 'desk'), byDefault: 'none' },
     networks: { ...list('192.0.2.0/24, 2001:db8:7::/48'), needs: 'presence' },
-    presence_on_return: { ...flag, needs: 'presence', byDefault: false },
+    presence_on_return: { ...flag, needs: 'presence', ...shownDefault(false) },
   },
   breaks: {
-    away_minutes: shortDuration(1, 240),
+    away_minutes: { ...shortDuration(1, 240), unset: 'rules.no-breaks' },
     meal_away_minutes: shortDuration(1, 240),
-    meal_from: { kind: 'time', needs: 'meal_away_minutes', byDefault: '00:00' },
-    meal_until: { kind: 'time', needs: 'meal_away_minutes', byDefault: '24:00' },
+    meal_from: { kind: 'time', needs: 'meal_away_minutes', ...shownDefault('00:00'), replacedBy: 'mealtimes' },
+    meal_until: { kind: 'time', needs: 'meal_away_minutes', ...shownDefault('24:00'), replacedBy: 'mealtimes' },
     mealtimes: { ...list('11:00-13:00, 17:00-19:00'), needs: 'meal_away_minutes' },
   },
   'no-shows': {
     no_shows_max: number(1, 100),
-    no_show_days: { ...days(1, 366), needs: 'no_shows_max', byDefault: 30 },
-    pause_days: { ...days(1, 366), needs: 'no_shows_max', byDefault: 7 },
+    no_show_days: { ...days(1, 366), needs: 'no_shows_max', ...shownDefault(30) },
+    pause_days: { ...days(1, 366), needs: 'no_shows_max', ...shownDefault(7) },
     further_pause_days: { ...list('14, 30'), needs: 'no_shows_max' },
     late_return_counts: flag,
     late_cancel_counts: flag,
@@ -107,20 +125,20 @@ export const topics = {
     pause_only_here: { ...flag, needs: 'no_shows_max' },
   },
   waitlist: {
-    hold_minutes: shortDuration(0, 240),
-    offer_minutes: shortDuration(0, 1_440),
+    hold_minutes: zeroOrUnset(shortDuration(0, 240)),
+    offer_minutes: { ...shortDuration(0, 1_440), byDefault: 15, replacedBy: 'hold_minutes' },
   },
   groups: {
-    groups_only: list('doctoral, staff'),
+    groups_only: { ...list('doctoral, staff'), unset: 'staff.everybody' },
     groups_excluded: list('guest'),
     limits_for_desk_staff: flag,
   },
   rooms: {
-    people_min: number(1, 1_000),
-    confirmations_min: number(0, 20),
-    confirm_minutes: { ...leadTime(1, 10_080), needs: 'confirmations_min' },
-    approval_hours: hours(0, 720),
-    turnover_minutes: shortDuration(0, 240),
+    people_min: limit(number(1, 1_000)),
+    confirmations_min: zeroOrUnset(number(0, 20)),
+    confirm_minutes: { ...leadTime(1, 10_080), needs: 'confirmations_min', unset: 'rules.until-start' },
+    approval_hours: zeroOrUnset(hours(0, 720)),
+    turnover_minutes: zeroOrUnset(shortDuration(0, 240)),
     limits_for_guests: flag,
     room_question: { kind: 'text', max: 100 },
   },
@@ -194,6 +212,26 @@ export function valueText(name, value) {
 }
 
 /**
+ * Returns what applies if a rule has the given value, or none.
+ * @param {string} name
+ * @param {Value} value
+ * @param {(name: string) => Value} valueOf returns the value that the scope sets or inherits for another rule
+ * @returns {{value: Value, text: string}} `value` is undefined if the effect isn't one of the rule's values
+ */
+export function ruleEffect(name, value, valueOf) {
+  const { byDefault, needs, replacedBy, unset = 'rules.off', zeroIsUnset } = catalogue[name];
+  if (value !== undefined && !(value === 0 && zeroIsUnset)) {
+    return { value, text: valueText(name, value) };
+  }
+  const lacksNeeded =
+    needs && ((valueOf(needs) ?? 'none') === 'none' || (!valueOf(needs) && catalogue[needs].zeroIsUnset));
+  if (lacksNeeded || (replacedBy && valueOf(replacedBy))) {
+    return { value: undefined, text: say('rules.off') };
+  }
+  return { value: byDefault, text: byDefault === undefined ? say(unset) : valueText(name, byDefault) };
+}
+
+/**
  * Returns an error message, or an empty string if the value is valid. Only the server validates lists.
  * @param {string} name @param {Value} value
  */
@@ -211,12 +249,22 @@ export function valueError(name, value) {
 /**
  * Searches the rules. Splits the query at commas and, for each part, returns the rules that match the largest number of
  * its words. Numbers and single letters are ignored, so that staff can type a policy such as "4 hours a day".
+ * The texts `rules.words-NAME` have other words that librarians use for a rule or a topic.
  * @param {string} query
  */
 export function findRules(query) {
   const searchTexts = Object.entries(topics).flatMap(([topic, rules]) =>
     Object.entries(rules).map(([name, { unit }]) =>
-      toSearchText([ruleLabel(name), ruleHint(name), topicTitle(topic), unit && unitName(unit)].join(' ')),
+      toSearchText(
+        [
+          ruleLabel(name),
+          ruleHint(name),
+          topicTitle(topic),
+          unit && unitName(unit),
+          texts[`rules.words-${name}`],
+          texts[`rules.words-${topic}`],
+        ].join(' '),
+      ),
     ),
   );
   return toSearchText(query)

@@ -14,6 +14,7 @@ import {
   refreshBranches,
   zoneOf,
 } from './desk.js';
+import { guardedSave } from './guarded-save.js';
 
 export const browserZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
@@ -92,7 +93,12 @@ export const zoneNotice = () =>
     : nothing;
 
 async function editZone() {
-  const hours = await fetchAllHours();
+  let hours = await fetchAllHours();
+  const reload = async () => {
+    const latest = await ask('/v1/openingHours');
+    hours = latest.opening_hours; // the request repeats the week
+    return { revision: latest.revision };
+  };
   showChangeDialog({
     title: say('zone.set'),
     content: () => html`<p>${say('zone.effect')}</p>${zoneField(browserZone())}`,
@@ -103,8 +109,10 @@ async function editZone() {
       body: withZone(hours, desk.branch, values.time_zone),
     }),
     send: async (values, displaces) => {
-      const request = withZone(await fetchAllHours(), desk.branch, values.time_zone);
-      await ask('/v1/openingHours:set', { verb: 'POST', body: { ...request, cancel_reservations: displaces } });
+      await guardedSave(reload, (precondition) => {
+        const body = { ...withZone(hours, desk.branch, values.time_zone), cancel_reservations: displaces };
+        return ask('/v1/openingHours:set', { verb: 'POST', body: { ...body, ...precondition } });
+      });
       await selectBranch(desk.branch);
       dismissDialog();
     },

@@ -33,7 +33,7 @@ function run(request) {
 
 /**
  * Loads the data that the open page needs to render. Use `refreshInBackground` for data that is already shown.
- * @param {() => Promise<void>} work
+ * @param {() => Promise<any>} work
  */
 export function loadPageData(work) {
   /** @type {Read<void>} */

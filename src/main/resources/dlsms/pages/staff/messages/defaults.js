@@ -4,99 +4,96 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
 import { hasChannel, topics } from '../../shared/domain/message-topics.js';
-import { checkbox, field, mailOffNotice } from '../common/components.js';
 import { attempt, show } from '../common/desk.js';
-import { mergeDraft } from '../common/draft.js';
-import { loadPageData, withPageData } from '../common/view-state.js';
+import { Draft } from '../common/draft.js';
 
 /** @typedef {Record<string, string | boolean>} Fields `hours`, and a field such as `OFFERS-mail` for each box */
+/** @typedef {keyof typeof topics} Topic */
 
 const hoursMax = 168;
 const channels = /** @type {const} */ (['mail', 'phone']);
 
-const state = {
-  sendsMail: true,
-  /** @type {Fields | undefined} */
-  saved: undefined,
-  /** @type {Partial<Fields>} */
-  draft: {},
-  /** The id of the user whose draft it is. */
-  editor: /** @type {number | undefined} */ (undefined),
-};
+/** @type {import('./delivery.js').Channels} */
+let availableChannels = { mail: true, push: undefined };
 
-/** @param {import('../common/desk.js').Schemas['MessageDefaults']} defaults */
-function useDefaults({ choices = [], early_reminder_hours: hours, sends_mail: sendsMail }) {
+export const defaultsChannels = () => availableChannels;
+
+/** @param {import('../common/desk.js').Schemas['MessageDefaults']} defaults @returns {Fields} */
+function useDefaults({ choices = [], early_reminder_hours: hours, sends_mail: mail, sends_push: push }) {
   const boxes = choices.flatMap((choice) =>
     channels.map((channel) => [`${choice.topic}-${channel}`, Boolean(choice[channel])]),
   );
-  state.sendsMail = Boolean(sendsMail);
-  mergeDraft(state, { ...Object.fromEntries(boxes), hours: String(hours || '') });
+  availableChannels = { mail: Boolean(mail), push };
+  return { ...Object.fromEntries(boxes), hours: String(hours || '') };
 }
 
-const read = async () => useDefaults(await ask('/v1/messageDefaults'));
+const draft = new Draft(async () => {
+  const defaults = await ask('/v1/messageDefaults');
+  return { fields: useDefaults(defaults), revision: defaults.revision };
+});
 
-/** @type {import('../common/desk.js').Page} */
-export const messageDefaultsPage = {
-  enter: () => loadPageData(read),
-  view: () => html`
-    <p class="lead">${say('staff.defaults-how')}</p>
-    ${withPageData(editor)}`,
-};
+export const loadDefaults = () => draft.load();
 
-const editor = () => html`
-  <form class="message-defaults" novalidate @input=${onInput} @submit=${save}>
-    ${state.sendsMail ? nothing : mailOffNotice()}
-    <section class="card"><h2>${say('staff.defaults-channels')}</h2>
-      ${Object.entries(topics).map(([topic, text]) => topicRow(topic, say(text)))}
-      <p class="small">${say('staff.defaults-always')}</p></section>
-    <section class="card columns"><h2>${say('staff.early-reminder')}</h2>
-      <p>${say('staff.early-reminder-how')}</p>
-      ${field(say('staff.early-reminder-hours'), 'hours', String(state.draft.hours ?? ''), {
-        type: 'number',
-        least: 0,
-        most: hoursMax,
-      })}
-      ${
-        Number(state.draft.hours) && !state.draft['REMINDERS-mail']
-          ? html`<p class="warning">${say('staff.early-reminder-no-mail')}</p>`
-          : nothing
-      }</section>
-    <div><button class="main">${say('staff.save')}</button></div>
+export const defaultsForm = () => html`
+  <form id="message-defaults" class="card message-defaults" novalidate @input=${onInput} @submit=${save}>
+    <h2 id="defaults-title">${say('staff.defaults-title')}</h2>
+    <p class="small">${say('staff.defaults-how')}</p>
+    <table aria-labelledby="defaults-title">
+      <thead><tr><td></td>
+        ${channels.map((each) => html`<th scope="col">${say(`staff.channel-${each}`)}</th>`)}</tr></thead>
+      <tbody>${/** @type {Topic[]} */ (Object.keys(topics)).map(topicRow)}</tbody></table>
+    <label class="row">${say('staff.remind-before')}
+      <input name="hours" type="number" min="0" max=${hoursMax} placeholder="–" .value=${String(draft.values.hours)}>
+      ${say('staff.remind-after')}</label>
+    ${
+      Number(draft.values.hours) && !draft.values['REMINDERS-mail']
+        ? html`<p class="warning">${say('staff.early-reminder-no-mail')}</p>`
+        : nothing
+    }
+    <p class="small">${say('staff.defaults-always')}</p>
   </form>`;
 
-/** @param {string} topic @param {string} title */
-const topicRow = (topic, title) => html`
-  <div class="topic" role="group" aria-labelledby="topic-${topic}"><span id="topic-${topic}">${title}</span>
-    ${channels
-      .filter((channel) => hasChannel(topic, channel))
-      .map((channel) =>
-        checkbox(say(`staff.channel-${channel}`), `${topic}-${channel}`, Boolean(state.draft[`${topic}-${channel}`])),
-      )}</div>`;
+/** @param {Topic} topic */
+const topicRow = (topic) => html`
+  <tr><th scope="row">${say(topics[topic])}</th>${channels.map(
+    (channel) =>
+      html`<td>${
+        hasChannel(topic, channel)
+          ? html`<input type="checkbox" name="${topic}-${channel}"
+      .checked=${Boolean(draft.values[`${topic}-${channel}`])}
+      aria-label="${say(topics[topic])}: ${say(`staff.channel-${channel}`)}">`
+          : nothing
+      }</td>`,
+  )}</tr>`;
 
 /** @param {Event} event */
 function onInput(event) {
   const { name, type, checked, value } = /** @type {HTMLInputElement} */ (event.target);
-  state.draft = { ...state.draft, [name]: type === 'checkbox' ? checked : value };
+  draft.edit(name, type === 'checkbox' ? checked : value);
   show();
 }
 
 /** @param {SubmitEvent} event */
 function save(event) {
   event.preventDefault();
-  const { draft } = state;
   const isValid = /** @type {HTMLFormElement} */ (event.target).checkValidity();
   return attempt(async () => {
     if (!isValid) {
       throw new Problem(400, { detail: say('staff.early-reminder-wrong', { max: hoursMax }) });
     }
-    const choices = Object.keys(topics).map((topic) => ({
-      topic,
-      mail: draft[`${topic}-mail`],
-      phone: draft[`${topic}-phone`],
-    }));
-    const body = { choices, early_reminder_hours: Number(draft.hours) };
-    const saved = await ask('/v1/messageDefaults:set', { verb: 'POST', body });
-    state.draft = {};
-    useDefaults(saved);
+    // Only the hours can conflict: two people who change the same box give it the same value.
+    await draft.save(send, (_, hours) => [say('staff.early-reminder'), hours]);
   }, say('staff.said-defaults'));
+}
+
+/** @param {object} precondition */
+async function send(precondition) {
+  const { values } = draft;
+  const choices = Object.keys(topics).map((topic) => ({
+    topic,
+    mail: values[`${topic}-mail`],
+    phone: values[`${topic}-phone`],
+  }));
+  const body = { choices, early_reminder_hours: Number(values.hours), ...precondition };
+  return useDefaults(await ask('/v1/messageDefaults:set', { verb: 'POST', body }));
 }

@@ -7,7 +7,7 @@ import { language, say } from '../../shared/base/words.js';
 import { isRoom } from '../../shared/domain/availability.js';
 import { copyableText } from '../../shared/ui/copy.js';
 import { areaChoices, checkbox, field, form, seatChoices, select, inputValue } from '../common/components.js';
-import { areaName, attempt, desk, may, refreshBranches, showDialog, branchPath, show } from '../common/desk.js';
+import { areaName, attempt, desk, may, showDialog, branchPath, show } from '../common/desk.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 import { dayAndTime } from '../reservations/reservation.js';
 
@@ -51,41 +51,9 @@ export const screensPage = {
         <section class="card"><h2>${say('screens.kiosk')}</h2><p>${say('screens.kiosk-how')}</p>
           ${copyableText(`${location.origin}/hall?kiosk&${branch}`)}</section>
         ${withPageData(() => (status ? presenceCard(status) : nothing))}
-        ${seatChoices(isRoom).length ? [roomTimesCard(), roomDevicesCard()] : nothing}</div>`;
+        ${seatChoices(isRoom).length ? roomDevicesCard() : nothing}</div>`;
   },
 };
-
-const hasPublicRoomTimes = () => Boolean(desk.branches.find((each) => each.id === desk.branch)?.public_room_times);
-
-/** @param {Event} event */
-async function setPublicRoomTimes(event) {
-  const box = /** @type {HTMLInputElement} */ (event.target);
-  const [path, body] = [branchPath(desk.branch), { public_room_times: box.checked }];
-  await attempt(async () => {
-    await ask(path, { verb: 'PATCH', body });
-    await refreshBranches();
-  });
-  box.checked = hasPublicRoomTimes(); // a refused change must not look saved
-}
-
-function roomTimesCard() {
-  const address = `${location.origin}/rooms?branch=${encodeURIComponent(desk.branch)}`;
-  const frame = Object.assign(document.createElement('iframe'), {
-    src: address,
-    title: say('screens.room-times'),
-    width: '100%',
-    height: '600',
-  });
-  return html`
-    <section class="card room-times"><h2>${say('screens.room-times')}</h2><p>${say('screens.room-times-how')}</p>
-      ${checkbox(say('screens.room-times-on'), 'public_room_times', hasPublicRoomTimes(), setPublicRoomTimes)}
-      ${
-        hasPublicRoomTimes()
-          ? html`${copyableText(address)}
-        <p>${say('screens.room-times-embed')}</p>${copyableText(frame.outerHTML)}`
-          : nothing
-      }</section>`;
-}
 
 const placeChoices = () => [{ id: '', text: say('staff.whole-library') }, ...areaChoices()];
 

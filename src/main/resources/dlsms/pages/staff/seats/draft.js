@@ -55,12 +55,7 @@ export class PlanDraft {
     this.keyCount = 0;
     /** @type {Item[]} */
     this.items = [
-      ...shapes.map((each) => ({
-        ...rescaled(each, this.extent),
-        key: this.newKey(),
-        kind: kindOf(each.kind),
-        text: each.text ?? '',
-      })),
+      ...shapes.map((each) => this.shapeItem(each)),
       ...placedSeats.map((seat) => {
         const { x, y } = rescaled(seatPosition(seat), this.extent);
         return this.seatItem(seat, x - this.cell / 2, y - this.cell / 2);
@@ -78,6 +73,47 @@ export class PlanDraft {
     this.selectedKeys = new Set();
     /** All seats of the area, as the server last reported them. */
     this.seats = seats;
+  }
+
+  /** @param {import('../common/desk.js').Schemas['PlanShape']} shape @returns {Item} */
+  shapeItem(shape) {
+    return { ...rescaled(shape, this.extent), key: this.newKey(), kind: kindOf(shape.kind), text: shape.text ?? '' };
+  }
+
+  /** Returns the shapes among the items, in API units. @param {Item[]} items */
+  shapesOf(items) {
+    return items
+      .filter((each) => each.kind !== 'SEAT')
+      .map((item) => {
+        const box = rescaled(item, planExtent(), this.extent);
+        const [x, y, width, height] = [box.x, box.y, box.width, box.height].map(Math.round);
+        const size = { width: Math.min(width, apiPlanSize - x), height: Math.min(height, apiPlanSize - y) };
+        return { kind: item.kind, x, y, ...size, text: item.text };
+      });
+  }
+
+  /**
+   * Adopts what colleagues have drawn or erased since the draft was last saved, and keeps this user's edits. The undo
+   * history gets the same changes, so that undoing doesn't erase their work.
+   * @param {import('../common/desk.js').Schemas['PlanShape'][]} shapes the stored shapes
+   * @returns {boolean} whether the plan looks different now
+   */
+  mergeShapes(shapes) {
+    const idOf = (/** @type {Item} */ item) => JSON.stringify(this.shapesOf([item]));
+    const stored = shapes.map((each) => this.shapeItem(each));
+    const storedIds = new Set(stored.map(idOf));
+    const savedIds = new Set(this.saved.filter((each) => each.kind !== 'SEAT').map(idOf));
+    const isErased = (/** @type {Item} */ item) => savedIds.has(idOf(item)) && !storedIds.has(idOf(item));
+    const drawn = stored.filter((each) => !savedIds.has(idOf(each)));
+    if (!drawn.length && !this.saved.some(isErased)) {
+      return false;
+    }
+    const before = this.items.map(idOf).join();
+    this.replaceAllVersions((items) => {
+      const ids = new Set(items.map(idOf));
+      return [...drawn.filter((each) => !ids.has(idOf(each))), ...items.filter((each) => !isErased(each))];
+    });
+    return this.items.map(idOf).join() !== before;
   }
 
   /** The seats that are not on the plan. */
@@ -155,21 +191,25 @@ export class PlanDraft {
    */
   transformAllVersions(transform) {
     const { cell } = this;
+    this.replaceAllVersions((items) =>
+      items.map(transform).map((each) =>
+        each.kind !== 'SEAT'
+          ? each
+          : {
+              ...each,
+              width: cell,
+              height: cell,
+              x: each.x + (each.width - cell) / 2,
+              y: each.y + (each.height - cell) / 2,
+            },
+      ),
+    );
+  }
+
+  /** Versions that were the same list remain so. @param {(items: Item[]) => Item[]} replace */
+  replaceAllVersions(replace) {
     const versions = new Map(
-      [this.items, this.saved, ...this.undoStack, ...this.redoStack].map((items) => [
-        items,
-        items.map(transform).map((each) =>
-          each.kind !== 'SEAT'
-            ? each
-            : {
-                ...each,
-                width: cell,
-                height: cell,
-                x: each.x + (each.width - cell) / 2,
-                y: each.y + (each.height - cell) / 2,
-              },
-        ),
-      ]),
+      [this.items, this.saved, ...this.undoStack, ...this.redoStack].map((items) => [items, replace(items)]),
     );
     const convertedVersionOf = (/** @type {Item[]} */ items) => versions.get(items) ?? items;
     Object.assign(this, {

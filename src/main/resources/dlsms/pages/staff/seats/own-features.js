@@ -2,10 +2,11 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { featureName, loadOwnFeatures, ownFeatures, ownPrefix } from '../../shared/api/features.js';
+import { featureName, loadOwnFeatures, ownFeatures, ownPrefix, useOwnFeatures } from '../../shared/api/features.js';
 import { languages, say } from '../../shared/base/words.js';
 import { field, form } from '../common/components.js';
 import { attempt, showDialog } from '../common/desk.js';
+import { changedValues, conflictingFields, conflictText, guardedSave } from '../common/guarded-save.js';
 import { localNames } from './place-forms.js';
 
 /** @typedef {import('../../shared/api/features.js').OwnFeature} OwnFeature */
@@ -41,6 +42,7 @@ async function showList() {
 
 /** @param {OwnFeature} [feature] absent for a new one */
 function showForm(feature) {
+  const save = saverOf(feature);
   const remove = () =>
     attempt(async () => {
       await ask(`/v1/seatFeatures/${feature?.id}`, { verb: 'DELETE' });
@@ -52,19 +54,41 @@ function showForm(feature) {
       html`
     ${field(say('field.name'), 'name', feature?.name, { isNeeded: true, max: nameCharsMax, focus: true })}
     ${localNames(feature, nameCharsMax)}`,
-      { text: say('staff.save'), send: (values) => save(values, feature) },
+      { text: say('staff.save'), send: save },
       feature ? html`<button type="button" class="danger" @click=${remove}>${say('staff.remove')}</button>` : nothing,
     ),
   );
 }
 
-/** @param {Record<string, string>} values @param {OwnFeature} [feature] */
-async function save(values, feature) {
-  await loadOwnFeatures(ask); // a new feature must not take an id that a colleague has just used
-  const typedNames = Object.fromEntries(Object.keys(languages).map((tag) => [tag, values[`name_${tag}`]]));
-  const body = { name: values.name, names: { ...feature?.names, ...typedNames } };
-  await ask(`/v1/seatFeatures/${feature?.id ?? unusedId([values.name, typedNames.en])}`, { verb: 'POST', body });
-  await showList();
+/** Returns a feature's names by the names of the form's fields. @param {Partial<OwnFeature>} [feature] */
+const fieldsOf = (feature) =>
+  Object.fromEntries([
+    ['name', feature?.name ?? ''],
+    ...Object.keys(languages).map((tag) => [`name_${tag}`, feature?.names?.[tag] ?? '']),
+  ]);
+
+/** Returns the function that saves the form. The API replaces all names. @param {OwnFeature} [feature] */
+function saverOf(feature) {
+  let latest = feature;
+  return async (/** @type {Record<string, string>} */ values) => {
+    const edits = changedValues(fieldsOf(feature), values);
+    const reload = async () => {
+      const seen = fieldsOf(latest);
+      const { seat_features: all, revision } = await ask('/v1/seatFeatures');
+      useOwnFeatures(all); // a new feature must not take an id that a colleague has just used
+      latest = ownFeatures.find((each) => each.id === feature?.id) ?? latest;
+      const stored = fieldsOf(latest);
+      const conflicts = conflictingFields(edits, seen, stored);
+      return { revision, conflict: conflictText(conflicts.map((name) => [say('field.name'), stored[name]])) };
+    };
+    await guardedSave(reload, (precondition) => {
+      const merged = { ...fieldsOf(latest), ...edits };
+      const names = Object.fromEntries(Object.keys(languages).map((tag) => [tag, merged[`name_${tag}`]]));
+      const body = { name: merged.name, names: { ...latest?.names, ...names }, ...precondition };
+      return ask(`/v1/seatFeatures/${feature?.id ?? unusedId([merged.name, names.en])}`, { verb: 'POST', body });
+    });
+    await showList();
+  };
 }
 
 /**

@@ -6,6 +6,7 @@ import { comparisonKey, languages, say } from '../../shared/base/words.js';
 import { field, form } from '../common/components.js';
 import { attempt, branchPath, desk, dismissDialog, refreshAreas, refreshBranches, showDialog } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
+import { changedValues } from '../common/guarded-save.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../common/time-zone.js';
 import { createSeatsFromForm, defaultName, newSeatFields } from './seat-forms.js';
 
@@ -54,17 +55,20 @@ export const localNames = (place, charsMax = 100) => html`
     )}</fieldset>`;
 
 /**
- * Converts the form's values to a request. Translated names are included only if they have changed, because the cluster
- * refuses some translations during an upgrade.
+ * Converts the form's values to a request. It has only what staff have changed, so that it undoes no change of a
+ * colleague, and because the cluster refuses some translations during an upgrade.
  * @param {Record<string, string>} values
- * @param {{names?: Record<string, string>}} [place]
+ * @param {{name?: string, names?: Record<string, string>}} [place]
  */
-function withNewNames(values, place) {
+function changesOf(values, place) {
   const names = Object.keys(languages)
     .map((tag) => [tag, values[`name_${tag}`]])
     .filter(([tag, name]) => name !== (place?.names?.[tag] ?? ''));
   return {
-    ...Object.fromEntries(Object.entries(values).filter(([name]) => !name.startsWith('name_'))),
+    ...changedValues(
+      { ...place, name: defaultName(place) },
+      Object.fromEntries(Object.entries(values).filter(([name]) => !name.startsWith('name_'))),
+    ),
     names: names.length ? Object.fromEntries(names) : undefined,
   };
 }
@@ -83,7 +87,7 @@ export function editArea(id) {
       {
         text: say('staff.save'),
         send: async (values) => {
-          const body = withNewNames(values, area);
+          const body = changesOf(values, area);
           await ask(`${branchPath(desk.branch)}/areas/${encodeURIComponent(id)}`, { verb: 'PATCH', body });
           await refreshAreas();
           dismissDialog();
@@ -105,7 +109,7 @@ export function editBranch() {
       {
         text: say('staff.save'),
         send: async (values) => {
-          await ask(branchPath(desk.branch), { verb: 'PATCH', body: withNewNames(values, branch) });
+          await ask(branchPath(desk.branch), { verb: 'PATCH', body: changesOf(values, branch) });
           await refreshBranches();
           dismissDialog();
         },

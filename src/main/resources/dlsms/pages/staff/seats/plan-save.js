@@ -2,8 +2,9 @@
 
 import { ask, Problem } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
-import { apiPlanSize, planExtent, rescaled } from '../../shared/ui/plan-picture.js';
+import { planExtent, rescaled } from '../../shared/ui/plan-picture.js';
 import { branchPath } from '../common/desk.js';
+import { guardedSave } from '../common/guarded-save.js';
 import { createSeats } from './new-seats.js';
 import { featureChange, updateSeat } from './seat-forms.js';
 
@@ -16,26 +17,13 @@ function positionOf(item, plan) {
   return { x: Math.max(1, Math.round(x + width / 2)), y: Math.max(1, Math.round(y + height / 2)) };
 }
 
-/** Returns a shape in API units. @param {Item} item @param {PlanDraft} plan */
-function shapeOf(item, plan) {
-  const box = rescaled(item, planExtent(), plan.extent);
-  const [x, y, width, height] = [box.x, box.y, box.width, box.height].map(Math.round);
-  return {
-    kind: item.kind,
-    x,
-    y,
-    width: Math.min(width, apiPlanSize - x),
-    height: Math.min(height, apiPlanSize - y),
-    text: item.text,
-  };
-}
-
 /** Sends only what has changed. @param {PlanDraft} plan @param {{branch: string, area: string}} place */
 export async function savePlan(plan, place) {
-  const { items, newDuplicateLabel } = plan;
+  const { newDuplicateLabel } = plan;
   if (newDuplicateLabel) {
     throw new Problem(400, { detail: say('plan.label-twice', { label: newDuplicateLabel }) });
   }
+  const items = await saveShapes(plan, place); // first, so that nothing is saved if a colleague has drawn too
   const savedItemsByKey = new Map(plan.saved.map((each) => [each.key, each]));
   const seats = items.filter((each) => each.kind === 'SEAT');
   const removedSeats = plan.saved.filter(({ id }) => id && !seats.some((each) => each.id === id));
@@ -43,10 +31,12 @@ export async function savePlan(plan, place) {
   await Promise.all(
     seats.map((each) => {
       const savedItem = savedItemsByKey.get(each.key);
-      const isUnchanged = savedItem?.x === each.x && savedItem.y === each.y && savedItem.text === each.text;
-      return each.id && !isUnchanged
-        ? updateSeat(each, { label: each.text, position: positionOf(each, plan) })
-        : undefined;
+      const savedLabel = savedItem?.text ?? plan.seats.find(({ id }) => id === each.id)?.label;
+      const change = {
+        ...(each.text === savedLabel ? {} : { label: each.text }),
+        ...(savedItem?.x === each.x && savedItem.y === each.y ? {} : { position: positionOf(each, plan) }),
+      };
+      return each.id && Object.keys(change).length ? updateSeat(each, change) : undefined;
     }),
   );
   const newSeats = seats.filter((each) => !each.id);
@@ -58,16 +48,30 @@ export async function savePlan(plan, place) {
         position: positionOf(newSeats[at], plan),
       }))
     : [];
-  await saveShapes(items, plan, place);
   plan.markSaved(items, new Map(newSeats.map((each, at) => [each.key, createdSeats[at].id ?? 0])));
 }
 
-/** @param {Item[]} items @param {PlanDraft} plan @param {{branch: string, area: string}} place */
-async function saveShapes(items, plan, place) {
-  const shapes = (/** @type {Item[]} */ from) =>
-    from.filter((each) => each.kind !== 'SEAT').map((each) => shapeOf(each, plan));
-  if (JSON.stringify(shapes(items)) !== JSON.stringify(shapes(plan.saved))) {
-    const body = { plan: { shapes: shapes(items) } };
-    await ask(`${branchPath(place.branch)}/areas/${encodeURIComponent(place.area)}`, { verb: 'PATCH', body });
+/**
+ * Saves the shapes if they have changed, and returns the version of the items that they belong to.
+ * @param {PlanDraft} plan @param {{branch: string, area: string}} place
+ * @returns {Promise<Item[]>}
+ */
+async function saveShapes(plan, place) {
+  if (JSON.stringify(plan.shapesOf(plan.items)) === JSON.stringify(plan.shapesOf(plan.saved))) {
+    return plan.items;
   }
+  const path = `${branchPath(place.branch)}/areas`;
+  const reload = async () => {
+    /** @type {{areas: import('../common/desk.js').Schemas['Area'][]}} */
+    const { areas } = await ask(path);
+    const area = areas.find((each) => each.id === place.area);
+    const hasChanged = area && plan.mergeShapes(area.plan?.shapes ?? []);
+    return { revision: area?.revision, conflict: hasChanged ? say('plan.colleague-changed') : '' };
+  };
+  return guardedSave(reload, async (precondition) => {
+    const { items } = plan;
+    const body = { plan: { shapes: plan.shapesOf(items) }, ...precondition };
+    await ask(`${path}/${encodeURIComponent(place.area)}`, { verb: 'PATCH', body });
+    return items;
+  });
 }

@@ -31,6 +31,12 @@ import { addSeats } from './seat-forms.js';
  */
 const drafts = new Map();
 
+/**
+ * The response from which each draft last took its shapes. A draft that was saved since is newer than that.
+ * @type {Map<string, unknown>}
+ */
+const mergedAreas = new Map();
+
 const zoomFactor = 1.5;
 const zoomMax = 8;
 
@@ -47,7 +53,8 @@ let placement;
 export function openPlan(id) {
   const draftKey = JSON.stringify([desk.branch, id]);
   const seats = branchSeats(id);
-  const { plan, picture } = desk.areas.find((each) => each.id === id) ?? {};
+  const storedArea = desk.areas.find((each) => each.id === id);
+  const { plan, picture } = storedArea ?? {};
   const existingDraft = drafts.get(draftKey);
   const hasNewPicture = (existingDraft?.picture?.hash ?? '') !== (picture?.hash ?? '');
   if (existingDraft && (existingDraft.isChanged || !(hasNewPicture || isOutdated(existingDraft, seats)))) {
@@ -55,10 +62,14 @@ export function openPlan(id) {
     if (hasNewPicture) {
       draft.usePicture(picture);
     }
+    if (mergedAreas.get(draftKey) !== storedArea) {
+      draft.mergeShapes(plan?.shapes ?? []);
+    }
   } else {
     draft = new PlanDraft(seats, plan?.shapes ?? [], picture);
     drafts.set(draftKey, draft);
   }
+  mergedAreas.set(draftKey, storedArea);
   if (placement?.draft !== draft) {
     placement = new Placement(draft);
     zoom = 1;

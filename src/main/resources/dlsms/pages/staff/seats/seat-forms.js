@@ -206,12 +206,14 @@ export function editSeats(seatList, onDone) {
       );
       Object.assign(
         body,
-        singleSeat && { label: values.label },
+        singleSeat && values.label !== (singleSeat.label ?? '') && { label: values.label },
         singleSeat && values.note !== (singleSeat.note ?? '') && { note: values.note },
         values.people !== people && { people: Number(values.people) },
         areaChange(values),
       );
-      await updateSeats(seatList, body, values, displaces);
+      if (Object.keys(body).length) {
+        await updateSeats(seatList, body, values, displaces);
+      }
       feedback.confirm(say('staff.said-seats-changed'));
       await refreshAreas();
       onDone();

@@ -10,7 +10,9 @@ import { openSeatHistory } from '../audit/stays.js';
 import {
   areaName,
   desk,
+  loadOptional,
   may,
+  refreshAreas,
   sayOfSeat,
   seatCountText,
   seatName,
@@ -26,6 +28,7 @@ import { openOwnFeatures } from './own-features.js';
 import { editRoomPhoto } from './picture-form.js';
 import { addBranch, editArea, editBranch } from './place-forms.js';
 import { openPlan, planEditor } from './plan.js';
+import { editRoomTimes } from './room-times.js';
 import {
   addArea,
   addRooms,
@@ -57,12 +60,16 @@ const expand = (area) => expandedAreas.set(area, true);
 
 const editedArea = () => decodeURIComponent(location.hash.split('/')[1] ?? '');
 
+// The editor must start from what colleagues have drawn since this page was opened.
+addEventListener('hashchange', () => desk.page === seatsPage && editedArea() && loadOptional(refreshAreas));
+
 /** @type {import('../common/desk.js').Page} */
 export const seatsPage = {
   enter() {
     watchNotificationCounts();
     selectedIds.clear();
     expandedAreas.clear();
+    loadOptional(refreshAreas);
     if (!desk.branch && location.hash === '#seats/new') {
       // opened from the link in the setup checklist
       history.replaceState(null, '', '#seats');
@@ -92,6 +99,11 @@ export const seatsPage = {
             : nothing
         }
         ${desk.branch ? html`<button @click=${editBranch}>${say('staff.edit-branch')}</button>` : nothing}
+        ${
+          branchSeats().some(isRoom)
+            ? html`<button @click=${editRoomTimes}>${say('screens.room-times')}</button>`
+            : nothing
+        }
         ${may('administer') ? html`<button @click=${openOwnFeatures}>${say('own-features.title')}</button>` : nothing}
         <button @click=${() => importTable('seats', show)}>${say('staff.import')}</button>
         ${

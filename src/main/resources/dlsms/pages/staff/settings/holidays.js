@@ -7,6 +7,7 @@ import { sayCount, say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
 import { toBase64 } from '../common/components.js';
 import { attempt, dismissDialog, show } from '../common/desk.js';
+import { openAreasWarning } from './saved-hours.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Holiday']} Holiday */
 
@@ -27,8 +28,12 @@ const kindExplanations = {
   UNCLEAR: 'staff.day-unclear',
 };
 
-/** @param {{branch: string, area: string}} place @param {() => Promise<void>} onImported */
-export function importHolidays(place, onImported) {
+/**
+ * @param {{branch: string, area: string}} place
+ * @param {import('./saved-hours.js').OpeningHours[]} savedHours
+ * @param {() => Promise<void>} onImported
+ */
+export function importHolidays(place, savedHours, onImported) {
   let file = '';
   /** @type {Holiday[]} */
   let days = [];
@@ -87,7 +92,8 @@ export function importHolidays(place, onImported) {
       <div class="holidays">${categories().map(group)}</div>`
         : nothing
     }
-    ${days.length && omittedCount ? html`<p class="small">${sayCount('staff.left-out', omittedCount)}</p>` : nothing}`,
+    ${days.length && omittedCount ? html`<p class="small">${sayCount('staff.left-out', omittedCount)}</p>` : nothing}
+    ${days.length ? openAreasWarning(savedHours, place, [...selectedDates]) : nothing}`,
     action: () => (closedDays().length ? say('staff.import') : ''),
     said: say('staff.said-hours'),
     previewRequest: () =>

@@ -19,12 +19,14 @@ import { showChangeDialog } from '../common/change-dialog.js';
 import { areaChoices, field, select, inputValue } from '../common/components.js';
 import { areaName, dismissDialog, desk, refreshInBackground, branchPath, show, noteZone } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
+import { guardedSave } from '../common/guarded-save.js';
 import { browserZone } from '../common/time-zone.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 import { weekdayName, weekdays } from '../common/weekdays.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
 import { importHolidays } from './holidays.js';
+import { describeDays, describeWeek, hoursOf, openAreasWarning, watchHours } from './saved-hours.js';
 import { addButton, spanFields } from './spans.js';
 import { editWeek, proposedWeek } from './week.js';
 
@@ -90,7 +92,7 @@ export const hoursPage = {
           loadPageData(read);
         },
       )}
-      <button @click=${() => importHolidays(place(), refresh)}>${say('staff.holidays')}</button>
+      <button @click=${() => importHolidays(place(), state.all, refresh)}>${say('staff.holidays')}</button>
       <button @click=${() => importTable('openingHours', refresh)}>${say('staff.import')}</button>
       <a class="button" href="/v1/openingHours:export?format=XLSX" download>${say('staff.export')}</a></div>
     ${notificationCounts()}
@@ -103,10 +105,25 @@ export const hoursPage = {
     )}`,
 };
 
+/**
+ * Saves a change, and reloads the page even if it is refused, so that a form never reopens with old hours.
+ * @param {'set' | 'setSpecialDays'} method @param {object} body
+ * @param {() => Promise<import('../common/guarded-save.js').Latest>} reload
+ */
+async function save(method, body, reload) {
+  try {
+    await guardedSave(reload, (precondition) =>
+      ask(`/v1/openingHours:${method}`, { verb: 'POST', body: { ...body, ...precondition } }),
+    );
+  } finally {
+    await refresh();
+  }
+  dismissDialog();
+}
+
 const place = () => ({ branch: desk.branch, area: state.area });
 
-const ownHours = () =>
-  state.all.find((each) => (each.branch ?? '') === desk.branch && (each.area ?? '') === state.area);
+const ownHours = () => hoursOf(state.all, place());
 
 /** @param {Schemas['OpeningHours'] | undefined} openingHours */
 const hasWeek = (openingHours) => Boolean(openingHours?.week?.length || openingHours?.closed_all_week);
@@ -126,13 +143,15 @@ const prefilledZone = () => ownHours()?.time_zone || (state.area || libraryHours
 
 function weekButton() {
   const hasNoHoursYet = !state.area && !hasWeek(ownHours()) && !hasWeek(libraryHours());
-  const edit = () =>
+  const edit = () => {
+    const reload = watchHours(state.all, place());
     editWeek(
       { ...place(), time_zone: prefilledZone() },
       hasNoHoursYet ? proposedWeek : ownHours(),
       inheritedHoursText(),
-      refresh,
+      (body) => save('set', body, () => reload(describeWeek)),
     );
+  };
   return html`
     <button class=${hasNoHoursYet ? 'main' : ''} @click=${edit}>${say(
       hasNoHoursYet ? 'steps.hours-go' : 'staff.change',
@@ -219,6 +238,8 @@ function cell(each, today) {
 /** @param {Schemas['OpenDay']} each @param {boolean} isSpecial */
 function editDay(each, isSpecial) {
   const first = each.date ?? '';
+  const reload = watchHours(state.all, place());
+  let lastDay = first;
   let kind = each.open_periods?.length ? 'open' : 'closed';
   const spans = (each.open_periods ?? []).map((one) => ({
     opens: isoTime(parseTime(one.start_time)),
@@ -257,8 +278,12 @@ function editDay(each, isSpecial) {
       ${addButton(title, () => spans.push({ opens: '', closes: '' }))}</div>`
         : nothing
     }
-    ${field(say('staff.last-day'), 'last', first, { type: 'date', isNeeded: true, least: first })}
-    ${kind === 'usual' ? nothing : field(say('staff.why'), 'reason', each.reason, { hint: say('staff.why-hint') })}`,
+    <div @input=${(/** @type {Event} */ event) => {
+      lastDay = inputValue(event);
+      show();
+    }}>${field(say('staff.last-day'), 'last', first, { type: 'date', isNeeded: true, least: first })}</div>
+    ${kind === 'usual' ? nothing : field(say('staff.why'), 'reason', each.reason, { hint: say('staff.why-hint') })}
+    ${kind === 'closed' ? openAreasWarning(state.all, place(), datesBetween(first, lastDay)) : nothing}`,
     action: (displaces) => say(displaces && kind === 'closed' ? 'effect.close' : 'staff.save'),
     said: say('staff.said-hours'),
     previewRequest: (values) => ({ path: '/v1/openingHours:previewSpecialDays', body: request(values) }),
@@ -268,9 +293,7 @@ function editDay(each, isSpecial) {
         return;
       }
       const body = { ...request(values), cancel_reservations: displaces };
-      await ask('/v1/openingHours:setSpecialDays', { verb: 'POST', body });
-      await refresh();
-      dismissDialog();
+      await save('setSpecialDays', body, () => reload(describeDays(datesBetween(first, values.last))));
     },
   });
 }

@@ -4,9 +4,9 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { languages, say } from '../../shared/base/words.js';
 import { nameAndLogo, legalLinks, useLibrary } from '../../shared/ui/library.js';
-import { field, toBase64, select, inputValue } from '../common/components.js';
+import { field, toBase64, saveButton, select, inputValue } from '../common/components.js';
 import { attempt, show } from '../common/desk.js';
-import { mergeDraft } from '../common/draft.js';
+import { Draft } from '../common/draft.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 
 /** The maximum logo size. In Base64, a file of this size just fits the API's limit. */
@@ -22,77 +22,85 @@ const titles = /** @type {const} */ ({
 });
 const linkNames = /** @type {(keyof typeof titles)[]} */ (Object.keys(titles));
 
-const state = {
-  /**
-   * The saved branding plus any unsaved edits.
-   * @type {import('../../shared/ui/library.js').Library}
-   */
-  draft: {},
-  /** @type {import('../../shared/ui/library.js').Library} */
-  saved: {},
-  /** The id of the user whose draft it is. */
-  editor: /** @type {number | undefined} */ (undefined),
+/** @type {Record<string, import('../../shared/base/words.js').Text>} */
+const labels = {
+  name: 'staff.library-name',
+  contact: 'staff.library-contact',
+  default_language: 'field.default_language',
+  logo: 'staff.logo',
+  colour: 'staff.colour',
+  ...titles,
 };
 
-const read = async () => mergeDraft(state, await ask('/v1/library'));
+/** @typedef {Record<string, string>} Fields */
+
+/** @param {Fields} library @returns {Fields} */
+const fieldsOf = (library) => Object.fromEntries(Object.keys(labels).map((name) => [name, library[name] ?? '']));
+
+const draft = new Draft(async () => {
+  const library = await ask('/v1/library');
+  return { fields: fieldsOf(library), revision: library.revision };
+});
 
 /** @type {import('../common/desk.js').Page} */
 export const libraryPage = {
-  enter: () => loadPageData(read),
+  enter: () => loadPageData(() => draft.load()),
+  saveButtons: () => saveButton('branding'),
   view: () => html`
     <p class="lead">${say('staff.library-how')}</p>
     ${withPageData(settings)}`,
 };
 
 const settings = () => html`
-  <form class="with-preview" novalidate @input=${onInput} @submit=${save}>
+  <form id="branding" class="with-preview" novalidate @input=${onInput} @submit=${save}>
     <div>
       <section class="card columns">
-        ${field(say('staff.library-name'), 'name', state.draft.name, { max: 100 })}
-        ${field(say('staff.library-contact'), 'contact', state.draft.contact)}
+        ${field(say('staff.library-name'), 'name', draft.values.name, { max: 100 })}
+        ${field(say('staff.library-contact'), 'contact', draft.values.contact)}
         ${select(
           say('field.default_language'),
           'default_language',
           Object.entries(languages).map(([id, text]) => ({ id, text, lang: id })),
-          state.draft.default_language ?? 'en',
+          draft.values.default_language || 'en',
         )}
         <label class="field">${say('staff.logo')}
           <input type="file" name="logo" accept=${logoTypes} @change=${chooseLogo}></label>
         ${
-          state.draft.logo
+          draft.values.logo
             ? html`
           <div><button type="button" @click=${() => {
-            state.draft.logo = '';
+            draft.edit('logo', '');
             show();
           }}>${say('staff.no-logo')}
             </button></div>`
             : nothing
         }
         <div class="row colour">
-          ${field(say('staff.colour'), 'colour', state.draft.colour, { hint: defaultColour, max: 7 })}
+          ${field(say('staff.colour'), 'colour', draft.values.colour, { hint: defaultColour, max: 7 })}
           <input type="color" name="colour" aria-label=${say('staff.choose-colour')}
-            .value=${isColour() ? state.draft.colour : defaultColour}></div>
+            .value=${isColour() ? draft.values.colour : defaultColour}></div>
       </section>
       <section class="card columns"><h2>${say('staff.links')}</h2>
         ${linkNames.map((name) =>
-          field(say(titles[name]), name, state.draft[name], { type: 'url', max: 500, hint: 'https://' }),
+          field(say(titles[name]), name, draft.values[name], { type: 'url', max: 500, hint: 'https://' }),
         )}</section>
     </div>
-    <section class="card effect">${preview([nameAndLogo(state.draft), legalLinks(state.draft)])}
-      <button class="main">${say('staff.save')}</button></section>
+    ${preview([nameAndLogo(draft.values), legalLinks(draft.values)])}
   </form>`;
 
 /** @param {import('../common/desk.js').Drawn[]} parts */
 const preview = (parts) =>
-  parts.some((each) => each !== nothing) ? html`<h2>${say('staff.how-it-looks')}</h2>${parts}` : nothing;
+  parts.some((each) => each !== nothing)
+    ? html`<section class="card effect"><h2>${say('staff.how-it-looks')}</h2>${parts}</section>`
+    : nothing;
 
-const isColour = () => /^#[0-9a-f]{6}$/i.test(state.draft.colour ?? '');
+const isColour = () => /^#[0-9a-f]{6}$/i.test(draft.values.colour ?? '');
 
 /** @param {Event} event */
 function onInput(event) {
   const { name, type } = /** @type {HTMLInputElement} */ (event.target);
   if (type !== 'file') {
-    state.draft = { ...state.draft, [name]: inputValue(event) };
+    draft.edit(name, inputValue(event));
     show();
   }
 }
@@ -111,7 +119,7 @@ const chooseLogo = (event) =>
       await picture.decode().catch(() => {
         throw fieldError('logo', say('staff.logo-wrong'));
       });
-      state.draft.logo = picture.src;
+      draft.edit('logo', picture.src);
     }
   });
 
@@ -119,18 +127,19 @@ const chooseLogo = (event) =>
 function save(event) {
   event.preventDefault();
   return attempt(async () => {
-    const body = Object.fromEntries(Object.entries(state.draft).map(([name, text]) => [name, text.trim()]));
-    if (body.default_language === state.saved.default_language) {
-      delete body.default_language; // the language may have been removed since
-    }
-    try {
-      state.saved = await ask('/v1/library', { verb: 'PATCH', body });
-      state.draft = { ...state.saved };
-    } catch (error) {
-      throw error instanceof Problem && error.field in body ? fieldError(error.field, refusalText(error)) : error;
-    }
-    useLibrary(state.draft);
+    await draft.save(send, (name, value) => [say(labels[name]), name === 'logo' && value ? '…' : value]);
+    useLibrary(draft.values);
   }, say('staff.said-library'));
+}
+
+/** @param {object} precondition */
+async function send(precondition) {
+  const changes = Object.fromEntries(Object.entries(draft.edits).map(([name, text]) => [name, text?.trim()]));
+  try {
+    return fieldsOf(await ask('/v1/library', { verb: 'PATCH', body: { ...changes, ...precondition } }));
+  } catch (error) {
+    throw error instanceof Problem && error.field in changes ? fieldError(error.field, refusalText(error)) : error;
+  }
 }
 
 /**

@@ -1,16 +1,22 @@
 /** Validates the unsaved edits of the booking rules and sends them to the API. */
 
-import { fetchAllRules, ask, Problem } from '../../shared/api/api.js';
+import { ask, Problem } from '../../shared/api/api.js';
+import { formatDate } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { conflictingFields, conflictText, guardedSave } from '../common/guarded-save.js';
 import { catalogue, ruleLabel, ruleNames, valueError } from '../common/rule-catalogue.js';
 import {
   draft,
   editedRulesOf,
   editsOf,
+  effectText,
   hasNoRules,
   isSameScope,
+  layersOf,
   scopeKey,
+  savedFieldsOf,
   savedRulesOf,
+  savedValueText,
   scopeOf,
   unsavedEdits,
 } from './rule-draft.js';
@@ -80,8 +86,50 @@ export async function runTrial() {
   return post('try', { booking_rules: first, more_booking_rules: others });
 }
 
+/** Returns the revision of the rules. */
 export async function loadRules() {
-  draft.all = await fetchAllRules();
+  const { booking_rules: regular = [], weekday_rules: byWeekday = [], revision } = await ask('/v1/bookingRules');
+  draft.all = [...regular, ...byWeekday];
+  return revision;
+}
+
+/** The labels of the fields that are not rules. @type {Record<string, import('../../shared/base/words.js').Text>} */
+export const detailLabels = {
+  first_day: 'staff.first-day',
+  last_day: 'staff.last-day',
+  explanation: 'staff.explanation',
+};
+
+/** Describes an edited field, with its saved and its new value. @param {string} name @param {Scope} scope */
+export function describeEdit(name, scope) {
+  if (name in detailLabels) {
+    const [before, after] = [savedFieldsOf(scope), editedRulesOf(scope)].map(({ [name]: text }) =>
+      text && name !== 'explanation' ? formatDate(text) : text || '–',
+    );
+    return { label: say(detailLabels[name]), before, after };
+  }
+  const after = valueError(name, editedRulesOf(scope)[name]) ? '?' : effectText(name, layersOf(scope));
+  return { label: ruleLabel(name), before: savedValueText(name, scope), after };
+}
+
+/** Returns the edited fields that a colleague has changed too. Each is returned only once. @param {Edits} edits */
+function takeConflicts(edits) {
+  const saved = savedFieldsOf(edits.scope);
+  const names = conflictingFields(edits.values, edits.seen, saved);
+  edits.seen = saved;
+  return names;
+}
+
+/** The API replaces all rules of a scope, so the edits are applied on top of colleagues' latest changes. */
+async function reload() {
+  const revision = await loadRules();
+  const conflicts = unsavedEdits().flatMap((edits) =>
+    takeConflicts(edits).map((name) => {
+      const { label, before } = describeEdit(name, edits.scope);
+      return /** @type {[string, string]} */ ([`${label} (${edits.title})`, before]);
+    }),
+  );
+  return { revision, conflict: conflictText(conflicts) };
 }
 
 /**
@@ -89,23 +137,33 @@ export async function loadRules() {
  * @param {string} reason
  */
 export async function saveChanges(reason) {
-  // The API replaces all rules of a scope, so apply the edits on top of colleagues' latest changes.
-  await loadRules();
-  for (const { edits, bodies } of unsavedEdits().map((each) => ({ edits: each, bodies: editRequests(each) }))) {
-    const savedRules = [];
-    for (const body of bodies) {
-      savedRules.push(await post('set', { ...body, reason }));
+  for (const { scope: next } of unsavedEdits()) {
+    const { edits, savedRules } = await guardedSave(reload, async (precondition) => {
+      unsavedEdits().forEach(editRequests); // saves nothing if any scope is invalid
+      const current = editsOf(next);
+      const [rules, ...removals] = current ? editRequests(current) : [];
+      const saved = rules ? [await post('set', { ...rules, reason, ...precondition })] : [];
+      for (const removal of removals) {
+        saved.push(await post('set', { ...removal, reason }));
+      }
+      return { edits: current, savedRules: saved };
+    });
+    if (!edits) {
+      return; // staff have discarded the edits meanwhile
     }
     const { scope } = edits;
     draft.all = [
       ...draft.all.filter((each) => !isSameScope(each, scope)),
-      ...savedRules.filter((each) => !hasNoRules(each)),
+      ...savedRules.filter((/** @type {import('./rule-draft.js').Rules} */ each) => !hasNoRules(each)),
     ];
     if (editsOf(scope) === edits || !isSameScope(savedRules[0], scope)) {
       // Discard the edits that were just saved. If staff edited this scope again during the save, the check above keeps
       // their input.
       draft.edits.delete(scopeKey(scope));
     }
+    unsavedEdits()
+      .filter((each) => isSameScope(each.scope, scope))
+      .forEach(takeConflicts); // this user's own save is no conflict
     if (isSameScope(scope, draft.scope)) {
       draft.scope = scopeOf(scope.branch && hasNoRules(savedRules[0]) ? { branch: scope.branch } : savedRules[0]);
     }

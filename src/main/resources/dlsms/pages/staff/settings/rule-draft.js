@@ -3,7 +3,7 @@
 import { formatDate, weekdayList, weekdayOf, weekdays } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { areaName, branchName, desk } from '../common/desk.js';
-import { ruleNames } from '../common/rule-catalogue.js';
+import { ruleEffect, ruleNames } from '../common/rule-catalogue.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
 /** @typedef {Partial<Schemas['BookingRules']> & Record<string, any>} Rules */
@@ -18,6 +18,7 @@ import { ruleNames } from '../common/rule-catalogue.js';
  * @property {Scope} scope
  * @property {string} title the scope's name, which can't be looked up while another branch is selected
  * @property {Record<string, Value>} values the changed fields; an undefined value removes a rule
+ * @property {Rules} seen the saved values that staff know they are replacing
  * @property {Record<string, Typed | undefined>} typed the inputs as staff left them
  */
 
@@ -63,6 +64,9 @@ export const isLimitedToDays = (scope) => Boolean(scope.first_day || scope.weekd
 
 export const savedRulesOf = (scope = draft.scope) => draft.all.find((each) => isSameScope(each, scope));
 
+/** Returns the saved values of all fields that staff can edit. @param {Scope} scope @returns {Rules} */
+export const savedFieldsOf = (scope) => ({ explanation: '', ...savedRulesOf(scope), ...scope });
+
 export const editsOf = (scope = draft.scope) => draft.edits.get(scopeKey(scope));
 
 /**
@@ -77,8 +81,7 @@ export const editedRulesOf = (scope = draft.scope) => ({
 
 /** @param {string} name @param {Value} value @param {Typed} [rawInput] */
 export function editRule(name, value, rawInput, scope = draft.scope) {
-  /** @type {Rules} */
-  const savedRules = { explanation: '', ...savedRulesOf(scope), ...scope };
+  const savedRules = savedFieldsOf(scope);
   const previousEdits = editsOf(scope);
   const values = { ...previousEdits?.values, [name]: value };
   if (value === savedRules[name]) {
@@ -88,6 +91,7 @@ export function editRule(name, value, rawInput, scope = draft.scope) {
     scope: scopeOf(scope),
     title: scopeName(scope),
     values,
+    seen: { ...previousEdits?.seen, ...(name in (previousEdits?.values ?? {}) ? {} : { [name]: savedRules[name] }) },
     typed: { ...previousEdits?.typed, [name]: rawInput },
   });
 }
@@ -138,27 +142,39 @@ const dayNumbers = (scope) =>
  * @param {string} day empty for only the undated rules
  * @param {readonly string[]} days the weekdays, all of which the rules must cover
  */
-export const layersOn = (day, days = [weekdayOf(day)]) =>
+export const layersOn = (day, days = [weekdayOf(day)], scope = draft.scope, rulesOf = editedRulesOf) =>
   knownScopes()
-    .map((each) => editedRulesOf(each))
-    .filter((each) => scopeFields.slice(0, 3).every((name) => !each[name] || each[name] === draft.scope[name]))
+    .map((each) => rulesOf(each))
+    .filter((each) => scopeFields.slice(0, 3).every((name) => !each[name] || each[name] === scope[name]))
     .filter((each) => !each.first_day || (each.first_day <= day && day <= (each.last_day ?? '')))
     .filter((each) => days.every((name) => daysOf(each).includes(name)))
     .sort(byPrecedence);
 
-/**
- * Returns the selected scope's rule set, followed by the rule sets from which it inherits. Unsaved edits are included.
- */
-export function selectedLayers() {
-  const ownRules = editedRulesOf();
-  return [
-    ownRules,
-    ...layersOn(ownRules.first_day ?? '', daysOf(ownRules)).filter((each) => byPrecedence(ownRules, each) < 0),
-  ];
+/** Returns a scope's rule set, followed by those from which it inherits. By default, unsaved edits are included. */
+export function layersOf(scope = draft.scope, rulesOf = editedRulesOf) {
+  const ownRules = rulesOf(scope);
+  const applying = layersOn(ownRules.first_day ?? '', daysOf(ownRules), scope, rulesOf);
+  return [ownRules, ...applying.filter((each) => byPrecedence(ownRules, each) < 0)];
 }
 
 /** @param {string} name @param {Rules[]} ruleLayers */
 export const definingLayer = (name, ruleLayers) => ruleLayers.find((each) => each[name] !== undefined);
+
+/** @param {Rules[]} layers @returns {(name: string) => Value} */
+const valuesIn = (layers) => (name) => definingLayer(name, layers)?.[name];
+
+/** Returns what applies if the first layer doesn't set the rule. @param {string} name @param {Rules[]} layers */
+export const fallbackOf = (name, layers) => ruleEffect(name, valuesIn(layers.slice(1))(name), valuesIn(layers));
+
+/** Describes a rule's value, or what applies without one. @param {string} name @param {Rules[]} layers */
+export const effectText = (name, layers) => ruleEffect(name, valuesIn(layers)(name), valuesIn(layers)).text;
+
+/** Describes what applies without the unsaved edits. @param {string} name */
+export const savedValueText = (name, scope = draft.scope) =>
+  effectText(
+    name,
+    layersOf(scope, (each = scope) => savedFieldsOf(each)),
+  );
 
 /** @param {string} name @param {Scope} scope */
 export const ruleChangeTime = (name, scope) =>

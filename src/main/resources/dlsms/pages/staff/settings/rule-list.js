@@ -5,12 +5,27 @@ import { isoDate, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { inputValue } from '../common/components.js';
 import { show } from '../common/desk.js';
-import { catalogue, findRules, ruleLabel, ruleNames, topics, topicTitle } from '../common/rule-catalogue.js';
-import { draft, editRule, editsOf, isLimitedToDays, selectedLayers, layersOn, definingLayer } from './rule-draft.js';
+import {
+  catalogue,
+  findRules,
+  ruleLabel,
+  ruleNames,
+  topics,
+  topicTitle,
+  ruleEffect,
+} from '../common/rule-catalogue.js';
+import { draft, editRule, editsOf, isLimitedToDays, layersOf, layersOn, definingLayer } from './rule-draft.js';
 import { focusRule, ruleRow } from './rule-row.js';
 
 /** The rules that are offered without a search. */
-const suggestedRules = ['day_minutes_max', 'minutes_max', 'ahead_days_max', 'away_minutes'];
+const suggestedRules = [
+  'day_minutes_max',
+  'minutes_max',
+  'ahead_days_max',
+  'seats_at_a_time_max',
+  'away_minutes',
+  'no_shows_max',
+];
 
 const filter = { query: '', showsAll: false };
 
@@ -34,7 +49,7 @@ function focusFirstResult(event) {
 
 /** Renders the rules by topic. Hidden rules leave a placeholder, so that inputs keep the focus when a rule appears. */
 export function ruleList() {
-  const ruleLayers = selectedLayers();
+  const ruleLayers = layersOf();
   const isSearching = Boolean(filter.query.trim());
   const visibleRules = new Set(
     isSearching ? matchingRules(ruleLayers) : filter.showsAll ? ruleNames : relevantRules(ruleLayers),
@@ -87,21 +102,13 @@ function matchingRules(ruleLayers) {
 function relevantRules(ruleLayers) {
   const valueOf = (/** @type {string} */ name) => definingLayer(name, ruleLayers)?.[name];
   const todayLayers = isLimitedToDays(draft.scope) ? [] : layersOn(isoDate(libraryNow()));
-  /** @type {Record<string, unknown>} */
-  const isReplaced = {
-    check_in_late_minutes: valueOf('no_check_in'),
-    meal_from: valueOf('mealtimes'),
-    meal_until: valueOf('mealtimes'),
-  };
-  return ruleNames.filter((name) => {
-    const { needs, byDefault } = catalogue[name];
-    return (
+  return ruleNames.filter(
+    (name) =>
       definingLayer(name, [...ruleLayers, ...todayLayers])
       || name in (editsOf()?.typed ?? {})
-      || (byDefault !== undefined && !isReplaced[name] && (!needs || (valueOf(needs) ?? 'none') !== 'none'))
-      || (name === 'networks' && valueOf('presence') === 'network')
-    );
-  });
+      || (catalogue[name].showsDefault && ruleEffect(name, undefined, valueOf).value !== undefined)
+      || (name === 'networks' && valueOf('presence') === 'network'),
+  );
 }
 
 /** @param {string} name */

@@ -13,7 +13,7 @@ import {
   changedFields,
   draft,
   editedRulesOf,
-  selectedLayers,
+  layersOf,
   scopeName,
   scopeOf,
   ruleChangeTime,
@@ -115,7 +115,7 @@ function effectView(trial) {
 
 /** Renders the selected scope's rules as the students' page will, leaving out values that are still being typed. */
 export function studentPreview() {
-  const ruleLayers = selectedLayers();
+  const ruleLayers = layersOf();
   /** @type {import('./rule-draft.js').Rules} */
   const rules = { sources: [] };
   const placeLayers = ruleLayers.filter((each) => !each.group);

@@ -21,9 +21,11 @@ import {
   draft,
   editRule,
   editsOf,
+  fallbackOf,
   isLimitedToDays,
   layersOn,
   savedRulesOf,
+  savedValueText,
   scopeName,
   ruleChangeTime,
   definingLayer,
@@ -39,10 +41,11 @@ export const focusRule = (name) => document.getElementById(`rule-${name}`)?.focu
 
 /** @param {string} name @param {Rules[]} layers the rules of the selected scope, and those that it inherits */
 export function ruleRow(name, layers) {
-  const { choices, byDefault: defaultValue, example } = catalogue[name];
+  const { choices, example } = catalogue[name];
   const ownValue = layers[0][name];
   const parent = definingLayer(name, layers.slice(1));
-  const inheritedValue = parent?.[name] ?? defaultValue;
+  const fallback = fallbackOf(name, layers);
+  const inheritedValue = fallback.value;
   const isChanged = changedFields().includes(name);
   const error = valueError(name, ownValue);
   const warning = error || noEffectReason(name, layers);
@@ -51,8 +54,8 @@ export function ruleRow(name, layers) {
       <div><label id="label-${name}" for="rule-${name}">${ruleLabel(name)}</label>
         <p class="small" id="hint-${name}">${ruleHint(name)} ${example && say('rules.example', { example })}</p></div>
       <div class="rule-value ${isText(name) ? 'is-list' : ''}">
-        ${choices ? choice(name, ownValue, inheritedValue, layers) : input(name, ownValue, inheritedValue)}</div>
-      <p class="small rule-origin"><span id="origin-${name}">${origin(name, ownValue, parent)}</span>
+        ${choices ? choice(name, ownValue, fallback.text, layers) : input(name, ownValue, inheritedValue)}</div>
+      <p class="small rule-origin"><span id="origin-${name}">${origin(name, layers)}</span>
         ${
           isChanged
             ? action(name, say('staff.undo'), savedRulesOf()?.[name])
@@ -61,7 +64,7 @@ export function ruleRow(name, layers) {
               : nothing
         }
         ${
-          isText(name) && inheritedValue && ownValue === undefined ? action(name, say('rules.turn-off'), '') : nothing
+          isText(name) && parent?.[name] && ownValue === undefined ? action(name, say('rules.turn-off'), '') : nothing
         }</p>
       <p class="small rule-warning ${error ? 'is-error' : ''}" id="warning-${name}" ?hidden=${!warning}>${warning}</p>
     </li>`;
@@ -82,23 +85,29 @@ function noEffectReason(name, layers) {
     : '';
 }
 
-/** @param {string} name @param {Value} ownValue @param {Rules} [parent] */
-function origin(name, ownValue, parent) {
-  const { byDefault: defaultValue } = catalogue[name];
+/**
+ * Says where a value comes from, or what applies if the field is empty.
+ * @param {string} name @param {Rules[]} layers
+ */
+function origin(name, layers) {
+  const fallback = fallbackOf(name, layers);
+  const parent = definingLayer(name, layers.slice(1));
+  const isSet = layers[0][name] !== undefined;
+  // A list of choices shows the effect itself, and so does the placeholder of a field if there is a value.
+  const effect = isSet || catalogue[name].choices || fallback.value !== undefined ? '' : fallback.text;
+  let source = '';
   if (changedFields().includes(name)) {
-    const previousValue = savedRulesOf()?.[name] ?? parent?.[name] ?? defaultValue;
-    return previousValue === undefined ? say('rules.new') : say('rules.was', { value: valueText(name, previousValue) });
-  }
-  if (ownValue !== undefined) {
+    source = say('rules.was', { value: savedValueText(name) });
+  } else if (isSet) {
     const setAt = ruleChangeTime(name, draft.scope);
-    return setAt ? say('rules.since', { day: formatFullDate(parseTime(setAt)) }) : '';
+    source = setAt ? say('rules.since', { day: formatFullDate(parseTime(setAt)) }) : '';
+  } else if (parent) {
+    const isForAll = !parent.branch && !parent.group && !isLimitedToDays(parent);
+    source = isForAll ? say('rules.from-all') : say('rules.from', { scope: scopeName(parent) });
+  } else if (fallback.value !== undefined) {
+    source = say('rules.default');
   }
-  if (parent) {
-    return parent.branch || parent.group || isLimitedToDays(parent)
-      ? say('rules.from', { scope: scopeName(parent) })
-      : say('rules.from-all');
-  }
-  return say(defaultValue === undefined ? 'rules.not-set' : 'rules.default');
+  return [effect, source].filter(Boolean).join(' · ');
 }
 
 /** @param {string} name @param {string} text @param {Value} newValue */
@@ -118,8 +127,8 @@ function change(name, newValue, rawInput) {
 /** @param {string} name */
 const describedByIds = (name) => `unit-${name} hint-${name} origin-${name} warning-${name}`;
 
-/** @param {string} name @param {Value} ownValue @param {Value} inheritedValue @param {Rules[]} layers */
-function choice(name, ownValue, inheritedValue, layers) {
+/** @param {string} name @param {Value} ownValue @param {string} unsetText @param {Rules[]} layers */
+function choice(name, ownValue, unsetText, layers) {
   const { choices = [], needs: requiredRule, brings: suggestedValues = {} } = catalogue[name];
   const choose = (/** @type {Event} */ event) => {
     const newValue = choices.find((each) => String(each) === inputValue(event));
@@ -132,9 +141,7 @@ function choice(name, ownValue, inheritedValue, layers) {
   };
   return html`
     <select id="rule-${name}" name=${name} aria-describedby=${describedByIds(name)} @input=${choose}>
-      <option value="" .selected=${ownValue === undefined}>${
-        inheritedValue === undefined ? '–' : `(${valueText(name, inheritedValue)})`
-      }</option>
+      <option value="" .selected=${ownValue === undefined}>(${unsetText})</option>
       ${choices.map(
         (each) => html`
         <option value=${String(each)} .selected=${ownValue === each}>${valueText(name, each)}</option>`,

@@ -6,13 +6,13 @@ import { isoDate, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { firstDateOn } from '../../shared/domain/slots.js';
 import { refreshAttention } from '../common/attention.js';
-import { field, submittedValues, inputValue } from '../common/components.js';
+import { field, saveButton, submittedValues, inputValue } from '../common/components.js';
 import { attempt, selectBranch, desk, refreshInBackground, branchPath, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { ruleNames } from '../common/rule-catalogue.js';
-import { isLoaded, loadPageData, withPageData } from '../common/view-state.js';
+import { loadPageData, withPageData } from '../common/view-state.js';
 import { refreshSteps } from './first-steps.js';
-import { loadRules, saveChanges } from './rule-changes.js';
+import { describeEdit, detailLabels, loadRules, saveChanges } from './rule-changes.js';
 import {
   changedFields,
   draft,
@@ -20,7 +20,6 @@ import {
   editedRulesOf,
   isLimitedToDays,
   hasNoRules,
-  isSameScope,
   scopeOf,
   unsavedEdits,
 } from './rule-draft.js';
@@ -48,9 +47,8 @@ export const rulesPage = {
     }
     selectScope({ branch: desk.branch }, loadPageData);
   },
-  view: () => html`
-    <div class="title"><h1>${say('staff.rules')}</h1>${isLoaded() ? scopeChips(selectScope) : nothing}</div>
-    ${withPageData(editor)}`,
+  saveButtons: () => saveButton('rule-editor', !unsavedEdits().length),
+  view: () => withPageData(() => html`${scopeChips(selectScope)}${editor()}`),
   drawn: scheduleTrial,
 };
 
@@ -82,7 +80,7 @@ function editor() {
   const changeCount = unsavedEdits().flatMap((each) => changedFields(each.scope)).length;
   const status = changeCount ? sayCount('rules.unsaved', changeCount) : say('rules.saved');
   return html`
-    <form class="rule-editor" novalidate @submit=${save}>
+    <form id="rule-editor" class="rule-editor" novalidate @submit=${save}>
       <div>
         <div class="rule-tools">${ruleSearch()}
           <button type="button" @click=${() => choosePreset(selectScope)}>${say('rules.presets')}</button></div>
@@ -95,21 +93,20 @@ function editor() {
         ${
           changeCount
             ? html`
-          <button type="button" class="main rule-jump" @click=${focusStatus}>${say('rules.review')}</button>`
+          <button type="button" class="rule-jump" @click=${focusStatus}>${status}</button>`
             : nothing
         }
       </div>
       <div class="rule-side">
         <section class="card effect" id="rule-status" tabindex="-1"><h2>${status}</h2>
-          ${changedScopes()}
+          ${changeCount ? changeList() : nothing}
           <div aria-live="polite">${changeCount ? trialView() : nothing}</div>
           <p class="small">${say('rules.who-is-affected')}</p>
           ${
             changeCount
               ? html`
             ${field(say('rules.reason'), 'reason')}
-            <div class="rule-tools"><button class="main">${say('staff.save')}</button>
-              <button type="button" @click=${discard}>${say('rules.discard')}</button></div>`
+            <div><button type="button" @click=${discard}>${say('rules.discard')}</button></div>`
               : nothing
           }</section>
         <section class="card student-text" tabindex="0" aria-labelledby="student-text">
@@ -124,10 +121,10 @@ const scopeDetails = () => html`
     ${
       draft.scope.first_day
         ? html`<div class="pair">
-      ${textField('staff.first-day', 'first_day')}${textField('staff.last-day', 'last_day')}</div>`
+      ${textField('first_day')}${textField('last_day')}</div>`
         : nothing
     }
-    ${textField('staff.explanation', 'explanation')}
+    ${textField('explanation')}
     ${
       hasNoRules(editedRulesOf())
         ? nothing
@@ -136,8 +133,8 @@ const scopeDetails = () => html`
     }
   </section>`;
 
-/** @param {import('../../shared/base/words.js').Text} label @param {'first_day' | 'last_day' | 'explanation'} name */
-function textField(label, name) {
+/** @param {'first_day' | 'last_day' | 'explanation'} name */
+function textField(name) {
   const isDate = name !== 'explanation';
   const onInput = (/** @type {Event} */ event) => {
     editRule(name, inputValue(event));
@@ -150,7 +147,7 @@ function textField(label, name) {
     input.value = text;
   }
   return html`
-    <label class="field">${say(label)}
+    <label class="field">${say(detailLabels[name])}
       <input id="rule-${name}" name=${name} type=${isDate ? 'date' : 'text'} max=${isDate ? '9999-12-31' : nothing}
         maxlength="200" autocomplete="off" value=${text} @input=${onInput}></label>`;
 }
@@ -162,15 +159,15 @@ function removeAll() {
   focusStatus();
 }
 
-/** Lists the scopes that have unsaved edits. Renders nothing if all edits are in the selected scope. */
-const changedScopes = () =>
-  unsavedEdits().every((each) => isSameScope(each.scope, draft.scope))
-    ? nothing
-    : html`
+/** Lists the unsaved edits by scope. */
+const changeList = () => html`
   <ul class="changed-scopes">${unsavedEdits().map(
     ({ scope, title }) => html`
     <li><button type="button" class="rule-link" @click=${() => openScope(scope)}>${title}</button>
-      ${changedFields(scope).length}</li>`,
+      <ul>${changedFields(scope).map((name) => {
+        const { label, before, after } = describeEdit(name, scope);
+        return html`<li>${say('rules.change', { rule: label, before, after })}</li>`;
+      })}</ul></li>`,
   )}</ul>`;
 
 /** @param {Scope} scope */

@@ -5,48 +5,53 @@ import { ask, Problem } from '../../shared/api/api.js';
 import { languageName, languages, say } from '../../shared/base/words.js';
 import { field, form, inputValue } from '../common/components.js';
 import { attempt, dismissDialog, showDialog, show } from '../common/desk.js';
-import { mergeDraft } from '../common/draft.js';
+import { Draft } from '../common/draft.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 
 const textCharactersMax = 20_000;
 
 /** @typedef {Record<string, string>} Fields `text`, `url`, and a field for each language's translation, by tag */
 
-const state = {
-  version: 0,
-  /** @type {Fields | undefined} */
-  saved: undefined,
-  /** @type {Fields} */
-  draft: {},
-  /** The id of the user whose draft it is. */
-  editor: /** @type {number | undefined} */ (undefined),
-};
+/** The published version, or 0 if there are no terms. */
+let version = 0;
 
-/** @param {import('../../shared/ui/terms.js').Terms} terms */
-function useTerms({ version, text, url, translations }) {
+/** @param {import('../../shared/ui/terms.js').Terms} terms @returns {Fields} */
+function useTerms(terms) {
   const emptyTranslations = Object.fromEntries(Object.keys(languages).map((tag) => [tag, '']));
-  state.version = version;
-  mergeDraft(state, { ...emptyTranslations, ...translations, text, url });
+  version = terms.version;
+  return { ...emptyTranslations, ...terms.translations, text: terms.text, url: terms.url };
 }
 
-const read = async () => useTerms(await ask('/v1/terms'));
+const draft = new Draft(async () => {
+  const terms = await ask('/v1/terms');
+  return { fields: useTerms(terms), revision: terms.revision };
+});
+
+const fields = () => /** @type {Fields} */ (draft.values);
 
 /** @type {import('../common/desk.js').Page} */
 export const termsPage = {
-  enter: () => loadPageData(read),
+  enter: () => loadPageData(() => draft.load()),
+  saveButtons,
   view: () => html`
     <p class="lead">${say('staff.terms-how')}</p>
-    ${withPageData(() => (state.saved ? editor(state.saved) : nothing))}`,
+    ${withPageData(editor)}`,
 };
 
-/** @param {Fields} saved */
-function editor(saved) {
-  const {
-    version,
-    draft: { text, url, ...translations },
-  } = state;
-  const isEmpty = !(text + url).trim();
-  const isEdited = Object.entries(state.draft).some(([name, each]) => each !== saved[name]);
+function saveButtons() {
+  const isDisabled = !(fields().text + fields().url).trim() || !Object.keys(draft.edits).length;
+  return html`
+    ${
+      version
+        ? html`<button ?disabled=${isDisabled} @click=${saveCorrection}>${say('staff.terms-correct')}</button>`
+        : nothing
+    }
+    <button class="main" ?disabled=${isDisabled} @click=${publish}>
+      ${say(version ? 'staff.terms-publish-new' : 'staff.terms-publish')}</button>`;
+}
+
+function editor() {
+  const { text, url, ...translations } = fields();
   return html`
     <section class="card terms-editor" @input=${onInput}>
       <h2>${version ? say('staff.terms-version', { version }) : say('staff.terms-none')}</h2>
@@ -63,50 +68,45 @@ function editor(saved) {
               ></textarea></label>`,
         )}
       </details>
-      <div class="row">
-        <button class="main" ?disabled=${isEmpty || !isEdited} @click=${publish}>
-          ${say(version ? 'staff.terms-publish-new' : 'staff.terms-publish')}</button>
-        ${
-          version
-            ? html`
-          <button ?disabled=${isEmpty || !isEdited} @click=${saveCorrection}>${say('staff.terms-correct')}</button>
-          <button class="quiet" @click=${remove}>${say('staff.terms-remove')}</button>`
-            : nothing
-        }
-      </div>
-      ${version ? html`<p class="small">${say('staff.terms-choice')}</p>` : nothing}
+      ${
+        version
+          ? html`<p class="small">${say('staff.terms-choice')}</p>
+        <div><button @click=${remove}>${say('staff.terms-remove')}</button></div>`
+          : nothing
+      }
     </section>`;
 }
 
 /** @param {Event} event */
 function onInput(event) {
-  state.draft = { ...state.draft, [/** @type {HTMLInputElement} */ (event.target).name]: inputValue(event) };
+  draft.edit(/** @type {HTMLInputElement} */ (event.target).name, inputValue(event));
   show();
 }
 
-/** @param {object} body */
-const save = (body) =>
-  ask('/v1/terms:set', { verb: 'POST', body }).then(
-    (saved) => {
-      state.draft = {};
-      useTerms(saved);
-    },
-    (error) => {
-      throw error.field === 'url' ? Object.assign(error, { message: say('staff.terms-url-wrong') }) : error;
-    },
+/** @param {() => object} request is called once the draft has a colleague's changes to other fields */
+const save = (request) =>
+  draft.save(
+    (precondition) =>
+      ask('/v1/terms:set', { verb: 'POST', body: { ...request(), ...precondition } }).then(useTerms, (error) => {
+        throw error.field === 'url' ? Object.assign(error, { message: say('staff.terms-url-wrong') }) : error;
+      }),
+    (name, value) => [name === 'text' || name === 'url' ? say(`staff.terms-${name}`) : languageName(name), value],
   );
 
 /** @param {boolean} isCorrection */
-async function saveDraft(isCorrection) {
-  const { text, url, ...allTranslations } = state.draft;
+const saveDraft = (isCorrection) => save(() => draftRequest(isCorrection));
+
+/** @param {boolean} isCorrection */
+function draftRequest(isCorrection) {
+  const { text, url, ...allTranslations } = fields();
   const filledTranslations = Object.entries(allTranslations).filter(([, each]) => each.trim());
   if (filledTranslations.length && !text.trim()) {
     throw new Problem(400, { detail: say('staff.terms-text-missing') });
   }
   // Send `translations` even if staff have just cleared them all, because omitting the field would keep the saved
   // translations.
-  const hasTranslations = filledTranslations.length || Object.keys(allTranslations).some((tag) => state.saved?.[tag]);
-  return save({ text, url, translations: hasTranslations ? allTranslations : undefined, correction: isCorrection });
+  const hasTranslations = filledTranslations.length || Object.keys(allTranslations).some((tag) => draft.saved[tag]);
+  return { text, url, translations: hasTranslations ? allTranslations : undefined, correction: isCorrection };
 }
 
 /**
@@ -114,10 +114,8 @@ async function saveDraft(isCorrection) {
  * because that translation may be outdated.
  */
 function publish() {
-  const {
-    saved = {},
-    draft: { text, url, ...translations },
-  } = state;
+  const { saved } = draft;
+  const { text, url, ...translations } = fields();
   const unchangedTags = Object.keys(translations).filter((tag) => saved[tag] && saved[tag] === translations[tag]);
   if (!unchangedTags.length || (text === saved.text && url === saved.url)) {
     return attempt(() => saveDraft(false), say('staff.terms-published'));
@@ -145,6 +143,6 @@ const remove = () =>
     form(say('staff.terms-remove'), html`<p>${say('staff.terms-remove-what')}</p>`, {
       text: say('staff.terms-remove'),
       said: say('staff.terms-removed'),
-      send: () => save({}).then(dismissDialog),
+      send: () => save(() => ({})).then(dismissDialog),
     }),
   );

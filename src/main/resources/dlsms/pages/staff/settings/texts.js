@@ -6,6 +6,7 @@ import { saveFile } from '../../shared/base/save-file.js';
 import { sayCount, language, toSearchText, say } from '../../shared/base/words.js';
 import { field, form, toBase64, inputValue } from '../common/components.js';
 import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
+import { changedValues, conflictText, guardedSave } from '../common/guarded-save.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 
 /** @typedef {Required<import('../common/desk.js').Schemas['TextForm']>} Form */
@@ -13,6 +14,7 @@ import { loadPageData, withPageData } from '../common/view-state.js';
 
 const paragraphKey = 'email:paragraph';
 const resultsShownMax = 30;
+const conflictsShownMax = 5;
 const textCharsMax = 2_000;
 const fileBytesMax = 750_000;
 
@@ -23,6 +25,8 @@ const state = {
   languages: {},
   /** @type {Entry[]} */
   texts: [],
+  /** @type {string | undefined} */
+  revision: undefined,
   query: '',
   showsUntranslated: false,
 };
@@ -36,7 +40,7 @@ async function read(tag = state.language) {
   requestedLanguage = tag;
   const answer = await ask(path(tag));
   if (tag === requestedLanguage) {
-    Object.assign(state, answer);
+    Object.assign(state, { revision: undefined }, answer);
     state.showsUntranslated = state.showsUntranslated && state.texts.some((each) => each.untranslated);
   }
 }
@@ -165,7 +169,8 @@ function pluralFormLabel(entry, each) {
 /** @param {Entry} entry */
 function edit(entry) {
   const defaultText = entry.forms[entry.forms.length - 1].default_text;
-  const save = (/** @type {Record<string, string>} */ texts) => change(path(), 'PATCH', { texts });
+  const reload = watchTexts(entry.key);
+  const save = (/** @type {Record<string, string>} */ texts) => change(reload, path(), 'PATCH', { texts });
   showDialog(() =>
     form(
       say(entry.key === paragraphKey ? 'texts.paragraph' : 'texts.edit'),
@@ -198,6 +203,7 @@ const download = () =>
 
 /** @param {string} tag empty for a new language */
 function upload(tag) {
+  const reload = tag ? watchTexts() : async () => ({});
   showDialog(() =>
     form(
       say(tag ? 'texts.upload' : 'texts.add'),
@@ -211,6 +217,9 @@ function upload(tag) {
         said: say('texts.saved'),
         send: async (values) => {
           const enteredTag = values.tag?.replace(/_/g, '-').toLowerCase();
+          if (!tag) {
+            await read(); // a colleague may have added the language
+          }
           if (Object.keys(state.languages).some((each) => each.toLowerCase() === enteredTag)) {
             throw new Problem(400, { detail: say('texts.exists') });
           }
@@ -220,7 +229,7 @@ function upload(tag) {
           if (file.size > fileBytesMax) {
             throw new Problem(400, { detail: say('texts.too-large', { max: fileBytesMax / 1_000 }) });
           }
-          await change(`${path(tag || values.tag)}/file`, 'POST', { content: await toBase64(file) });
+          await change(reload, `${path(tag || values.tag)}/file`, 'POST', { content: await toBase64(file) });
           Object.assign(state, { query: '', showsUntranslated: false });
         },
       },
@@ -231,12 +240,15 @@ function upload(tag) {
 const removalLabel = () => say(state.bundled ? 'texts.reset-all' : 'texts.remove');
 
 function remove() {
+  const reload = watchTexts();
   showDialog(() =>
     form(removalLabel(), html`<p>${say('texts.remove-how', { language: state.languages[state.language] })}</p>`, {
       text: removalLabel(),
       said: say('texts.saved'),
       send: async () => {
-        await ask(path(), { verb: 'DELETE' });
+        await guardedSave(reload, ({ expected_revision: revision }) =>
+          ask(path() + (revision ? `?expected_revision=${revision}` : ''), { verb: 'DELETE' }),
+        );
         await read(state.bundled ? state.language : 'en');
         dismissDialog();
       },
@@ -245,12 +257,35 @@ function remove() {
 }
 
 /**
+ * Returns the function that reloads the texts before a save, and reports those that a colleague has changed.
+ * @param {string} [key] the text that the form replaces; by default all
+ */
+function watchTexts(key) {
+  const ownTexts = () =>
+    Object.fromEntries(
+      state.texts
+        .filter((each) => !key || each.key === key)
+        .flatMap((entry) => entry.forms.map((each) => [each.key, each.own_text])),
+    );
+  let seen = ownTexts();
+  return async () => {
+    await read();
+    const changes = Object.entries(changedValues(seen, ownTexts())).slice(0, conflictsShownMax);
+    seen = ownTexts();
+    return { revision: state.revision, conflict: conflictText(changes.map(([name, text]) => [name, text ?? ''])) };
+  };
+}
+
+/**
  * Sends a change to the texts. If the server refuses a value, shows the server's own message, because that message
  * names the affected text keys.
+ * @param {() => Promise<import('../common/guarded-save.js').Latest>} reload
  * @param {string} requestPath @param {string} verb @param {object} body
  */
-async function change(requestPath, verb, body) {
-  const response = await ask(requestPath, { verb, body }).catch((error) => {
+async function change(reload, requestPath, verb, body) {
+  const response = await guardedSave(reload, (precondition) =>
+    ask(requestPath, { verb, body: { ...body, ...precondition } }),
+  ).catch((error) => {
     throw error.reason === 'BAD_VALUE'
       ? new Problem(400, { detail: say('texts.refused', { problem: error.detail }) })
       : error;

@@ -1,12 +1,11 @@
 /** The form for the regular weekly opening hours. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../shared/api/api.js';
 import { currentZone } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
 import { reasonField } from '../common/components.js';
-import { dismissDialog, show } from '../common/desk.js';
+import { show } from '../common/desk.js';
 import { zoneField } from '../common/time-zone.js';
 import { weekdayName, weekdays } from '../common/weekdays.js';
 import { addButton, toSpan, spanFields } from './spans.js';
@@ -23,9 +22,9 @@ export const proposedWeek = { week: [{ days: weekdays.slice(0, 5), ...defaultHou
  * @param {{branch: string, area: string, time_zone: string}} place
  * @param {Partial<OpeningHours> | undefined} initialHours the hours to start from
  * @param {string} inheritedText a description of the inherited hours
- * @param {() => Promise<void>} onSaved reloads the page, so that the form never reopens with the old hours
+ * @param {(request: object) => Promise<void>} save
  */
-export function editWeek(place, initialHours, inheritedText, onSaved) {
+export function editWeek(place, initialHours, inheritedText, save) {
   /**
    * The opening periods of each weekday.
    * @type {Span[][]}
@@ -83,10 +82,6 @@ export function editWeek(place, initialHours, inheritedText, onSaved) {
     action: () => say('staff.save'),
     said: say('staff.said-hours'),
     previewRequest: (values) => ({ path: '/v1/openingHours:preview', body: request(values) }),
-    send: async (values, displaces) => {
-      await ask('/v1/openingHours:set', { verb: 'POST', body: { ...request(values), cancel_reservations: displaces } });
-      await onSaved();
-      dismissDialog();
-    },
+    send: (values, displaces) => save({ ...request(values), cancel_reservations: displaces }),
   });
 }

@@ -70,10 +70,12 @@ class MessageDefaultsPageTest {
     }
 
     private void staffTurnOnEmails() {
-        browser.press("nav a[href='#library']");
-        browser.press("#content a[href='#emails']");
+        browser.ask("location.hash = '#emails'"); // the address of release 1.1
+        browser.await(".menu [aria-current]", "Messages");
+        browser.await(".delivery", "Email");
+        browser.await(".message-example .step", "Check in");
         browser.fill("[name=hours]", "200");
-        browser.press(".message-defaults .main");
+        browser.press(".page-head .main");
         browser.await(".alert", "up to 168");
         browser.fill("[name=hours]", "3");
         browser.await(".message-defaults .warning", "not emailed");
@@ -81,7 +83,7 @@ class MessageDefaultsPageTest {
         browser.press("[name=REMINDERS-mail]");
         browser.press("[name=RESERVATIONS-mail]");
         browser.awaitNo(".message-defaults .warning");
-        browser.press(".message-defaults .main");
+        browser.press(".page-head .main");
         browser.await(".said", "saved");
         alice.check("message-defaults");
         browser.press("nav a[href='#log']");

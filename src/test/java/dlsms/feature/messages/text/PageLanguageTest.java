@@ -83,7 +83,7 @@ class PageLanguageTest {
         alice.signIn("/staff#library");
         browser.press("[name=default_language] [value=fr]");
         alice.check("default-language");
-        browser.press(".effect .main");
+        browser.press(".page-head .main");
         browser.await(".said", "saved");
 
         assertThat(staff.get("/v1/library").get("default_language").getAsString())

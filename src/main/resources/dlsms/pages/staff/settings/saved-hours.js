@@ -1,0 +1,71 @@
+/** Compares a change of opening hours with the hours that are saved. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../shared/api/api.js';
+import { formatDate, formatTimesOfDay } from '../../shared/base/times.js';
+import { say } from '../../shared/base/words.js';
+import { areaName } from '../common/desk.js';
+import { changedValues, conflictText } from '../common/guarded-save.js';
+import { weekdayName, weekdays } from '../common/weekdays.js';
+
+/** @typedef {import('../common/desk.js').Schemas['OpeningHours']} OpeningHours */
+/** @typedef {{branch: string, area: string}} Place */
+/** @typedef {(hours: OpeningHours | undefined) => Record<string, string>} Describe returns values by their labels */
+
+/** @param {OpeningHours[]} all @param {Place} place */
+export const hoursOf = (all, { branch, area }) =>
+  all.find((each) => (each.branch ?? '') === branch && (each.area ?? '') === area);
+
+/** @param {{opens?: string, closes?: string}[]} times */
+const timesText = (times) =>
+  times.map(({ opens = '', closes = '' }) => `${formatTimesOfDay(opens)} – ${formatTimesOfDay(closes)}`).join(', ')
+  || say('staff.closed');
+
+/** @type {Describe} */
+export function describeWeek(hours) {
+  const hasWeek = hours?.week?.length || hours?.closed_all_week;
+  const days = weekdays.map((day, at) => [
+    weekdayName(at, 'short'),
+    hasWeek ? timesText(hours.week?.filter((each) => each.days?.includes(day)) ?? []) : '',
+  ]);
+  return { ...Object.fromEntries(days), [say('staff.time-zone')]: hours?.time_zone ?? '' };
+}
+
+/** @param {string[]} dates @returns {Describe} */
+export const describeDays = (dates) => (hours) =>
+  Object.fromEntries(
+    dates.map((date) => {
+      const day = hours?.special_days?.find((each) => each.date === date);
+      return [formatDate(date), day ? [timesText(day.open_times ?? []), day.reason].filter(Boolean).join(', ') : ''];
+    }),
+  );
+
+/**
+ * Returns the function that reloads a place's hours before a save, and reports what a colleague has changed.
+ * @param {OpeningHours[]} shown the hours that the page shows @param {Place} place
+ * @returns {(describe: Describe) => Promise<import('../common/guarded-save.js').Latest>}
+ */
+export function watchHours(shown, place) {
+  let seen = hoursOf(shown, place);
+  return async (describe) => {
+    const { opening_hours: all, revision } = await ask('/v1/openingHours');
+    const changes = Object.entries(changedValues(describe(seen), describe(hoursOf(all, place))));
+    seen = hoursOf(all, place);
+    return { revision, conflict: conflictText(changes.map(([label, text]) => [label, text ?? ''])) };
+  };
+}
+
+/**
+ * Names the areas that stay open although their branch is closed, because their own special hours take precedence.
+ * @param {OpeningHours[]} all @param {Place} place the place to close @param {string[]} dates
+ */
+export function openAreasWarning(all, place, dates) {
+  const lines = all
+    .filter((each) => !place.area && each.area && each.branch === place.branch)
+    .flatMap(({ area, special_days: specialDays = [] }) => {
+      const days = specialDays.filter((day) => dates.includes(day.date) && day.open_times?.length);
+      const dayList = days.map((day) => formatDate(day.date)).join(', ');
+      return days.length ? [say('staff.area-stays-open', { area: areaName(area), days: dayList })] : [];
+    });
+  return lines.length ? html`<p class="warning stays-open" role="status">${lines.join(' ')}</p>` : nothing;
+}
