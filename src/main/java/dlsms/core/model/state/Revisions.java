@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The revisions of settings, which a change can name as its precondition. A revision is derived from {@link StateHash}, so
- * it isn't stored, and is the same on all nodes and in later releases.
+ * The revisions of settings, which a change can name as its precondition. A revision is derived from {@link StateHash},
+ * so it isn't stored, and is the same on all nodes and in later releases.
  *
  * <p>All rules share one revision, and so do all opening hours, because a scope that is new has no record yet.
  */
