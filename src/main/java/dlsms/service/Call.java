@@ -38,7 +38,19 @@ public record Call(
             Freshness freshness,
             BooleanSupplier isCancelled,
             CallerAddress address) {
-        this(actor, requestId, timeout, freshness, isCancelled, address, "", "");
+        this(actor, requestId, timeout, freshness, isCancelled, address, "");
+    }
+
+    /** Creates a call without a precondition. */
+    public Call(
+            Actor actor,
+            String requestId,
+            Duration timeout,
+            Freshness freshness,
+            BooleanSupplier isCancelled,
+            CallerAddress address,
+            String inputHash) {
+        this(actor, requestId, timeout, freshness, isCancelled, address, inputHash, "");
     }
 
     /** Creates a call that is never cancelled and whose address is unknown. */
@@ -144,7 +156,7 @@ public record Call(
      */
     public Call withBatchedRead() {
         var batched = new Freshness(freshness.stale(), freshness.minIndex(), true);
-        return new Call(actor, requestId, timeout, batched, isCancelled, address, inputHash);
+        return new Call(actor, requestId, timeout, batched, isCancelled, address, inputHash, expectedRevision);
     }
 
     /** Returns the deadline of this call, counting the timeout from now. */
