@@ -119,13 +119,21 @@ final class ClusterClock implements Clock {
         wasLeader = isLeader;
         boolean hasNewMembers = updateMembers(status.membership().membership());
         if (becameLeader || hasNewMembers || localClock.nanos() - nextPollNanos >= 0) {
-            nextPollNanos = localClock.nanos()
-                    + limits.pollInterval().toNanos() / (agreementState == AgreementState.YES ? 1 : 10);
+            nextPollNanos = localClock.nanos() + pollIntervalNanos(isLeader);
             otherVoters().forEach(this::poll);
             updateAgreement();
         }
         offsetLog.logIfNeeded(status(), this::describeClocks);
         return transferIfNoAgreement(status);
+    }
+
+    // A follower stamps no entries, and polls at once when it becomes the leader, so older readings suffice.
+    private long pollIntervalNanos(boolean isLeader) {
+        long nanos = limits.pollInterval().toNanos();
+        if (agreementState != AgreementState.YES) {
+            return nanos / 10;
+        }
+        return isLeader ? nanos : 5 * nanos;
     }
 
     /**

@@ -111,7 +111,7 @@ public record NodeSettings(
     /**
      * How the nodes agree on the time; see {@link ClusterClock}.
      *
-     * @param pollInterval interval between readings of the other clocks; a tenth of this while there is no agreement
+     * @param pollInterval interval between a leader's readings of the other clocks; five times this for a follower, and a tenth while there is no agreement
      * @param skewMax clocks that differ by more than this don't agree
      * @param agreementTimeout how long a leader waits for agreement before it tries to transfer leadership
      * @param readings how long a reading is valid, and how fast clocks drift

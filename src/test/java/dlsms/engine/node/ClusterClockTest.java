@@ -10,6 +10,7 @@ import dlsms.engine.port.Deadline;
 import dlsms.engine.port.Peers;
 import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.Message;
 import java.time.Duration;
 import java.util.List;
@@ -30,6 +31,34 @@ class ClusterClockTest {
         assertThat(stampAhead()).isEqualTo(HOUR);
         assertThat(rig.node.view().clock().offsetMicros()).isEqualTo(-HOUR.toNanos() / 1_000);
         assertThat(rig.node.clockReport()).isEqualTo(new Peers.ClockReport(rig.clock.wallMicros(), true));
+    }
+
+    @Test
+    void followerReadsTheClocksEveryFiveSeconds() {
+        othersAreAhead(Duration.ZERO, Duration.ZERO);
+        followFor(Duration.ofMillis(200)); // it finds the agreement, and reads the clocks once more
+        othersAreAhead(HOUR, HOUR);
+
+        followFor(Duration.ofSeconds(4));
+        assertThat(rig.node.view().clock().offsetMicros()).isZero();
+
+        followFor(Duration.ofSeconds(1));
+        assertThat(rig.node.view().clock().offsetMicros()).isEqualTo(-HOUR.toNanos() / 1_000);
+    }
+
+    @Test
+    void newLeaderReadsTheClocksAtOnce() {
+        othersAreAhead(Duration.ZERO, Duration.ZERO);
+        followFor(Duration.ofMillis(200));
+        othersAreAhead(HOUR, HOUR);
+
+        rig.node.receive(N2, new Message.TimeoutNow(1));
+        rig.ticks(2);
+        rig.node.receive(N2, new Message.Vote(2, false, true));
+        rig.ticks(2);
+
+        assertThat(rig.node.status().leader()).contains(N1);
+        assertThat(rig.node.view().clock().offsetMicros()).isEqualTo(-HOUR.toNanos() / 1_000);
     }
 
     @Test
@@ -126,6 +155,13 @@ class ClusterClockTest {
     private void leadFor(int ticks) {
         for (int i = 0; i < ticks; i++) {
             rig.appendedAtN2(rig.node.status().last().index());
+            rig.tick();
+        }
+    }
+
+    private void followFor(Duration duration) {
+        for (long i = 0; i < duration.dividedBy(NodeHarness.TICK); i++) {
+            rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
             rig.tick();
         }
     }
