@@ -203,6 +203,11 @@ final class Inbox {
         }
     }
 
+    /** Returns the number of reads that wait for their batch. Thread-safe. */
+    int batchedReadCount() {
+        return batchedReads.size();
+    }
+
     /** Refuses further inputs and wakes up a blocked {@link #drain}. */
     void close() {
         lock.lock();
@@ -251,7 +256,7 @@ final class Inbox {
         try {
             long now = clock.nanos();
             while (isNothingReady(now) && !isClosed && nextTickNanos - now > 0) {
-                inputAvailable.awaitNanos(proposals.sleepNanos(now, nextTickNanos - now));
+                inputAvailable.awaitNanos(batchedReads.sleepNanos(now, proposals.sleepNanos(now, nextTickNanos - now)));
                 now = clock.nanos();
             }
         } finally {

@@ -40,7 +40,7 @@ public record NodeSettings(
      *     number of callers' requests may wait; further requests get Busy
      * @param inboxBytesMax the total size of the log entries in waiting messages; further messages with entries are
      *     dropped
-     * @param inputsPerTurnMax the number of inputs that one turn takes, counted separately for messages, proposals and
+     * @param inputsPerTurnMax the number of inputs that one turn takes, counted separately for messages, proposals, batched reads and
      *     other requests
      * @param proposalsMax the number of proposals from this node's callers that may wait for an answer; further
      *     proposals get Busy

@@ -16,12 +16,13 @@ final class PendingRead<R> implements CallerRequest {
     private final Supplier<R> query;
     private final PendingReads reads;
     final CompletableFuture<ReadResult<R>> answer = new CompletableFuture<>();
-    final long queuedAtNanos;
+    /** When the read began to wait for an answer. Waiting for a batch doesn't count, because it isn't overload. */
+    volatile long queuedAtNanos;
     /**
      * Whether this read's latency counts for {@link AdmissionControl}; false if it had to wait for a leader or an
-     * index, or may have waited for a batch.
+     * index.
      */
-    volatile boolean countsForAdmission;
+    volatile boolean countsForAdmission = true;
 
     PendingRead(long id, ReadLevel level, Supplier<R> query, Deadline deadline, PendingReads reads) {
         this.id = id;
@@ -30,11 +31,13 @@ final class PendingRead<R> implements CallerRequest {
         this.deadline = deadline;
         this.reads = reads;
         this.queuedAtNanos = reads.nowNanos();
-        this.countsForAdmission = batch() == Batch.NONE;
     }
 
     @Override
     public Optional<Input> toInput(Clock clock) {
+        if (batch() == Batch.READS) {
+            queuedAtNanos = reads.nowNanos();
+        }
         if (deadline.isExpiredOrCancelled(clock)) {
             reads.abandon(this, "nobody waits for it any more");
         }

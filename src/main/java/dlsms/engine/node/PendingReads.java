@@ -70,8 +70,9 @@ final class PendingReads {
         return isClosed ? abandonOnClose(read) : read.answer;
     }
 
+    /** Returns the number of unanswered reads, without those that wait for their batch. Thread-safe. */
     int waitingCount() {
-        return readsById.size();
+        return Math.max(0, readsById.size() - inbox.batchedReadCount());
     }
 
     /** Thread-safe. */

@@ -20,6 +20,7 @@ final class ReadBatcher {
     private final long intervalMaxNanos; // a little longer than the heartbeat interval
     private final int batchSizeMax;
     private final ArrayDeque<CallerRequest> queue = new ArrayDeque<>();
+    private volatile int size;
     private long lastBatchNanos;
     private long lastMessageNanos;
 
@@ -36,11 +37,13 @@ final class ReadBatcher {
     /** Adds a read. Returns whether a turn should take the waiting reads now. */
     boolean add(CallerRequest read, long nowNanos) {
         queue.add(read);
+        size = queue.size();
         return isDue(nowNanos);
     }
 
+    /** Needs no lock. */
     int size() {
-        return queue.size();
+        return size;
     }
 
     /** Returns whether a turn should take the waiting reads now, even without a message. */
@@ -49,6 +52,11 @@ final class ReadBatcher {
                 && (queue.size() >= batchSizeMax
                         || nowNanos - lastBatchNanos >= intervalMaxNanos
                         || nowNanos - lastMessageNanos >= intervalMaxNanos);
+    }
+
+    /** Returns how long the main loop may sleep before the waiting reads are due, capped at {@code nanos}. */
+    long sleepNanos(long nowNanos, long nanos) {
+        return queue.isEmpty() ? nanos : Math.min(nanos, lastBatchNanos + intervalMaxNanos - nowNanos);
     }
 
     /**
@@ -66,6 +74,7 @@ final class ReadBatcher {
             for (int i = 0; i < batchSizeMax && !queue.isEmpty(); i++) {
                 batch.add(queue.poll());
             }
+            size = queue.size();
         }
     }
 }

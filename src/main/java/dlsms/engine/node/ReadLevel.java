@@ -8,7 +8,7 @@ public sealed interface ReadLevel {
 
     /**
      * As recent as {@link Linearizable}, and cheaper under load: if it closely follows another such read, it waits for
-     * about one heartbeat interval at most. For reads that many callers make once, and not for loops.
+     * up to a heartbeat interval and a tick. For reads that many callers make once, and not for loops.
      */
     record Batched() implements ReadLevel {}
 

@@ -107,6 +107,21 @@ class ReadBatchingTest {
         }
     }
 
+    /** Otherwise they would make the node refuse other reads, and apply each batch of entries separately. */
+    @Test
+    void readsThatWaitForTheirBatchDoNotCountAsLoad() {
+        confirmLoneRead();
+        read(BATCHED);
+        follower.tick();
+        assertThat(follower.node.counters().readsWaiting()).isZero();
+
+        heartbeat();
+
+        assertThat(follower.node.pressure().reads())
+                .satisfies(queue -> assertThat(queue.waiting()).isEqualTo(1))
+                .satisfies(queue -> assertThat(queue.longestWaitNanos()).isZero());
+    }
+
     @Test
     void singleNodeAnswersEachReadAtOnce() {
         var single = new NodeHarness(WIDE, N1);
