@@ -40,8 +40,8 @@ public record NodeSettings(
      *     number of callers' requests may wait; further requests get Busy
      * @param inboxBytesMax the total size of the log entries in waiting messages; further messages with entries are
      *     dropped
-     * @param inputsPerTurnMax the number of inputs that one turn takes, counted separately for messages, proposals, batched reads and
-     *     other requests
+     * @param inputsPerTurnMax the number of inputs that one turn takes, counted separately for messages, proposals,
+     *     batched reads and other requests
      * @param proposalsMax the number of proposals from this node's callers that may wait for an answer; further
      *     proposals get Busy
      * @param proposalsBytesMax the total size of the commands in waiting proposals
@@ -111,7 +111,8 @@ public record NodeSettings(
     /**
      * How the nodes agree on the time; see {@link ClusterClock}.
      *
-     * @param pollInterval interval between a leader's readings of the other clocks; five times this for a follower, and a tenth while there is no agreement
+     * @param pollInterval interval between a leader's readings of the other clocks; five times this for a follower,
+     *     and a tenth while there is no agreement
      * @param skewMax clocks that differ by more than this don't agree
      * @param agreementTimeout how long a leader waits for agreement before it tries to transfer leadership
      * @param readings how long a reading is valid, and how fast clocks drift

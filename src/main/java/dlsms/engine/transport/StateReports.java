@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The peers' state reports. Each pair of connected nodes exchanges them once a second, in a call by either node. A node that doesn't answer, for example
- * because its release lacks the method, has no report. Polling runs on the I/O thread; any thread may read the reports.
+ * The peers' state reports. Each pair of connected nodes exchanges them once a second, in a call by either node. A
+ * node that doesn't answer, for example because its release lacks the method, has no report. Polling runs on the I/O
+ * thread; any thread may read the reports.
  */
 final class StateReports {
 
