@@ -341,6 +341,35 @@ class StudentPageAccuracyTest {
     }
 
     @Test
+    void stayingLongerTodayOffersNoEndBeyondTheQuotaOrTheNextOwnSeat() {
+        alice.staff("/v1/bookingRules:set", "{\"day_minutes_max\":165}");
+        Instant start = tomorrow();
+        alice.travelTo(start.minus(Duration.ofHours(1)));
+        reserveForAlice(start, Duration.ofHours(1));
+        alice.staff(
+                "/v1/reservations",
+                "{\"user\":\"1\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
+                        .formatted(
+                                FIRST_SEAT + 1,
+                                start.plus(Duration.ofMinutes(90)),
+                                start.plus(Duration.ofMinutes(150))));
+        alice.signIn("/#mine");
+        assertThat(offeredEnds()).containsExactly("1:15 PM", "1:30 PM", "1:45 PM");
+
+        alice.staff("/v1/bookingRules:set", "{\"seats_at_a_time_max\":1}");
+        alice.open("/?#mine");
+
+        assertThat(offeredEnds()).containsExactly("1:15 PM", "1:30 PM");
+    }
+
+    private List<String> offeredEnds() {
+        browser.press(".mine .options");
+        browser.press(".choices .end");
+        browser.find(".ends");
+        return browser.texts(".ends button");
+    }
+
+    @Test
     void accountListsSettingsWithTheirValuesAndTheHoursLeft() {
         alice.staff("/v1/bookingRules:set", "{\"week_minutes_max\":1200}");
         reserveForAlice(alice.node.testNode.clock.now(), Duration.ofHours(7));

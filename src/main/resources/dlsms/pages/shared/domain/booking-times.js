@@ -299,15 +299,38 @@ export function nearestEnd(stay, desiredEnd, limit) {
 }
 
 /**
- * Returns the later ends to offer for a reservation, in order. Personal limits are left to the server.
+ * Returns the later ends to offer for a reservation, in order. The caller knows the user's own limits.
  * @param {{start: Date, end: Date, isCheckedIn: boolean}} reservation `start` is that of the whole stay
  * @param {BookingRules} rules
  * @param {number} closing the next closing time after its end
- * @param {number} freeUntil when its seat is next taken
+ * @param {number} limit when its seat is next taken, or the user reaches a limit
  */
-export function extensionEnds({ start, end, isCheckedIn }, rules, closing, freeUntil) {
+export function extensionEnds({ start, end, isCheckedIn }, rules, closing, limit) {
   const minutesMax = (rules.minutes_max ?? dayMinutes) + ((isCheckedIn && rules.extra_minutes) || 0);
   const addedTime = { from: end, isNow: false, closing, rules: { ...rules, minutes_min: 0, minutes_max: minutesMax } };
   const lengthLimit = +start + elapsedMillisMax(rules, start, Math.min(minutesMax, dayMinutes));
-  return offeredEnds(addedTime, Math.min(closing, freeUntil, lengthLimit)).map((each) => new Date(each));
+  return offeredEnds(addedTime, Math.min(closing, limit, lengthLimit)).map((each) => new Date(each));
+}
+
+/**
+ * Returns the time until which the quotas let a reservation be extended, or Infinity if that is unknown. The server
+ * reports only the current quotas, which any later day may renew.
+ * @param {Date} end @param {number} minutesLeft the least that is left of a quota @param {Date} now
+ */
+export function quotaLimit(end, minutesLeft, now) {
+  const limit = +end + Math.floor(minutesLeft) * minute;
+  return limit < +toInstant(daysAfter(isoDate(now), 1), '00:00') ? limit : Infinity;
+}
+
+/**
+ * Returns when the user's other reservations first leave no room for a stay that continues after `end`.
+ * @param {Date} end
+ * @param {{start_time: string, end_time: string}[]} others
+ * @param {number} othersMax how many of them the user may have besides that stay
+ */
+export function seatCountLimit(end, others, othersMax) {
+  const countAt = (/** @type {number} */ time) =>
+    others.filter((each) => +parseTime(each.start_time) <= time && time < +parseTime(each.end_time)).length;
+  const starts = others.map((each) => Math.max(+parseTime(each.start_time), +end));
+  return Math.min(...starts.filter((time) => countAt(time) > othersMax));
 }

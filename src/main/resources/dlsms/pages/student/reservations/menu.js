@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
-import { formatEnd, formatPeriod, isoDate, parseTime } from '../../shared/base/times.js';
+import { formatEnd, formatPeriod, isoDate, libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { nextClosing } from '../../shared/domain/availability.js';
-import { extensionEnds } from '../../shared/domain/booking-times.js';
+import { extensionEnds, quotaLimit, seatCountLimit } from '../../shared/domain/booking-times.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 import { withWholePeriods } from '../../shared/ui/periods.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
@@ -19,6 +19,7 @@ import { createReader } from '../state/reads.js';
 import { refusalSlot } from '../state/refusal.js';
 import { show } from '../state/render.js';
 import * as selection from '../state/selection.js';
+import * as session from '../state/session.js';
 import { freeUntil } from './choices.js';
 import { toggleCard } from './rows.js';
 import { groupOf, timesOf } from './stay.js';
@@ -99,9 +100,28 @@ async function loadOptions(group) {
       { start, end, isCheckedIn: reservation.status === 'CHECKED_IN' },
       rulesAt(reservation),
       +nextClosing(openPeriods, end),
-      freeUntil(seats, end),
+      Math.min(freeUntil(seats, end), personalLimit(group, answer.time_quotas)),
     ),
   };
+}
+
+/**
+ * Returns the latest end that the user's quotas and other seats allow, as far as the page can tell.
+ * @param {Reservation[]} group
+ * @param {Schemas['TimeQuota'][]} quotas a node before release 1.2 reports none
+ */
+function personalLimit(group, quotas = []) {
+  const [reservation] = group;
+  const rules = rulesAt(reservation);
+  const end = parseTime(reservation.end_time);
+  const isExempt = reservation.uncounted && rules.sitting_down_is_free;
+  const minutesLeft = isExempt ? Infinity : Math.min(...quotas.map((each) => each.minutes_left));
+  const seatsMax = (session.user?.role === 'STUDENT' && rules.seats_at_a_time_max) || Infinity;
+  const others = mine.reservations.filter((each) => !group.some(({ id }) => id === each.id));
+  return Math.min(
+    quotaLimit(end, minutesLeft / group.length, libraryNow()),
+    seatCountLimit(end, others, seatsMax - group.length),
+  );
 }
 
 /**
