@@ -320,7 +320,8 @@ class StudentPageAccuracyTest {
         alice.othersTake(FIRST_SEAT, start.plus(Duration.ofHours(2)), Duration.ofHours(1));
         alice.signIn("/#mine");
         browser.press(".entry");
-        browser.await(".choices .end", "free until 2:00 PM");
+        browser.await(".choices .end", "until 2:00 PM");
+        assertThat(browser.texts(".choices .end small")).containsExactly("until 2:00 PM");
         browser.press(".choices .end");
         browser.find(".ends");
         assertThat(browser.texts(".ends button")).containsExactly("1:15 PM", "1:30 PM", "1:45 PM", "2:00 PM");

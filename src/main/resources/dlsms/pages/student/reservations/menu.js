@@ -168,7 +168,7 @@ const refusalOf = (options, kind) => refusalMessage(options?.actions.find((each)
 function listItem(reservation, choice, options) {
   const refusal = refusalOf(options, choice.kind);
   const lastEnd = choice.question === 'end' && options?.ends[options.ends.length - 1];
-  const hint = lastEnd && say('seats.free-until', { time: formatEnd(lastEnd, timesOf(reservation).end) });
+  const hint = lastEnd && say('mine.ends', { time: formatEnd(lastEnd, timesOf(reservation).end) });
   return refusal
     ? html`<li><p>${choice.text}<small>${refusal}</small></p></li>`
     : html`<li><button class="entry ${choice.question ?? 'acts'}" ?disabled=${!!mine.cachedAt}
