@@ -177,6 +177,7 @@ class RoomTimesPageTest {
 
         alice.open(PAGE + "&lang=de");
         browser.await("h1", "Freie Gruppenräume");
+        assertThat(browser.find("a.free").getDomAttribute("href")).startsWith("./?lang=de#room/");
         browser.awaitNavigation(() -> browser.press(".languages [lang=en]"));
         browser.await("h1", "Free group rooms");
     }

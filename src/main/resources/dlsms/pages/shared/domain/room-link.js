@@ -5,10 +5,14 @@
 
 /**
  * Starts with a dot, because accessibility checkers take a link to "/#..." for a skip link within the current page.
+ * It keeps the language that an embedding website has set.
  * @param {number} seat @param {number} fromMillis @param {number} untilMillis
  */
-export const roomLink = (seat, fromMillis, untilMillis) =>
-  `./#room/${seat}/${fromMillis / 1_000}/${untilMillis / 1_000}`;
+export function roomLink(seat, fromMillis, untilMillis) {
+  const lang = new URLSearchParams(location.search).get('lang');
+  const query = lang ? `?${new URLSearchParams({ lang })}` : '';
+  return `./${query}#room/${seat}/${fromMillis / 1_000}/${untilMillis / 1_000}`;
+}
 
 /** Returns the room and time in the current address, if it has any. */
 export function linkedRoom() {
