@@ -172,6 +172,20 @@ class StudentLayoutTest {
     }
 
     @Test
+    void legendComesBelowALongListOnAWideScreen() throws Exception {
+        try (var alice = new StudentFixture(folder, 1366)) {
+            furnish(alice);
+            alice.browser.resize(1366, 600);
+            alice.signIn("/");
+            alice.showArea(HALL);
+            alice.browser.press(".view");
+            alice.browser.find(".list");
+            alice.browser.awaitThat("const box = (css) => document.querySelector(css).getBoundingClientRect();"
+                    + " return box('.rows').bottom > innerHeight && box('.rows').bottom <= box('.legend').top");
+        }
+    }
+
+    @Test
     void markupInNamesIsShownAsText() throws Exception {
         String nasty = "<script>document.title='x'</script> \"'&amp; 👩‍🎓 ";
         String name = nasty + "x".repeat(200 - nasty.codePointCount(0, nasty.length()));
