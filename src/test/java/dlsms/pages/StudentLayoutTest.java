@@ -165,6 +165,11 @@ class StudentLayoutTest {
                     "/v1/branches/" + StudentFixture.BRANCH + "/seats", "{\"area\":\"" + HALL + "\",\"label\":\"N1\"}");
             alice.signIn("/");
             alice.showArea(HALL);
+            alice.browser.awaitThat("""
+                    const seat = document.querySelector('[data-caption]');
+                    const box = seat?.getBoundingClientRect();
+                    const fontPixels = seat && parseFloat(getComputedStyle(seat, '::before').fontSize);
+                    return seat?.offsetLeft > 0 && Math.round(fontPixels * box.width / seat.offsetWidth) === 14""");
             alice.browser.press(".room.plan [data-caption='Not on the plan'] button");
             alice.browser.await(".sheet h2", "Seat N1");
             alice.check("unplaced");

@@ -163,21 +163,22 @@ export function shortNames(names, widthMax = labelCharsMax) {
 export const hasPlan = (seats, area) => seats.filter((seat) => seat.position).length > (area?.picture?.hash ? 0 : 1);
 
 /** The number of seats without a position in one row, if the plan is narrower than that. */
-const unplacedColumnsMin = 5;
+const unplacedColumnsMin = 4;
 
 /**
- * Lays out the seats without a position in rows below a plan, leaving one row for their caption.
+ * Lays out the seats without a position in rows below a plan, leaving one row for their caption and half a seat
+ * at each side.
  * @param {number} count @param {Size} plan @param {number} pitch the distance between seats
  * @returns {Size & {corners: Point[]}} the size with those rows, and the top left corner of each seat
  */
 export function rowsBelow(count, plan, pitch) {
-  const columns = Math.max(Math.floor(plan.width / pitch), unplacedColumnsMin);
+  const columns = Math.max(Math.floor(plan.width / pitch) - 1, unplacedColumnsMin);
   const corners = Array.from({ length: count }, (_, at) => ({
-    x: (at % columns) * pitch,
+    x: ((at % columns) + 0.5) * pitch,
     y: plan.height + (1 + Math.floor(at / columns)) * pitch,
   }));
   return count
-    ? { corners, width: Math.max(plan.width, columns * pitch), height: corners[count - 1].y + pitch }
+    ? { corners, width: Math.max(plan.width, (columns + 1) * pitch), height: corners[count - 1].y + pitch }
     : { corners, width: plan.width, height: plan.height };
 }
 

@@ -96,6 +96,9 @@ export class PanZoom {
     this.floor.style.width = `${size.width * zoom}px`;
     this.floor.style.height = `${size.height * zoom}px`;
     this.seats.style.transform = `scale(${zoom})`;
+    // Only the caption gets the property, because the browser would otherwise restyle every seat.
+    const caption = /** @type {HTMLElement | null} */ (this.seats.querySelector('[data-caption]'));
+    caption?.style.setProperty('--zoom', String(zoom));
     coverSmallSeats(this.floor, zoom);
   }
 
