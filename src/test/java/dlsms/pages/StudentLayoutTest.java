@@ -173,6 +173,9 @@ class StudentLayoutTest {
             alice.browser.press(".room.plan [data-caption='Not on the plan'] button");
             alice.browser.await(".sheet h2", "Seat N1");
             alice.check("unplaced");
+            alice.browser.run("document.querySelector('select.branch').dispatchEvent(new Event('change'));"
+                    + " await new Promise(requestAnimationFrame);");
+            assertThat(alice.browser.texts(".sheet h2")).containsExactly("Seat N1");
         }
     }
 

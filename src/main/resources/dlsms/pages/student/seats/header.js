@@ -62,8 +62,10 @@ export function seatsHeader(wish, kind, showsSeats = true) {
         <div class="grow">
           <select class="branch" aria-label=${say('seats.branch')}
               @change=${(/** @type {Event} */ e) => {
-                watchBranch(selectValue(e));
-                show();
+                if (selectValue(e) !== place.branch) {
+                  watchBranch(selectValue(e));
+                  show();
+                }
               }}>
             ${place.branches.map(
               (each) => html`
