@@ -165,9 +165,31 @@ class StudentLayoutTest {
                     "/v1/branches/" + StudentFixture.BRANCH + "/seats", "{\"area\":\"" + HALL + "\",\"label\":\"N1\"}");
             alice.signIn("/");
             alice.showArea(HALL);
+            alice.browser.awaitThat("""
+                    const seat = document.querySelector('[data-caption]');
+                    const box = seat?.getBoundingClientRect();
+                    const fontPixels = seat && parseFloat(getComputedStyle(seat, '::before').fontSize);
+                    return seat?.offsetLeft > 0 && Math.round(fontPixels * box.width / seat.offsetWidth) === 14""");
             alice.browser.press(".room.plan [data-caption='Not on the plan'] button");
             alice.browser.await(".sheet h2", "Seat N1");
             alice.check("unplaced");
+            alice.browser.run("document.querySelector('select.branch').dispatchEvent(new Event('change'));"
+                    + " await new Promise(requestAnimationFrame);");
+            assertThat(alice.browser.texts(".sheet h2")).containsExactly("Seat N1");
+        }
+    }
+
+    @Test
+    void legendComesBelowALongListOnAWideScreen() throws Exception {
+        try (var alice = new StudentFixture(folder, 1366)) {
+            furnish(alice);
+            alice.browser.resize(1366, 600);
+            alice.signIn("/");
+            alice.showArea(HALL);
+            alice.browser.press(".view");
+            alice.browser.find(".list");
+            alice.browser.awaitThat("const box = (css) => document.querySelector(css).getBoundingClientRect();"
+                    + " return box('.rows').bottom > innerHeight && box('.rows').bottom <= box('.legend').top");
         }
     }
 

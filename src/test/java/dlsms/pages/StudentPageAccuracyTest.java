@@ -320,7 +320,8 @@ class StudentPageAccuracyTest {
         alice.othersTake(FIRST_SEAT, start.plus(Duration.ofHours(2)), Duration.ofHours(1));
         alice.signIn("/#mine");
         browser.press(".entry");
-        browser.await(".choices .end", "free until 2:00 PM");
+        browser.await(".choices .end", "until 2:00 PM");
+        assertThat(browser.texts(".choices .end small")).containsExactly("until 2:00 PM");
         browser.press(".choices .end");
         browser.find(".ends");
         assertThat(browser.texts(".ends button")).containsExactly("1:15 PM", "1:30 PM", "1:45 PM", "2:00 PM");
@@ -338,6 +339,35 @@ class StudentPageAccuracyTest {
         browser.press(".choices .end");
         browser.pressText("Find a seat");
         browser.find(".find .sheet");
+    }
+
+    @Test
+    void stayingLongerTodayOffersNoEndBeyondTheQuotaOrTheNextOwnSeat() {
+        alice.staff("/v1/bookingRules:set", "{\"day_minutes_max\":165}");
+        Instant start = tomorrow();
+        alice.travelTo(start.minus(Duration.ofHours(1)));
+        reserveForAlice(start, Duration.ofHours(1));
+        alice.staff(
+                "/v1/reservations",
+                "{\"user\":\"1\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
+                        .formatted(
+                                FIRST_SEAT + 1,
+                                start.plus(Duration.ofMinutes(90)),
+                                start.plus(Duration.ofMinutes(150))));
+        alice.signIn("/#mine");
+        assertThat(offeredEnds()).containsExactly("1:15 PM", "1:30 PM", "1:45 PM");
+
+        alice.staff("/v1/bookingRules:set", "{\"seats_at_a_time_max\":1}");
+        alice.open("/?#mine");
+
+        assertThat(offeredEnds()).containsExactly("1:15 PM", "1:30 PM");
+    }
+
+    private List<String> offeredEnds() {
+        browser.press(".mine .options");
+        browser.press(".choices .end");
+        browser.find(".ends");
+        return browser.texts(".ends button");
     }
 
     @Test
