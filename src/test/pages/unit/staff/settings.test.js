@@ -5,7 +5,7 @@ import { Draft } from '/staff/common/draft.js';
 import { guardedSave } from '/staff/common/guarded-save.js';
 import { findRules, ruleNames, ruleEffect } from '/staff/common/rule-catalogue.js';
 import { PlanDraft } from '/staff/seats/draft.js';
-import { openAreasWarning } from '/staff/settings/saved-hours.js';
+import { describeWeek, openAreasWarning, watchHours } from '/staff/settings/saved-hours.js';
 import { markupOf, simplified } from '../environment.js';
 
 test('the search finds rules by the words of librarians', () => {
@@ -86,6 +86,18 @@ test('a field that a colleague has changed too is replaced only after a warning'
   assert.deepEqual(stored, { name: 'Mine', contact: 'Desk' });
 });
 
+test('what staff type during a save remains as an edit', async () => {
+  const draft = new Draft(async () => ({ fields: { name: 'Old', contact: 'Old' } }));
+  await draft.load();
+  draft.edit('name', 'Sent ');
+  await draft.save(async () => {
+    draft.edit('contact', 'Typed');
+    return { name: 'Sent', contact: 'Old' };
+  });
+  assert.deepEqual(draft.values, { name: 'Sent', contact: 'Typed' });
+  assert.deepEqual(draft.edits, { contact: 'Typed' });
+});
+
 test('a plan adopts what a colleague has drawn and erased, also in its undo history', () => {
   const shape = (kind, x) => ({ kind, x, y: 20, width: 900, height: 333, text: '' });
   const draft = new PlanDraft([], [shape('WALL', 1), shape('WALL', 2)]);
@@ -99,6 +111,20 @@ test('a plan adopts what a colleague has drawn and erased, also in its undo hist
   draft.undo();
   assert.deepEqual(drawn(), ['TABLE 3', 'WALL 2']);
   assert.equal(draft.isChanged, false);
+});
+
+test('hours conflict only where the stored ones differ from the input', async ({ mock }) => {
+  const place = { branch: 'Main', area: '' };
+  const hours = (...opens) => ({
+    ...place,
+    week: ['MONDAY', 'TUESDAY'].map((day, at) => ({ days: [day], opens: opens[at], closes: '20:00' })),
+  });
+  mock.method(globalThis, 'fetch', async () => Response.json({ opening_hours: [hours('09:00', '10:00')] }));
+  const conflictOf = async (input) =>
+    (await watchHours([hours('08:00', '08:00')], place)(describeWeek, input)).conflict;
+
+  assert.equal(await conflictOf(hours('09:00', '10:00')), ''); // saved, but the response was lost
+  assert.match(await conflictOf(hours('09:00', '08:00')), /Their version: Tue: 10:00 – 20:00\. /);
 });
 
 test('closing a branch names the areas that have their own special hours', () => {

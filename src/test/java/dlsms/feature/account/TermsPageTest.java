@@ -166,6 +166,9 @@ class TermsPageTest {
         browser.await(".said", "Correction saved");
         assertThat(staff.get("/v1/terms").toString()).contains("\"version\":1", "Keep quiet.");
         browser.pressText("Remove terms");
+        staff.ok("POST /v1/terms:set", "{'text':'Keep very quiet.','correction':true}");
+        browser.press("dialog .main");
+        browser.await("dialog [role=alert]", "Keep very quiet.");
         browser.press("dialog .main");
         browser.await(".terms-editor", "No terms published");
 

@@ -49,17 +49,23 @@ export class Draft {
   }
 
   /**
-   * Saves the edits on top of colleagues' changes to other fields.
+   * Saves the edits on top of colleagues' changes to other fields. What staff type meanwhile remains as an edit.
    * @param {(precondition: object) => Promise<T>} write returns the saved fields
    * @param {(name: string, value: any) => [string, string]} describe returns a field's label, and the value as text
+   * @param {{replacesAll?: boolean}} [options] whether the write also replaces the fields that weren't edited
    */
-  async save(write, describe) {
-    const saved = await guardedSave(async () => {
+  async save(write, describe, { replacesAll = false } = {}) {
+    const reload = async () => {
+      const seen = this.saved;
       const revision = await this.load();
-      const conflict = conflictText([...this.conflicts].map((name) => describe(name, this.saved[name])));
+      const names = replacesAll ? Object.keys(changedValues(seen, this.saved)) : [...this.conflicts];
       this.conflicts.clear();
-      return { revision, conflict };
-    }, write);
-    Object.assign(this, { saved, values: saved });
+      return { revision, conflict: conflictText(names.map((name) => describe(name, this.saved[name]))) };
+    };
+    await guardedSave(reload, async (precondition) => {
+      const sent = this.values;
+      const saved = await write(precondition);
+      Object.assign(this, { saved, values: { ...saved, ...changedValues(sent, this.values) } });
+    });
   }
 }

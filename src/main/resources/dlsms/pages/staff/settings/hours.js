@@ -149,7 +149,7 @@ function weekButton() {
       { ...place(), time_zone: prefilledZone() },
       hasNoHoursYet ? proposedWeek : ownHours(),
       inheritedHoursText(),
-      (body) => save('set', body, () => reload(describeWeek)),
+      (body) => save('set', body, () => reload(describeWeek, body)),
     );
   };
   return html`
@@ -293,7 +293,7 @@ function editDay(each, isSpecial) {
         return;
       }
       const body = { ...request(values), cancel_reservations: displaces };
-      await save('setSpecialDays', body, () => reload(describeDays(datesBetween(first, values.last))));
+      await save('setSpecialDays', body, () => reload(describeDays(datesBetween(first, values.last)), body));
     },
   });
 }

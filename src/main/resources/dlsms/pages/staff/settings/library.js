@@ -128,7 +128,7 @@ function save(event) {
   event.preventDefault();
   return attempt(async () => {
     await draft.save(send, (name, value) => [say(labels[name]), name === 'logo' && value ? '…' : value]);
-    useLibrary(draft.values);
+    useLibrary(draft.saved);
   }, say('staff.said-library'));
 }
 

@@ -5,12 +5,12 @@ import { ask } from '../../shared/api/api.js';
 import { formatDate, formatTimesOfDay } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { areaName } from '../common/desk.js';
-import { changedValues, conflictText } from '../common/guarded-save.js';
+import { conflictingFields, conflictText } from '../common/guarded-save.js';
 import { weekdayName, weekdays } from '../common/weekdays.js';
 
 /** @typedef {import('../common/desk.js').Schemas['OpeningHours']} OpeningHours */
 /** @typedef {{branch: string, area: string}} Place */
-/** @typedef {(hours: OpeningHours | undefined) => Record<string, string>} Describe returns values by their labels */
+/** @typedef {(hours: Partial<OpeningHours> | undefined) => Record<string, string>} Describe values by label */
 
 /** @param {OpeningHours[]} all @param {Place} place */
 export const hoursOf = (all, { branch, area }) =>
@@ -43,15 +43,16 @@ export const describeDays = (dates) => (hours) =>
 /**
  * Returns the function that reloads a place's hours before a save, and reports what a colleague has changed.
  * @param {OpeningHours[]} shown the hours that the page shows @param {Place} place
- * @returns {(describe: Describe) => Promise<import('../common/guarded-save.js').Latest>}
+ * @returns {(describe: Describe, request: object) => Promise<import('../common/guarded-save.js').Latest>}
  */
 export function watchHours(shown, place) {
   let seen = hoursOf(shown, place);
-  return async (describe) => {
+  return async (describe, request) => {
     const { opening_hours: all, revision } = await ask('/v1/openingHours');
-    const changes = Object.entries(changedValues(describe(seen), describe(hoursOf(all, place))));
+    const latest = describe(hoursOf(all, place));
+    const labels = conflictingFields(describe(request), describe(seen), latest);
     seen = hoursOf(all, place);
-    return { revision, conflict: conflictText(changes.map(([label, text]) => [label, text ?? ''])) };
+    return { revision, conflict: conflictText(labels.map((label) => [label, latest[label]])) };
   };
 }
 

@@ -83,14 +83,18 @@ function onInput(event) {
   show();
 }
 
-/** @param {() => object} request is called once the draft has a colleague's changes to other fields */
-const save = (request) =>
+/**
+ * @param {() => object} request is called once the draft has a colleague's changes to other fields
+ * @param {{replacesAll?: boolean}} [options]
+ */
+const save = (request, options) =>
   draft.save(
     (precondition) =>
       ask('/v1/terms:set', { verb: 'POST', body: { ...request(), ...precondition } }).then(useTerms, (error) => {
         throw error.field === 'url' ? Object.assign(error, { message: say('staff.terms-url-wrong') }) : error;
       }),
     (name, value) => [name === 'text' || name === 'url' ? say(`staff.terms-${name}`) : languageName(name), value],
+    options,
   );
 
 /** @param {boolean} isCorrection */
@@ -143,6 +147,6 @@ const remove = () =>
     form(say('staff.terms-remove'), html`<p>${say('staff.terms-remove-what')}</p>`, {
       text: say('staff.terms-remove'),
       said: say('staff.terms-removed'),
-      send: () => save(() => ({})).then(dismissDialog),
+      send: () => save(() => ({}), { replacesAll: true }).then(dismissDialog),
     }),
   );

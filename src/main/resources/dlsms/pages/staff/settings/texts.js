@@ -170,7 +170,7 @@ function pluralFormLabel(entry, each) {
 function edit(entry) {
   const defaultText = entry.forms[entry.forms.length - 1].default_text;
   const reload = watchTexts(entry.key);
-  const save = (/** @type {Record<string, string>} */ texts) => change(reload, path(), 'PATCH', { texts });
+  const save = (/** @type {Record<string, string>} */ texts) => change(() => reload(texts), path(), 'PATCH', { texts });
   showDialog(() =>
     form(
       say(entry.key === paragraphKey ? 'texts.paragraph' : 'texts.edit'),
@@ -268,11 +268,14 @@ function watchTexts(key) {
         .flatMap((entry) => entry.forms.map((each) => [each.key, each.own_text])),
     );
   let seen = ownTexts();
-  return async () => {
+  return async (/** @type {Record<string, string>} */ input = {}) => {
     await read();
-    const changes = Object.entries(changedValues(seen, ownTexts())).slice(0, conflictsShownMax);
+    const changes = Object.entries(changedValues(seen, ownTexts()))
+      .filter(([name, text]) => text !== input[name])
+      .slice(0, conflictsShownMax);
     seen = ownTexts();
-    return { revision: state.revision, conflict: conflictText(changes.map(([name, text]) => [name, text ?? ''])) };
+    const conflict = conflictText(changes.map(([name, text]) => [key ? say('texts.text') : name, text ?? '']));
+    return { revision: state.revision, conflict };
   };
 }
 
