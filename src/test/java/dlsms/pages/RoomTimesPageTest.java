@@ -218,7 +218,7 @@ class RoomTimesPageTest {
         browser.press(".days [aria-label='Next week']");
 
         browser.await(column(monday) + " .stay", "Alice Johnson +5");
-        browser.await(column(monday) + " .stay", "series");
+        browser.await(column(monday) + " .stay", "recurring");
         browser.await(column(monday + 1) + " .stay", "needs approval");
         browser.await(column(monday + 3) + " .is-closed", "Closed: Painting");
         browser.await(column(monday + 4) + " .is-closed", "Closed: Easter");

@@ -129,7 +129,7 @@ export const topics = {
     offer_minutes: { ...shortDuration(0, 1_440), byDefault: 15, replacedBy: 'hold_minutes' },
   },
   groups: {
-    groups_only: { ...list('doctoral, staff'), unset: 'staff.everybody' },
+    groups_only: { ...list('doctoral, staff'), unset: 'lending.everybody' },
     groups_excluded: list('guest'),
     limits_for_desk_staff: flag,
   },
