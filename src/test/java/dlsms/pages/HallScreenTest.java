@@ -75,12 +75,18 @@ class HallScreenTest {
         Librarian.signIn(node, browser);
         browser.press(".public-notices .write");
         browser.await("dialog", "Anybody can read this notice");
+        browser.await("dialog [name=branch]", "All libraries");
         browser.fill("dialog [name=text]", text);
         browser.set("dialog [name=date]", "2020-01-01");
         browser.press("dialog button.main");
         browser.await("dialog [role=alert]", "in the future");
         browser.set("dialog [name=date]", end.toString().substring(0, 10));
         pages.checkLightAndDark("notice-form");
+        staff.ok(
+                "POST /v1/publicNotices:set",
+                "{'branch':'Engineering Library','text':'Fire drill','end_time':'%s'}".formatted(end));
+        browser.press("dialog button.main");
+        browser.await("dialog [role=alert]", "Fire drill");
         browser.press("dialog button.main");
         browser.awaitNo("dialog");
         browser.await(".public-notices h3", text);

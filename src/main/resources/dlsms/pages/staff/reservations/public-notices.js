@@ -8,6 +8,7 @@ import { noticesOf } from '../../shared/ui/public-notices.js';
 import { field, form, inputValue, select } from '../common/components.js';
 import { attempt, branchName, desk, dismissDialog, may, show, showDialog, worksEverywhere } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
+import { conflictText, guardedSave } from '../common/guarded-save.js';
 
 /** @typedef {import('../../shared/ui/public-notices.js').PublicNotice} PublicNotice */
 
@@ -32,7 +33,7 @@ export async function loadPublicNotices() {
 const mayWriteFor = (branch) => may('manage') && (Boolean(branch) || worksEverywhere());
 
 /** @param {string} branch */
-const placeName = (branch) => (branch ? branchName() : say('staff.whole-library'));
+const placeName = (branch) => (branch ? branchName() : say('staff.all-libraries'));
 
 export function publicNoticesCard() {
   const current = noticesOf(notices, ['', desk.branch]);
@@ -51,7 +52,7 @@ export function publicNoticesCard() {
 /** @param {PublicNotice} notice */
 function noticeItem({ branch, text, end_time: end }) {
   const id = `notice-of-${branch ? 'branch' : 'library'}`;
-  const remove = () => attempt(() => save({ branch, text: '' }), say('notice.said-removed'));
+  const remove = () => attempt(() => noticeSaver()({ branch, text: '' }), say('notice.said-removed'));
   return html`
     <li><h3 id=${id} dir="auto">${text}</h3>
       <p class="small">${say('notice.shown', { place: placeName(branch), time: formatDeadline(end) })}</p>
@@ -64,10 +65,25 @@ function noticeItem({ branch, text, end_time: end }) {
       }</li>`;
 }
 
-/** @param {{branch: string, text: string, end_time?: Date}} body an empty text removes the notice */
-async function save(body) {
-  const saved = await ask('/v1/publicNotices:set', { verb: 'POST', body });
-  notices = [...notices.filter(({ branch }) => branch !== saved.branch), saved];
+/** @typedef {(body: {branch: string, text: string, end_time?: Date}) => Promise<void>} Save empty text removes it */
+
+/**
+ * Returns the function that saves a notice. It warns before it replaces one that a colleague writes from now on.
+ * @returns {Save}
+ */
+function noticeSaver() {
+  let seen = notices;
+  return async (body) => {
+    const reload = async () => {
+      await loadPublicNotices();
+      const [before, text] = [seen, notices].map((all) => noticesOf(all, [body.branch])[0]?.text);
+      const isConflict = text && text !== before && text !== body.text;
+      seen = notices;
+      return { conflict: conflictText(isConflict ? [[say('notice.text'), text]] : []) };
+    };
+    const saved = await guardedSave(reload, () => ask('/v1/publicNotices:set', { verb: 'POST', body }));
+    notices = [...notices.filter(({ branch }) => branch !== saved.branch), saved];
+  };
 }
 
 /** Opens the form for a place, with its current notice if it has one. @param {string} firstBranch */
@@ -78,6 +94,7 @@ function openForm(firstBranch) {
     id,
     text: placeName(id),
   }));
+  const save = noticeSaver();
   let branch = firstBranch;
   const choosePlace = (/** @type {Event} */ event) => {
     branch = inputValue(event);
@@ -102,13 +119,13 @@ function openForm(firstBranch) {
       <div role="status">${
         replaced ? html`<p class="warning">${say('notice.replaces', { text: replaced.text })}</p>` : nothing
       }</div>`,
-      { text: say('notice.publish'), send },
+      { text: say('notice.publish'), send: (values) => publish(values, save) },
     );
   });
 }
 
-/** @param {Record<string, string>} values */
-async function send({ branch, text, date, time }) {
+/** @param {Record<string, string>} values @param {Save} save */
+async function publish({ branch, text, date, time }, save) {
   const end = /^\d{4}-/.test(date) && toInstant(date, time); // a date field allows longer years
   if (!text) {
     feedback.showProblem(say('notice.text-missing'));
