@@ -43,6 +43,7 @@
     <esbuild.version>0.25.10</esbuild.version>
     <swagger-ui.version>5.36.0</swagger-ui.version>
     <biweekly.version>0.6.8</biweekly.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <icu4j.version>79.1</icu4j.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
@@ -273,6 +274,21 @@
       <version>${commons-csv.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-heading-anchor</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
       <groupId>com.ibm.icu</groupId>
       <artifactId>icu4j</artifactId>
       <version>${icu4j.version}</version>
@@ -449,6 +465,14 @@
     <directory>${build.folder}</directory>
     <!-- No version in the name, or the jar of an earlier build would remain next to the new one. -->
     <finalName>dlsms</finalName>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource>
+        <!-- The manual, which every node serves. -->
+        <directory>docs</directory>
+        <targetPath>dlsms/manual</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -851,7 +875,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>

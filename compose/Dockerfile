@@ -4,6 +4,7 @@ FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY pom.xml ./
 COPY proto proto
+COPY docs docs
 COPY src/main src/main
 RUN --mount=type=cache,target=/root/.m2 \
     mvn -q -B -ntp -Dmaven.test.skip=true -Dspotless.skip=true package \

@@ -50,12 +50,15 @@ app_jar=$home/target/app/dlsms.jar
 shaded_jar=$home/target/app/shaded.jar # the merged libraries, which only bin/build makes
 libraries_classpath=$home/target/libraries.classpath
 
+# What the jar is built from.
+jar_sources=("$home/src/main" "$home/proto" "$home/docs" "$home/pom.xml")
+
 training_seconds_max=120
 
 is_built() {
   [[ -f $app_jar && -f $libraries_classpath ]] || return 1
   [[ -d $home/target/lib && -d $home/target/native ]] || return 1
-  [[ -z $(find "$home/src/main" "$home/proto" "$home/pom.xml" -newer "$app_jar" -print -quit) ]]
+  [[ -z $(find "${jar_sources[@]}" -newer "$app_jar" -print -quit) ]]
 }
 
 # Builds are too short for the C2 JIT compiler to pay off. Without it, compiling takes a third less CPU time.
@@ -109,7 +112,7 @@ run_build() {
 has_jar() {
   local begun=$home/target/classes/dlsms/api/v1.binpb # rewritten by each build
   [[ $home/target/dlsms.jar -nt $begun && -f $libraries_classpath ]] || return 1
-  [[ -z $(find "$home/src/main" "$home/proto" "$home/pom.xml" -newer "$begun" -print -quit) ]] || return 1
+  [[ -z $(find "${jar_sources[@]}" -newer "$begun" -print -quit) ]] || return 1
   touch -r "$begun" "$started"
 }
 

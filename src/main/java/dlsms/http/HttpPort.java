@@ -250,6 +250,7 @@ public final class HttpPort implements AutoCloseable {
         var templates = new PageTemplates(translations);
         new PageBundles(translations, texts, templates).addTo(apiRouter);
         texts.addTo(apiRouter);
+        new HelpPages().addTo(apiRouter);
         new StaticPages(templates).addTo(apiRouter);
         if (!allowedOrigins.isEmpty()) {
             addApiHandler(apiRouter, new CorsPolicy(allowedOrigins)::handle);
@@ -258,7 +259,8 @@ public final class HttpPort implements AutoCloseable {
         addApiHandler(apiRouter, context -> dispatchUnlessForged(context, table, calls));
         apiRouter.errorHandler(404, context -> refuseUnrouted(context, table.allowedMethods(context.normalizedPath())));
         apiRouter.errorHandler(405, context -> refuseUnrouted(context, "GET, HEAD"));
-        apiRouter.get("/v1/openapi.json").handler(new OpenApiPage()::handle);
+        var openApi = new GeneratedFile("application/json", () -> ResponseBody.of(OpenApi.text()));
+        apiRouter.get("/v1/openapi.json").handler(openApi::send);
         new QrCodeRoute().addTo(apiRouter);
         return apiRouter;
     }

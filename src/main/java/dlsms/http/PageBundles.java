@@ -49,6 +49,7 @@ final class PageBundles {
             "draw.css",
             "rooms.js",
             "rooms.css",
+            "help.css",
             "link.js");
 
     /** The sections of a language file that a page gets with one request. */

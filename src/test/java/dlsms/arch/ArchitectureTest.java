@@ -54,6 +54,7 @@ class ArchitectureTest {
         LIBRARIES.put("org.slf4j.", "slf4j");
         LIBRARIES.put("ch.qos.logback.", "logback");
         LIBRARIES.put("org.jdbi.", "jdbi");
+        LIBRARIES.put("org.commonmark.", "commonmark");
         LIBRARIES.put("org.postgresql.", "postgresql");
         LIBRARIES.put("com.zaxxer.hikari.", "hikari");
         LIBRARIES.put("org.flywaydb.", "flyway");

@@ -60,7 +60,17 @@ class FramingTest extends SingleNodeTestBase {
     /** Returns every other HTML file, the pages' usual addresses, and addresses that give an error page. */
     private static List<String> otherPages() throws IOException {
         var paths = new ArrayList<>(List.of(
-                "/", "/?rooms", "/staff", "/hall", "/api", "/s/1", "/do/link", "/draw/1", "/rooms/x", "/metrics"));
+                "/",
+                "/?rooms",
+                "/staff",
+                "/hall",
+                "/api",
+                "/s/1",
+                "/do/link",
+                "/draw/1",
+                "/help/",
+                "/rooms/x",
+                "/metrics"));
         try (Stream<Path> files = Files.walk(PAGES)) {
             files.map(file -> "/" + PAGES.relativize(file))
                     .filter(path -> path.endsWith(".html") && !FRAMED.contains(path))

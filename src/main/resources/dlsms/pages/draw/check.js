@@ -3,6 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { saveFile } from '../shared/base/save-file.js';
 import { copyableText } from '../shared/ui/copy.js';
+import { helpLink } from '../shared/ui/help.js';
 import { canonicalNumber, decidingSource } from './list.js';
 import { verifyDraw } from './verify.js';
 import { formatNumber, sourceLink, drawText } from './words.js';
@@ -141,7 +142,10 @@ export class DrawCheck {
       </p>
       <p>${drawText('files.hash')}${copyableText(`sha256sum ${list}`)}</p>
       ${
-        isDrawn ? html`<p>${drawText('files.python')}${copyableText(`python3 check-draw.py ${record}`)}</p>` : nothing
+        isDrawn
+          ? html`<p>${drawText('files.python')} ${helpLink('docs/using/check-draw.py', 'check-draw.py')}
+            ${copyableText(`python3 check-draw.py ${record}`)}</p>`
+          : nothing
       }`;
   }
 }

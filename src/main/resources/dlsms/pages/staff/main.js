@@ -6,6 +6,7 @@ import { handleSignInRedirect, signOutOfUniversity, mayHaveSession, watchActivit
 import { formatClock } from '../shared/base/times.js';
 import { languages, language, say, switchLanguage } from '../shared/base/words.js';
 import { openDialog } from '../shared/ui/dialog.js';
+import { helpLink } from '../shared/ui/help.js';
 import { loadLibrary } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
 import { idleWarning } from './account/idle-warning.js';
@@ -57,6 +58,7 @@ const groups = /** @type {const} */ (['desk', 'insights', 'setup']);
  * A menu entry. Its page is loaded when it is first opened.
  * @typedef {object} Entry
  * @property {import('../shared/base/words.js').Text} title
+ * @property {string} help its part of the manual
  * @property {() => Page | Promise<Page>} page
  * @property {import('./common/desk.js').Permission[]} needs the permissions of which the user must have one
  * @property {boolean} [isOfLibrary] whether the page needs at least one branch
@@ -69,41 +71,52 @@ const groups = /** @type {const} */ (['desk', 'insights', 'setup']);
 
 /** @type {Record<string, Entry>} */
 const pages = {
-  start: { title: 'steps.title', page: () => firstStepsPage, needs: ['administer'] },
+  start: { title: 'steps.title', help: 'docs/guide/first-steps.md', page: () => firstStepsPage, needs: ['administer'] },
   today: {
     title: 'staff.today',
+    help: 'docs/guide/reservations.md',
     page: () => todayPage,
     needs: ['desk'],
     isOfLibrary: true,
     group: 'desk',
     count: attentionCount,
   },
-  seats: { title: 'staff.seats', page: async () => (await import('./seats/seats.js')).seatsPage, needs: ['manage'] },
+  seats: {
+    title: 'staff.seats',
+    help: 'docs/guide/seats.md',
+    page: async () => (await import('./seats/seats.js')).seatsPage,
+    needs: ['manage'],
+  },
   hours: {
     title: 'staff.hours',
+    help: 'docs/guide/hours.md',
     page: async () => (await import('./settings/hours.js')).hoursPage,
     needs: ['manage'],
     isOfLibrary: true,
   },
   rules: {
     title: 'staff.rules',
+    help: 'docs/guide/rules.md',
     page: async () => (await import('./settings/rules.js')).rulesPage,
     needs: ['manage'],
     isOfLibrary: true,
   },
   messages: {
     title: 'staff.messages',
+    help: 'docs/guide/messages.md',
     page: async () => (await import('./messages/messages.js')).messagesPage,
     needs: ['administer', 'operate'],
   },
   screens: {
     title: 'screens.title',
+    help: 'docs/guide/screens.md',
     page: async () => (await import('./presence/screens.js')).screensPage,
     needs: ['manage'],
     isOfLibrary: true,
   },
   waiting: {
     title: 'staff.waiting',
+    help: 'docs/guide/waitlist.md',
     page: async () => (await import('./reservations/waiting.js')).waitlistPage,
     needs: ['desk'],
     isOfLibrary: true,
@@ -112,6 +125,7 @@ const pages = {
   },
   loans: {
     title: 'lending.title',
+    help: 'docs/guide/lockers.md',
     page: async () => (await import('./loans/lending.js')).lendingPage,
     needs: ['desk'],
     isOfLibrary: true,
@@ -119,12 +133,14 @@ const pages = {
   },
   people: {
     title: 'staff.people',
+    help: 'docs/guide/accounts.md',
     page: async () => (await import('./account/people.js')).peoplePage,
     needs: ['manage'],
     group: 'desk',
   },
   accounts: {
     title: 'ends.title',
+    help: 'docs/guide/accounts.md',
     page: async () => (await import('./account/account-ends.js')).accountExpiryPage,
     needs: ['administer'],
     isUnlisted: true,
@@ -132,6 +148,7 @@ const pages = {
   },
   reports: {
     title: 'staff.reports',
+    help: 'docs/guide/reports.md',
     page: async () => (await import('./reports/reports.js')).reportsPage,
     needs: ['reports'],
     isOfLibrary: true,
@@ -139,40 +156,47 @@ const pages = {
   },
   library: {
     title: 'staff.library',
+    help: 'docs/guide/branding.md',
     page: async () => (await import('./settings/library.js')).libraryPage,
     needs: ['administer'],
     menuTitle: 'staff.library-and-texts',
   },
   terms: {
     title: 'staff.terms',
+    help: 'docs/guide/branding.md',
     page: async () => (await import('./settings/terms.js')).termsPage,
     needs: ['administer'],
     tabOf: 'library',
   },
   texts: {
     title: 'texts.title',
+    help: 'docs/guide/branding.md',
     page: async () => (await import('./settings/texts.js')).textsPage,
     needs: ['administer'],
     tabOf: 'library',
   },
   import: {
     title: 'transfer.title',
+    help: 'docs/guide/importing.md',
     page: async () => (await import('./imports/transfer.js')).importExportPage,
     needs: ['administer'],
   },
   log: {
     title: 'staff.log',
+    help: 'docs/guide/reports.md#find-out-who-changed-something',
     page: async () => (await import('./audit/log.js')).auditLogPage,
     needs: ['administer', 'operate'],
     group: 'insights',
   },
   retention: {
     title: 'names.title',
+    help: 'docs/guide/data-requests.md',
     page: async () => (await import('./cluster/retention.js')).retentionPage,
     needs: ['operate'],
   },
   cluster: {
     title: 'staff.cluster',
+    help: 'docs/runbook.md#health-checks',
     page: async () => (await import('./cluster/cluster.js')).clusterPage,
     needs: ['operate'],
   },
@@ -371,6 +395,7 @@ const workspace = () => html`
     <nav aria-label=${say('staff.menu')}>${groups.map(menuGroup)}</nav>
     <footer>
       ${isPermitted(pages.start) ? stepsLink(visiblePage === 'start') : nothing}
+      ${helpLink(pages[visiblePage].help, say('help'), 'to-help')}
       <a class="to-students" href="/">${say('staff.student-view')}</a>
       <select aria-label=${say('staff.language')} lang=${language}
           @change=${(/** @type {Event} */ event) => switchLanguage(inputValue(event))}>

@@ -36,6 +36,7 @@ class OperatorPagesTest {
         assertThat(browser.ask("return [...document.querySelectorAll('nav a')].map(each => each.hash).join()"))
                 .isEqualTo("#log,#messages,#retention,#cluster");
         browser.await(".doctor .warning[open]", "No node reports a backup");
+        browser.await(".doctor .warning a[href='/help/running/backups']", "docs/running/backups.md");
         for (var finding : WebNode.json(Librarian.ask(node, node.byStaff("/v1/cluster/diagnosis")))
                 .getAsJsonArray("findings")) {
             String text =

@@ -187,6 +187,7 @@ class DrawPageTest extends SingleNodeTestBase {
         assertThat(page.agreesWithSha256(AllocationFixture.NUMBER)).isFalse();
         assertThat(page.agreesWithSha256(Sha256.hex(saved(".save-list")))).isTrue();
         assertThat(DrawProgram.run(folder, saved(".save-record"))).contains(page.sha256(), "24 tickets agree");
+        browser.await("a[href='/help/using/check-draw.py']", "check-draw.py");
         assertThat(browser.text()).contains("only the fallback number counts").doesNotContain("Tina", "Desk", "{");
         checkLayout("drawn");
     }

@@ -4,6 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatClock, libraryNow } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { helpLink } from '../../shared/ui/help.js';
 import { refreshInBackground, show } from '../common/desk.js';
 import { health, doctorText } from './health.js';
 
@@ -61,7 +62,14 @@ function topicSection(findings) {
         }</span> ${doctorText(worstFinding.severity)}</span></summary>
       <ul lang="en">${findings.map(
         (each) => html`
-        <li>${each.nodes.length ? html`<b>${each.nodes.join(', ')}:</b>` : nothing} ${each.text}</li>`,
+        <li>${each.nodes.length ? html`<b>${each.nodes.join(', ')}:</b>` : nothing} ${withHelpLinks(each.text)}</li>`,
       )}</ul>
     </details>`;
 }
+
+/**
+ * Turns the paths of the manual in a finding's text into links.
+ * @param {string} text
+ */
+const withHelpLinks = (text) =>
+  text.split(/\b(docs\/[a-z/-]+\.md(?:#[a-z0-9-]+)?)/).map((part, index) => (index % 2 ? helpLink(part, part) : part));

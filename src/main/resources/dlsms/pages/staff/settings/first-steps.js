@@ -4,6 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { fetchAllRules, ask } from '../../shared/api/api.js';
 import { dayMillis, libraryNow } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
+import { helpLink } from '../../shared/ui/help.js';
 import { checkbox, form, mailOffNotice } from '../common/components.js';
 import { desk, loadOptional, may, showDialog, branchPath, seatCountText, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
@@ -15,12 +16,6 @@ import { loadPageData, withPageData, loading, withSeats } from '../common/view-s
 const steps = /** @type {const} */ (['seats', 'hours', 'rules', 'people', 'codes', 'screen', 'sign-in']);
 
 /** @typedef {typeof steps[number]} Step */
-
-/**
- * The folder in which the manual is installed. The page shows this path instead of a link, because nodes don't serve
- * the manual.
- */
-const manualFolder = '/usr/share/doc/dlsms';
 
 const pollMillis = 15_000;
 
@@ -248,7 +243,7 @@ function explainSignIn() {
       )
     }</ul>
     <p>${say('steps.ways-how')}</p>
-    <p>${say('steps.ways-manual', { folder: manualFolder })}</p>`,
+    <p>${helpLink('docs/running/sign-in.md', say('steps.ways-help'))}</p>`,
     ),
   );
 }

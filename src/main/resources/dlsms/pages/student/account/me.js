@@ -12,6 +12,7 @@ import {
 import { sayCount, language, languages, say, switchLanguage } from '../../shared/base/words.js';
 import { copyableText } from '../../shared/ui/copy.js';
 import { addSecondFactor } from '../../shared/ui/credentials.js';
+import { helpLink } from '../../shared/ui/help.js';
 import { nameAndLogo, legalLinks, loadLibrary } from '../../shared/ui/library.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { attempt } from '../actions/attempt.js';
@@ -206,6 +207,7 @@ function librarySettings({ group = '', card }) {
       html`<small>${locationText({ branch: place.branch, area: place.area })}</small>
         ${currentRulesView(group)}${laterRulesView(group)}`,
     ),
+    helpLink('docs/students.md', say('help'), 'entry'),
     contact
       ? setting({ name: 'contact', title: say('me.ask'), value: contact }, say('me.contact', { contact }))
       : nothing,

@@ -1,0 +1,154 @@
+package dlsms.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node serves the whole manual without sign-in, and nothing else from its jar. */
+class HelpPagesTest extends SingleNodeTestBase {
+
+    private static final Path DOCS = Path.of("docs");
+    private static final Pattern LINK = Pattern.compile("<(?:a|img|link) [^>]*?(?:href|src)=\"([^\"]+)\"");
+
+    /** Health checks name a section without "docs/". */
+    private static final Pattern PRINTED_ADDRESS =
+            Pattern.compile("(?:docs/|\"(?=runbook|running/))([a-z/-]+)\\.md(#[a-z0-9-]+)?");
+
+    private final Map<String, HttpResponse<String>> responses = new HashMap<>();
+
+    private HttpResponse<String> get(String path) {
+        return responses.computeIfAbsent(path, each -> node.send(node.request(each)));
+    }
+
+    private boolean isServed(URI address) {
+        HttpResponse<String> response = get(address.getPath());
+        return response.statusCode() == 200
+                && (address.getFragment() == null || response.body().contains("id=\"" + address.getFragment() + "\""));
+    }
+
+    private static List<Path> files(Path folder) throws IOException {
+        try (Stream<Path> tree = Files.walk(folder)) {
+            return tree.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    @Test
+    @SharedNode
+    void linksLeadFromTheContentsToEveryPageAndPicture() throws IOException {
+        var broken = new TreeSet<String>();
+        var reached = new TreeSet<>(List.of("/help/"));
+        var unread = new ArrayDeque<>(reached);
+        while (!unread.isEmpty()) {
+            String page = unread.remove();
+            for (var link : LINK.matcher(get(page).body()).results().toList()) {
+                URI target = URI.create(page).resolve(link.group(1));
+                if (target.isAbsolute()) {
+                    continue;
+                }
+                if (!isServed(target)) {
+                    broken.add(page + ": " + link.group(1));
+                } else if (reached.add(target.getPath()) && !target.getPath().contains(".")) {
+                    unread.add(target.getPath());
+                }
+            }
+        }
+
+        assertThat(broken).isEmpty();
+        assertThat(files(DOCS))
+                .map(file -> Manual.addressOf(DOCS.relativize(file).toString()))
+                .filteredOn(address -> !reached.contains(address))
+                .as("only the page to which the alerts of release 0.3 link")
+                .containsExactly("/help/messages");
+    }
+
+    @Test
+    @SharedNode
+    void everyAddressThatTheProductPrintsIsServed() throws IOException {
+        var addresses = new TreeSet<URI>();
+        for (String folder : List.of("src/main", "compose/prometheus")) {
+            for (Path file : files(Path.of(folder))) {
+                if (file.toString().matches(".*\\.(java|js|yml)")) {
+                    PRINTED_ADDRESS
+                            .matcher(Files.readString(file))
+                            .results()
+                            .map(found -> "/help/" + found.group(1) + (found.group(2) == null ? "" : found.group(2)))
+                            .forEach(address -> addresses.add(URI.create(address)));
+                }
+            }
+        }
+
+        assertThat(addresses).hasSizeGreaterThan(50).allMatch(this::isServed);
+    }
+
+    @Test
+    @SharedNode
+    void pageHasItsTitleTablesAndLanguage() {
+        HttpResponse<String> page = get("/help/runbook");
+
+        assertThat(page.headers().firstValue("Content-Type")).contains(Responses.HTML);
+        assertThat(page.headers().firstValue("Cache-Control")).contains("no-cache");
+        assertThat(page.headers().firstValue("Content-Security-Policy").orElseThrow())
+                .startsWith("default-src 'none'")
+                .doesNotContain("script-src");
+        assertThat(page.body()).contains("<title>Runbook</title>", "<table", "<html lang=\"en\">", "in English");
+    }
+
+    @Test
+    @SharedNode
+    void linkToASourceFileNamesItInstead() {
+        assertThat(get("/help/running/kubernetes").body())
+                .contains("(<code>package/chart/values.yaml</code> in the source code)")
+                .doesNotContain("values.yaml\"");
+    }
+
+    @Test
+    @SharedNode
+    void otherFilesAreUnchanged() throws IOException {
+        for (String file : List.of("using/check-draw.py", "using/rules/be-on-time.json")) {
+            assertThat(get("/help/" + file).body()).isEqualTo(Files.readString(DOCS.resolve(file)));
+        }
+    }
+
+    @Test
+    @SharedNode
+    void addressWithoutTheSlashLeadsToTheContents() {
+        assertThat(get("/help").headers().firstValue("Location")).contains("/help/");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/help/nothing",
+                "/help/guide",
+                "/help/guide/",
+                "/help/pictures/nothing.webp",
+                "/help/../languages/en.json",
+                "/help/%2e%2e/languages/en.json",
+                "/helpful"
+            })
+    @SharedNode
+    void otherAddressesAreNotFound(String address) {
+        assertThat(get(address).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    @SharedNode
+    void pagesCanOnlyBeRead() {
+        assertThat(node.send(WebNode.post(node.request("/help/runbook"), "{}")).statusCode())
+                .isEqualTo(405);
+    }
+}
