@@ -206,7 +206,10 @@ export class PlanDraft {
     );
   }
 
-  /** Versions that were the same list remain so. @param {(items: Item[]) => Item[]} replace */
+  /**
+   * Replaces the items in the current, saved, undo and redo versions. Identical versions stay identical.
+   * @param {(items: Item[]) => Item[]} replace
+   */
   replaceAllVersions(replace) {
     const versions = new Map(
       [this.items, this.saved, ...this.undoStack, ...this.redoStack].map((items) => [items, replace(items)]),
