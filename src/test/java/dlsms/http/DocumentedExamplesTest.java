@@ -9,41 +9,71 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that the example program in docs/api/api.md runs unchanged. */
+/** Checks that the examples in docs/api/api.md work. Each has a node of its own, because both reserve seat 1. */
 class DocumentedExamplesTest {
 
+    private static final String DOCUMENTED_SERVER = "http://127.0.0.1:8081";
+    private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z");
+
     @TempDir
-    private static Path folder;
+    private Path folder;
 
-    private static WebNode node;
+    private WebNode node;
 
-    @BeforeAll
-    static void start() throws IOException {
+    @BeforeEach
+    void start() throws IOException {
         node = WebNode.withSampleData(folder.resolve("node"));
     }
 
-    @AfterAll
-    static void stop() {
+    @AfterEach
+    void stop() {
         node.close();
+    }
+
+    @Test
+    void firstReservationPrintsTheDocumentedResponses() throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/curl")) && Files.isExecutable(Path.of("/usr/bin/jq")));
+        String commands = codeBlocks("sh");
+        assertThat(commands).contains(DOCUMENTED_SERVER, ":checkIn");
+
+        String output =
+                run("bash", commands.replace(DOCUMENTED_SERVER, node.uri("").toString()));
+
+        assertThat(withoutTimes(output)).isEqualTo(withoutTimes(codeBlocks("json")));
     }
 
     @Test
     void pythonExampleReservesASeat() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")));
-        String document = Files.readString(Path.of("docs/api/api.md"));
-        var block = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL).matcher(document);
-        assertThat(block.find()).isTrue();
-        Path program = Files.writeString(folder.resolve("example.py"), block.group(1));
-        var builder = new ProcessBuilder("/usr/bin/python3", program.toString()).redirectErrorStream(true);
+        assertThat(run("/usr/bin/python3", codeBlocks("python"))).isEqualTo("Seat 1 CONFIRMED\n");
+    }
+
+    /** Returns the page's code blocks in one language, joined in their order. */
+    private static String codeBlocks(String language) throws IOException {
+        return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(Path.of("docs/api/api.md")))
+                .results()
+                .map(block -> block.group(1))
+                .collect(Collectors.joining());
+    }
+
+    private String run(String interpreter, String program) throws IOException, InterruptedException {
+        Path file = Files.writeString(folder.resolve("example"), program);
+        var builder = new ProcessBuilder(interpreter, file.toString()).redirectErrorStream(true);
         builder.environment().put("DLSMS", node.uri("").toString());
         Process process = builder.start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-        assertThat(said).isEqualTo("Seat 1 CONFIRMED\n");
+        return output;
+    }
+
+    private static String withoutTimes(String text) {
+        return TIME.matcher(text).replaceAll("TIME");
     }
 }
