@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Checks {@link Promise#LOSSES_COST_NOTHING} for quotas and the priority in the draw. */
+/**
+ * Checks {@link Promise#LOSSES_COST_NOTHING} for quotas and the priority in the draw. A quota may still refuse because
+ * of the part of a lost stay that was used ({@link PromiseLimit#USED_TIME_COUNTS}).
+ */
 final class LossCheck {
 
     private static final Duration WIN_USED_AFTER = Duration.ofMinutes(30);

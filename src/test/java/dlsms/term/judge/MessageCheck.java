@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks {@link Promise#MESSAGES_ARE_TRUE}. People remember the seat and the local times of the latest message or
- * answer about a stay, and their calendars get the same.
+ * answer about a stay, and their calendars get the same. Their own changes therefore need no message ({@link
+ * PromiseLimit#OWN_CHANGES}).
  */
 final class MessageCheck {
 

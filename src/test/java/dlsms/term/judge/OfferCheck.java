@@ -80,10 +80,16 @@ final class OfferCheck {
                         told.seat(),
                         Waiting.wantedTime(observations, entry, told.seat(), told.slot())
                                 .intersection(told.slot()))
-                .filter(why -> entry.end().isPresent() || PERSONAL_REFUSALS.contains(why) && !canMoveTo(told))
-                .filter(why -> entry.end().isPresent() || why != Refusal.SEAT_TURNOVER || !canReserveBriefly(told))
+                .filter(why -> !observations.excuses(
+                        Exemption.OTHER_TIMES_NEEDED, entry.end().isEmpty() && isAvoidable(why, told)))
                 .filter(why -> !observations.excuses(Exemption.STEP_LEFT_TO_USER, RECOVERABLE_REFUSALS.contains(why)))
                 .ifPresent(why -> report("an offer can't be taken: " + why, entry.user(), "seat " + told.seat()));
+    }
+
+    private boolean isAvoidable(Refusal why, Notifications.Notification told) {
+        return !PERSONAL_REFUSALS.contains(why)
+                || canMoveTo(told)
+                || why == Refusal.SEAT_TURNOVER && canReserveBriefly(told);
     }
 
     /**

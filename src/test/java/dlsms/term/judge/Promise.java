@@ -1,6 +1,6 @@
 package dlsms.term.judge;
 
-/** The promises of "What students can rely on" in docs/using/reservations.md, in that order. */
+/** The promises of docs/reference/promises.md, in that order. */
 public enum Promise {
     NO_UNFAIR_PENALTY,
     LOSSES_COST_NOTHING,

@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 /**
  * Checks {@link Promise#NO_SEAT_IS_WASTED} whenever a seat becomes free or somebody begins to wait. That includes the
  * end of a closure and of a notified user's turn, which need no command.
+ *
+ * <p>It doesn't look when a suspension or a quota runs out ({@link PromiseLimit#NO_OFFER_ON_EXPIRY}), or at an entry
+ * that has an offer ({@link PromiseLimit#ONE_OFFER}).
  */
 final class WasteCheck {
 
