@@ -1,4 +1,4 @@
-# Recomputes an allocation: python3 check-draw.py draw.json. See allocations.md for the method.
+# Recomputes an allocation: python3 check-draw.py draw.json. See docs/api/draw-method.md for the method.
 import hashlib, json, sys
 
 def sha256(text):

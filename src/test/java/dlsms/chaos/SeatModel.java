@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The sequential specification of one seat, following docs/using/reservations.md. It checks each answer against the
- * current reservations. Steps are undone in reverse order.
+ * The sequential specification of one seat, following docs/reference/reservations.md. It checks each answer against
+ * the current reservations. Steps are undone in reverse order.
  *
  * <p>The model has no clock. A reservation that starts before the horizon may become a NO_SHOW at any moment, and the
  * model assumes that only when an answer requires it. A later reservation can neither become a NO_SHOW nor be checked

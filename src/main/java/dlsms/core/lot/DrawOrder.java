@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * tickets are sorted by their smallest hash. A ticket's chance of coming first is therefore its share of the total
  * weight.
  *
- * <p>This algorithm is published in docs/using/allocations.md and must never change. The order can be computed
+ * <p>This algorithm is published in docs/api/draw-method.md and must never change. The order can be computed
  * incrementally. Not thread-safe.
  */
 public final class DrawOrder<T> {

@@ -9,7 +9,7 @@ import java.util.List;
  * That ticket gets its most preferred free place and gives up the place that it had before. The steps repeat until no
  * ticket can get a better place. Nobody is ever moved to a less preferred place.
  *
- * <p>docs/using/allocations.md publishes this method, so it must never change.
+ * <p>docs/api/draw-method.md publishes this method, so it must never change.
  */
 public final class Placement {
 

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Formats the frozen list of an allocation: its rules, places and tickets. The state keeps only the hash, and the text
- * is regenerated for each reader, so this format must never change. docs/using/allocations.md describes it.
+ * is regenerated for each reader, so this format must never change. docs/api/draw-method.md describes it.
  */
 public final class FrozenTicketList {
 

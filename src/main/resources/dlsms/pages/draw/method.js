@@ -1,5 +1,5 @@
 /**
- * Computes the ticket order and assigns the places, as described in docs/using/allocations.md. The computation yields
+ * Computes the ticket order and assigns the places, as described in docs/api/draw-method.md. The computation yields
  * often to keep the page responsive.
  */
 

@@ -2,6 +2,8 @@ package dlsms.core.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation.Status;
@@ -86,8 +88,12 @@ class RulesDocumentTest {
 
     @Test
     void everyStatusIsExplained() throws IOException {
-        String text = Files.readString(Path.of("docs/using/reservations.md"));
-        assertThat(Stream.of(Status.values()).map(Enum::name)).allMatch(text::contains);
+        String page = Files.readString(Path.of("docs/reference/reservations.md"));
+        String english = Files.readString(Path.of("src/main/resources/dlsms/languages/en.json"));
+        JsonObject texts = JsonParser.parseString(english).getAsJsonObject().getAsJsonObject("data");
+        for (Status status : Status.values()) {
+            assertThat(page).contains("\n| " + texts.get("status-" + status).getAsString() + " | ");
+        }
     }
 
     private static String inWords(Object value) {

@@ -71,6 +71,9 @@ public final class DrawParties {
     /**
      * Finds a room that the user's party already has at the requested time. The user and the room's host count as one
      * party only if each lists the other as a guest, either directly or through a chain of other guests' entries.
+     *
+     * <p>The entries of earlier batches are no longer known. In a draw with more than {@link
+     * DailyDraw#BATCH_ENTRIES_MAX} entries, the two may therefore have to name each other directly.
      */
     Optional<Reservation> findSharedRoom(LibraryState state, SeatCriteria criteria) {
         if (criteria.party().guests().isEmpty()) {

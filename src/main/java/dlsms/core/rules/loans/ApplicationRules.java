@@ -29,6 +29,10 @@ final class ApplicationRules {
 
     private ApplicationRules() {}
 
+    /**
+     * Adds or changes the actor's application. Eligibility is checked only here, and not again at the deadline or the
+     * draw.
+     */
     static Decision apply(LoanDraft draft, Allocation allocation, AllocationCommand.Apply command) {
         Optional<User> user =
                 draft.context().state().user(draft.context().actor().user());

@@ -25,7 +25,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Rules for the places that can be lent. */
+/**
+ * Rules for the places that can be lent.
+ *
+ * <p>A label can't be changed, because frozen ticket lists contain it. After a typo, staff remove the free place and
+ * add it again.
+ */
 final class LoanPlaceRules {
 
     private LoanPlaceRules() {}

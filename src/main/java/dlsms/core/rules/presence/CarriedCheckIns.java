@@ -63,6 +63,10 @@ public final class CarriedCheckIns {
         return context.state().findOverlapping(seat, new Slot(moment, moment.plus(1, ChronoUnit.MICROS)));
     }
 
+    /**
+     * Returns whether the check-in carries over. It doesn't where a proof is required, or if the user has left through
+     * a gate. The user must then check in again, unless a gate does it.
+     */
     private static boolean carriesOver(RuleContext context, Reservation previous, Reservation next) {
         return context.has(Behaviour.CHECK_IN_CARRIES_OVER)
                 && previous.user().equals(next.user())

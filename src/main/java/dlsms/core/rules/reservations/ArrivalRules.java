@@ -232,6 +232,9 @@ public final class ArrivalRules {
 
     /**
      * Returns the meetings for which a gate passage can prove a guest's presence, including recently completed ones.
+     *
+     * <p>A completed meeting stays in memory for a day, so a guest's return from a break must be reported within that
+     * time.
      */
     private static Stream<Reservation> meetingsForGate(RuleContext context, UserId guest) {
         PartyIndex parties = context.state().parties();

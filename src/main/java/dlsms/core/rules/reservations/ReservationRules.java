@@ -54,6 +54,11 @@ public final class ReservationRules {
         this.dueDeadlines = dueDeadlines;
     }
 
+    /**
+     * Reserves a seat. The start may be in the past while there is still time to check in. A refusal names the first
+     * problem in this order: the caller's permission, an unknown user or seat, the requirements of {@link Eligibility},
+     * and the check-in deadline.
+     */
     public Decision reserve(RuleContext context, LibraryCommand.Reserve command) {
         Slot slot = command.late() ? command.slot() : context.effectiveSlot(command.seat(), command.slot());
         return reserve(

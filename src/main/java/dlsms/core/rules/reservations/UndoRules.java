@@ -32,6 +32,8 @@ import java.util.Optional;
  * Undoes a cancellation or a check-out. The reservation is restored on its previous terms: for example, the check-in
  * deadline is not extended. The seat and the limits are checked again, because other reservations may have been made
  * since.
+ *
+ * <p>The guests' answers and the approval are restored too. A user who had checked in must prove their presence again.
  */
 public final class UndoRules {
 

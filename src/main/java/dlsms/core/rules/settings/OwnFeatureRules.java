@@ -19,7 +19,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Adds, renames and removes the library's own seat features. No seat or request ever refers to a removed one. */
+/**
+ * Adds, renames and removes the library's own seat features. No seat or request ever refers to a removed one.
+ *
+ * <p>Renaming keeps the id, so it affects no seat or request. A repeating draw entry prevents a removal until its last
+ * day. Retired seats lose a removed feature.
+ */
 public final class OwnFeatureRules {
 
     private OwnFeatureRules() {}

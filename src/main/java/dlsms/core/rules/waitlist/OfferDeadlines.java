@@ -33,7 +33,11 @@ final class OfferDeadlines {
                         .isPresent();
     }
 
-    /** Returns the offer that the rules provide for. With {@code offer_minutes} 0, it is not passed on. */
+    /**
+     * Returns the offer that the rules provide for. With {@code offer_minutes} 0, it is not passed on.
+     *
+     * <p>The offer stores its kind and deadline, so a change of these rules applies only to new offers.
+     */
     static Optional<Offer> newOffer(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
         if (!givesOffer(context, seat, slot, waiter)) {
             return Optional.empty();
