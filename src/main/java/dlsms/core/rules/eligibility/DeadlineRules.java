@@ -17,7 +17,11 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks the earliest and latest times for reserving, extending and cancelling. */
+/**
+ * Checks the earliest and latest times for reserving, extending and cancelling.
+ *
+ * <p>The deadlines also apply to moving into and out of their place, so that users can't avoid them by moving.
+ */
 public final class DeadlineRules {
 
     /** A start time within this margin is treated as immediate, because the client's clock may be ahead. */

@@ -20,7 +20,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Decides whether a user may occupy a seat in a period. Every {@link BookingPath} uses this one check. */
+/**
+ * Decides whether a user may occupy a seat in a period. Every {@link BookingPath} uses this one check.
+ *
+ * <p>A request follows the rules of the day on which it starts. If it lasts into another day, that day's rules for
+ * groups, rooms, {@code reservation_needed}, days in advance and daily quotas apply too. Lengths and slots remain those
+ * of the first day.
+ */
 public final class Eligibility {
 
     /** The requirements of each path, in the order in which they are checked. */

@@ -21,6 +21,9 @@ import java.util.Optional;
 /**
  * The places and weekdays whose use counts towards one limit: those that take their value from the same rules as the
  * seat does on the context's day. Each use thus counts towards one value, in whichever order reservations are made.
+ *
+ * <p>Dated rules are an exception. If they change a quota within its period, the rules of the requested date decide
+ * what counts, so the order of reserving can matter.
  */
 record LimitCoverage(RuleContext context, BookingRule limit, Seat seat, UserId user) {
 
@@ -54,6 +57,7 @@ record LimitCoverage(RuleContext context, BookingRule limit, Seat seat, UserId u
                 : context.seatsShareLimit(limit, user, usedSeat, seat.id());
     }
 
+    /** Use that ended before the upgrade to 1.1 has no weekday, so it counts towards the quotas of all weekdays. */
     boolean includes(PeriodUsage.Bucket bucket) {
         Scope area = Scope.of(seat);
         if (!isByWeekday() || bucket.weekday().isEmpty()) {

@@ -16,7 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 
-/** Checks {@link BookingRule#OPEN_MINUTES_MAX}, which counts what remains of a user's open reservations. */
+/**
+ * Checks {@link BookingRule#OPEN_MINUTES_MAX}, which counts what remains of a user's open reservations.
+ *
+ * <p>Walk-ins, imported reservations and pending rooms count, but invitations don't. A refusal says from when the
+ * request will be accepted, unless that would be after its start.
+ */
 final class OpenTimeLimit {
 
     private static final BookingRule LIMIT = BookingRule.OPEN_MINUTES_MAX;

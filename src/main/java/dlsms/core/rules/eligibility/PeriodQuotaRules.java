@@ -33,6 +33,9 @@ import java.util.stream.Stream;
 /**
  * Enforces the daily, weekly, monthly and term quotas on the usage that {@link QuotaUsage} finds. Past reservations are
  * evicted from memory after a day, so this class also keeps their totals in the user's account.
+ *
+ * <p>A total belongs to the first day of its period. Finished use therefore counts only in places whose week or term
+ * begins on the same day.
  */
 public final class PeriodQuotaRules {
 

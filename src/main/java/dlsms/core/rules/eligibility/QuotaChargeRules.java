@@ -32,6 +32,9 @@ import java.util.stream.Stream;
 /**
  * Records a {@link QuotaCharge} for each missed reservation, and for each meeting that a user attends as a guest. Also
  * lists the charges that count towards a quota.
+ *
+ * <p>A no-show is charged with its whole time, and a late cancellation with the time for which the seat was kept.
+ * Forgiving the no-show or undoing the cancellation refunds the charge.
  */
 public final class QuotaChargeRules {
 

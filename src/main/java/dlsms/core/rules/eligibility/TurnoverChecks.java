@@ -21,6 +21,16 @@ import java.util.stream.Stream;
 /**
  * Checks {@link BookingRule#TURNOVER_MINUTES}. Staff may override it for a seat that they name, but a seat that the
  * system chooses or offers always keeps its turnovers.
+ *
+ * <p>After a check-out, the turnover starts at once. A cancellation or a no-show leaves none, but a seat that is held
+ * for the waitlist has turnovers. A door lock doesn't open early during the previous user's turnover.
+ *
+ * <p>A waiting user is offered the time from the end of the turnover. They can reserve it whatever the steps and slots,
+ * and under {@code only_for_now} too. If that would move their running stay, they must wait until the turnover is over.
+ * If the seat is closed, reported or offered to somebody else in the turnover, the offer waits until that ends.
+ *
+ * <p>Lists of seats are the same for everybody, so they show each turnover as taken. The student pages leave out those
+ * of the user's open reservations, and {@code GetAvailability} all of the caller's.
  */
 public final class TurnoverChecks {
 
@@ -29,7 +39,12 @@ public final class TurnoverChecks {
 
     private TurnoverChecks() {}
 
-    /** Time that the user already has at the seat is not checked, because it may be older than the rule. */
+    /**
+     * Time that the user already has at the seat is not checked, because it may be older than the rule.
+     *
+     * <p>A cancelled or ended reservation no longer has its time. So neither an undo nor a late report of an arrival
+     * can restore it into a turnover, even if it was older than the rule.
+     */
     static Optional<Outcome.Rejected> check(BookingAttempt attempt) {
         RuleContext context = attempt.context();
         if (context.actor().isStaff() || !context.state().rules().isSet(BookingRule.TURNOVER_MINUTES)) {

@@ -38,7 +38,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the reservations of a period as a table that can be imported again. Not thread-safe. */
+/**
+ * Writes the reservations of a period as a table that can be imported again. Not thread-safe.
+ *
+ * <p>Importing an export into its own cluster changes nothing. A seat whose label is empty or not unique is exported by
+ * number, so it needs the same number in the importing cluster.
+ */
 public final class ReservationExport {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReservationExport.class);

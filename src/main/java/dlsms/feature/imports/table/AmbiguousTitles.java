@@ -18,7 +18,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Infers the meaning of an ambiguous column title from the column's values, unless the user has mapped it. */
+/**
+ * Infers the meaning of an ambiguous column title from the column's values, unless the user has mapped it.
+ *
+ * <p>If "Seat number" fits both labels and internal numbers, the import asks for a mapping. The title {@code number}
+ * always means the internal number.
+ */
 final class AmbiguousTitles {
 
     /**

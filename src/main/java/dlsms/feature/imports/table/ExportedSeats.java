@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 /**
  * Prepares the seat export of another cluster for import. Clears the seat numbers that do not exist here, so that those
  * rows add new seats. New seats are numbered sequentially, so an export without gaps keeps its original numbers.
+ *
+ * <p>A seat without a label gets its number as its label. So does a retired seat that shares its label with an older
+ * one, until the file is imported again.
  */
 final class ExportedSeats {
 

@@ -40,7 +40,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A spreadsheet of seats. */
+/** A spreadsheet of seats. The columns {@code people} and {@code group_room} take precedence over a capacity. */
 public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat> {
 
     public static final Column BRANCH = Column.of(
