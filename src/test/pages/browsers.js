@@ -1,5 +1,5 @@
 /**
- * Reports the APIs that the pages' scripts use but the oldest supported browsers (docs/using/pages.md) lack. TypeScript
+ * Reports the APIs that the pages use but the oldest supported browsers (docs/reference/pages.md) lack. TypeScript
  * resolves each name to its interface, and MDN's data gives the first browser version that supports it.
  */
 

@@ -2,7 +2,7 @@ import css from '@eslint/css';
 import js from '@eslint/js';
 import globals from 'globals';
 
-/** CSS features that the oldest supported browsers (docs/using/pages.md) lack. Each is optional or has a fallback. */
+/** CSS features that the oldest browsers in docs/reference/pages.md lack. Each is optional or has a fallback. */
 const optional = {
   allowAtRules: ['page'],
   allowFunctions: ['color-mix'],

@@ -1,6 +1,6 @@
 /**
  * A widget that shows the free seats on the library's own website, at the position of its script element. See
- * docs/using/pages.md for the attributes. It is a classic script that sends no cookies and leaves all styling
+ * docs/api/embedding.md for the attributes. It is a classic script that sends no cookies and leaves all styling
  * to the site.
  */
 (async () => {

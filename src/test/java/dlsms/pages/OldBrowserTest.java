@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the pages work without browser features newer than December 2021, as docs/using/pages.md promises. */
+/** Checks that the pages need no browser features newer than December 2021, as docs/reference/pages.md promises. */
 @NeedsBrowser
 @PageFixture(width = 1280, height = 820)
 @Tier.Release

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Follows docs/using/tutorial.md. It runs the page's commands in a shell, and then its instructions in a browser.
+ * Follows docs/running/tutorial.md. It runs the page's commands in a shell, and then its instructions in a browser.
  *
  * <ul>
  *   <li>An address in angle brackets is opened.
@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
  * </ul>
  */
 final class Tutorial {
-    private static final Path PAGE = Path.of("docs/using/tutorial.md");
+    private static final Path PAGE = Path.of("docs/running/tutorial.md");
     private static final Duration STARTS_WITHIN = Duration.ofMinutes(5);
     private static final Pattern READY = Pattern.compile("(?m)^READY .* http=(\\S+) ");
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/using/tutorial.md word for word, with a real node. {@link ManualPictures} takes its pictures. */
+/** Follows docs/running/tutorial.md word for word, with a real node. {@link ManualPictures} takes its pictures. */
 @NeedsBrowser
 class TutorialIT {
 

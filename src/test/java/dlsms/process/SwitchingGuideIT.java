@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tier.Release
 class SwitchingGuideIT {
 
-    private static final Path GUIDE = Path.of("docs/using/switching.md");
+    private static final Path GUIDE = Path.of("docs/running/switching.md");
     private static final Pattern COMMANDS = Pattern.compile("(?s)```\n(.*?)```");
 
     /** The large rehearsal takes about ten minutes while another test class shares the machine. */

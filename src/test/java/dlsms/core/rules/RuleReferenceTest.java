@@ -23,11 +23,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Generates the reference of booking rules. Ranges come from {@link BookingRule}, meanings from the API's comments, and
- * topics and labels from the staff page.
+ * Checks the reference of booking rules, and generates the table of their checks. Ranges come from {@link BookingRule},
+ * defaults from the API's comments, and topics and labels from the staff page.
  */
 class RuleReferenceTest {
-    private static final Path PAGE = Path.of("docs/using/rule-reference.md");
+    private static final Path REFERENCE = Path.of("docs/reference/rules.md");
+    private static final Path CHECKS = Path.of("docs/contributing/rule-checks.md");
     private static final Path API = Path.of("proto/dlsms/v1/booking_rules.proto");
     private static final Path CATALOGUE = Path.of("src/main/resources/dlsms/pages/staff/common/rule-catalogue.js");
     private static final Path TEXTS = Path.of("src/main/resources/dlsms/languages/en.json");
@@ -41,68 +42,76 @@ class RuleReferenceTest {
     private static final Pattern DEFAULT_IN_API = Pattern.compile(" Defaults to `?([^.`]+)`?\\.");
     private static final Pattern DEFAULT_IN_CATALOGUE = Pattern.compile("(?:byDefault: |shownDefault\\()([\\d_]+)");
 
-    private static final String INTRODUCTION = """
-            # Booking rule reference
-
-            Each [booking rule](rules.md) has a name in files and the API, and a label on the staff page "Rules".
-            A *scope* is the library, a branch or an area. A rule without a default has no effect until it is set,
-            unless its meaning says otherwise. Lists are comma-separated strings of up to %d items, and `SitDown` is
-            taking a seat without a reservation.
-            """;
+    private static final Pattern DEFAULT_IN_REFERENCE = Pattern.compile(", default (\\S+)\\. \\|$");
 
     private static final String REQUIREMENTS = """
+            # Which rule applies when
 
-            ## Which rule applies when
-
-            Every way of getting a seat uses one eligibility check. The actions are *reserve*, *sit down*, *extend*,
-            *move*, *reschedule*, *undo*, *restore* (a [released seat](presence.md#withdrawn-no-shows)), *wait* (for a
-            period, ignoring the user's other reservations), *offer* (which for a period must also pass *wait*), *guest*
-            (confirming an invitation), *relocate* (after a seat report), *enter* (the daily draw) and *draw* (winning
-            it). The rules that are not listed don't decide who may have a seat.
+            Every way of getting a seat uses one eligibility check. `BookingPath` describes the actions. The
+            [rules](../reference/rules.md) that are not listed don't decide who may have a seat. Where a requirement
+            is also checked for staff, they are still exempt from its rules.
 
             | requirement | rules | checked for |
             |---|---|---|
             """;
 
     private final String api = Files.readString(API);
-    private final JsonObject texts =
-            JsonParser.parseString(Files.readString(TEXTS)).getAsJsonObject().getAsJsonObject("staff");
+    private final JsonObject texts = staffTexts();
 
     RuleReferenceTest() throws IOException {}
 
+    static JsonObject staffTexts() throws IOException {
+        return JsonParser.parseString(Files.readString(TEXTS)).getAsJsonObject().getAsJsonObject("staff");
+    }
+
     @Test
     void referencePageIsCurrent() throws IOException {
-        var page = new StringBuilder(INTRODUCTION.formatted(RuleTextFormat.ITEMS_MAX));
+        String page = Files.readString(REFERENCE);
         var listed = new ArrayList<BookingRule>();
         for (MatchResult topic :
                 TOPIC.matcher(Files.readString(CATALOGUE)).results().toList()) {
-            page.append("\n## ").append(text("rules.topic-" + topic.group(1)));
-            page.append("\n\n| name | label | values | default | meaning |\n|---|---|---|---|---|\n");
-            RULE.matcher(topic.group(2)).results().forEach(entry -> {
-                BookingRule rule = BookingRule.valueOf(entry.group(1).toUpperCase(Locale.ROOT));
+            List<String> rows = ruleRows(page, text("rules.topic-" + topic.group(1)));
+            List<MatchResult> entries = RULE.matcher(topic.group(2)).results().toList();
+            assertThat(rows).as(topic.group(1)).hasSameSizeAs(entries);
+            for (int i = 0; i < rows.size(); i++) {
+                BookingRule rule = BookingRule.valueOf(entries.get(i).group(1).toUpperCase(Locale.ROOT));
                 listed.add(rule);
-                page.append(ruleRow(rule, entry.group(2)));
-            });
+                assertDescribes(rows.get(i), rule, entries.get(i).group(2));
+            }
         }
         assertThat(listed).containsExactlyInAnyOrder(BookingRule.values());
+        assertThat(page).contains("A list has up to " + RuleTextFormat.ITEMS_MAX + " items");
+    }
 
-        page.append(REQUIREMENTS);
-        Stream.of(Requirement.values()).map(RuleReferenceTest::requirementRow).forEach(page::append);
-        GeneratedPage.assertCurrent(PAGE, RuleReferenceTest.class, page.toString());
+    @Test
+    void tableOfChecksIsCurrent() {
+        String rows = Stream.of(Requirement.values())
+                .map(RuleReferenceTest::requirementRow)
+                .collect(Collectors.joining());
+        GeneratedPage.assertCurrent(CHECKS, RuleReferenceTest.class, REQUIREMENTS + rows);
     }
 
     private String text(String key) {
         return texts.get(key).getAsString();
     }
 
+    /** Returns the rows of the table under a heading, without its titles. */
+    private static List<String> ruleRows(String page, String heading) {
+        String start = "\n## " + heading + "\n";
+        assertThat(page).contains(start);
+        String section = page.split(Pattern.quote(start))[1].split("\n## ")[0];
+        return section.lines().filter(line -> line.startsWith("| ")).skip(1).toList();
+    }
+
     /** @param properties the rule's entry in the catalogue */
-    private String ruleRow(BookingRule rule, String properties) {
-        String comment = apiComment(rule);
-        String defaultValue = firstGroup(DEFAULT_IN_API, comment)
-                .or(() -> firstGroup(DEFAULT_IN_CATALOGUE, properties).map(number -> number.replace('_', ',')))
-                .orElse(rule.kind() == BookingRule.Kind.FLAG ? "false" : "");
-        String meaning = DEFAULT_IN_API.matcher(comment).replaceAll("").replace(", " + values(rule) + ".", ".");
-        return row("`" + rule.field() + "`", text("rules.label-" + rule.field()), values(rule), defaultValue, meaning);
+    private void assertDescribes(String row, BookingRule rule, String properties) {
+        assertThat(row).startsWith("| " + text("rules.label-" + rule.field()) + " `" + rule.field() + "` | ");
+        if (rule.kind() == BookingRule.Kind.NUMBER) {
+            assertThat(row).containsPattern(String.format(Locale.ROOT, " %,d–%,d[ ,.](?!\\d)", rule.min(), rule.max()));
+        }
+        Optional<String> defaultValue = firstGroup(DEFAULT_IN_API, apiComment(rule))
+                .or(() -> firstGroup(DEFAULT_IN_CATALOGUE, properties).map(number -> number.replace('_', ',')));
+        assertThat(firstGroup(DEFAULT_IN_REFERENCE, row)).as(row).isEqualTo(defaultValue);
     }
 
     private String apiComment(BookingRule rule) {
@@ -114,16 +123,6 @@ class RuleReferenceTest {
 
     private static Optional<String> firstGroup(Pattern pattern, String text) {
         return pattern.matcher(text).results().findFirst().map(found -> found.group(1));
-    }
-
-    /** Returns the range or the format. For a text, the API's comment has the details. */
-    private static String values(BookingRule rule) {
-        return switch (rule.kind()) {
-            case NUMBER -> String.format(Locale.ROOT, "%,d to %,d", rule.min(), rule.max());
-            case TIME_OF_DAY -> "HH:MM";
-            case FLAG -> "true, false";
-            case TEXT -> rule.textFormat().orElseThrow().isList() ? "list" : "text";
-        };
     }
 
     private static String row(String... cells) {

@@ -4,6 +4,7 @@ import static dlsms.core.rules.Library.hours;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks that each file in docs/using/rules behaves as docs/using/rule-sets.md describes. The clock starts at 08:00.
+ * Checks that each file in docs/using/rules behaves as docs/reference/presets.md describes. The clock starts at 08:00.
  */
 class RuleSetsTest {
 
@@ -72,9 +73,15 @@ class RuleSetsTest {
         assertThat(Stream.of(WALKS, TimeRuleScenarios.ALL, AccessRuleScenarios.ALL)
                         .flatMap(walks -> walks.keySet().stream()))
                 .containsExactlyInAnyOrderElementsOf(names());
-        String manual = Files.readString(Path.of("docs/using/rule-sets.md"));
-        assertThat(sets().keySet()).allMatch(name -> manual.contains("`" + name + ".json`"));
+        String manual = Files.readString(Path.of("docs/reference/presets.md"));
+        JsonObject texts = RuleReferenceTest.staffTexts();
+        assertThat(sets().keySet()).allMatch(name -> manual.contains(link(texts, name)));
         assertThat(sets().values()).allSatisfy(file -> assertThat(file.lines()).hasSizeLessThanOrEqualTo(LINES_MAX));
+    }
+
+    /** Returns the link to a preset's file, with the name that the staff page shows. */
+    private static String link(JsonObject texts, String name) {
+        return "[" + texts.get("preset." + name).getAsString() + "](../using/rules/" + name + ".json)";
     }
 
     @ParameterizedTest

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The judge's own count of what each user has used of a quota, as docs/using/rules.md describes it. */
+/** The judge's own count of what each user has used of a quota, as docs/reference/rules.md describes it. */
 final class Usage {
 
     /** Gives a part of a stay a number that no other stay has. */
