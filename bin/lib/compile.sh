@@ -102,7 +102,7 @@ compile_tests() {
   else
     [[ -z $(find proto -newer "$tests_classpath" -print -quit) ]] || generate_code
     copy_changed src/main/resources target/classes
-    rm -rf target/classes/dlsms/manual && cp -r docs target/classes/dlsms/manual
+    rm -rf target/classes/dlsms/manual && cp -rL docs target/classes/dlsms/manual
     src/main/bundle "$PWD/target"
     copy_changed src/test/resources target/test-classes
     delete_orphans target/classes src/main/java target/generated-sources/protobuf

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 class RuleReferenceTest {
     private static final Path REFERENCE = Path.of("docs/reference/rules.md");
-    private static final Path CHECKS = Path.of("docs/contributing/rule-checks.md");
+    private static final Path CHECKS = Path.of("src/test/resources/rule-checks.md");
     private static final Path API = Path.of("proto/dlsms/v1/booking_rules.proto");
     private static final Path CATALOGUE = Path.of("src/main/resources/dlsms/pages/staff/common/rule-catalogue.js");
     private static final Path TEXTS = Path.of("src/main/resources/dlsms/languages/en.json");
@@ -48,8 +48,8 @@ class RuleReferenceTest {
             # Which rule applies when
 
             Every way of getting a seat uses one eligibility check. `BookingPath` describes the actions. The
-            [rules](../reference/rules.md) that are not listed don't decide who may have a seat. Where a requirement
-            is also checked for staff, they are still exempt from its rules.
+            [rules](../../../docs/reference/rules.md) that are not listed don't decide who may have a seat.
+            Where a requirement is also checked for staff, they are still exempt from its rules.
 
             | requirement | rules | checked for |
             |---|---|---|
