@@ -7,7 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Serves the {@link Manual} without sign-in. Must be called on the event loop. */
+/**
+ * Serves the {@link Manual} without sign-in. Must be called on the event loop.
+ *
+ * <p>Pages are rendered on request, so the build only copies docs/.
+ */
 final class HelpPages {
 
     /** No scripts. The diagram of the architecture has styles of its own. */

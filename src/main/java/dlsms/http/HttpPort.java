@@ -51,6 +51,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The HTTP server, which has its own event loops. It serves the monitoring pages immediately, and the API once the node
  * has started.
+ *
+ * <p>It has two event loops, because updating 5,000 streams took a third longer with one.
  */
 public final class HttpPort implements AutoCloseable {
 

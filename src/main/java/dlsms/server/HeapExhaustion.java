@@ -16,6 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Ends the process when its heap is exhausted. The serial collector throws no {@link OutOfMemoryError} while each
  * collection frees a little, so a node could stay alive for minutes without answering.
+ *
+ * <p>The heap also counts as exhausted when the JVM spends 90 % of five seconds collecting it while it is full. That
+ * can happen while a node receives a snapshot, for which it holds the state twice.
  */
 final class HeapExhaustion {
 

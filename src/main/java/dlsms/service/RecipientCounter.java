@@ -22,6 +22,9 @@ import java.util.function.Function;
 /**
  * Counts the people who get a notice of a staff action, from the same notices and preferences as the messages that are
  * sent. Each person is counted once. Not thread-safe.
+ *
+ * <p>The counts follow from the users' addresses and choices, and from the called node's options. Webhooks are not
+ * counted.
  */
 public final class RecipientCounter {
 

@@ -13,6 +13,10 @@ import picocli.CommandLine.Option;
  * {@code --through leader,follower}, or it calls only the first node. With {@code --rate}, a call's time counts from
  * when it was due, and calls that are unanswered at the end are counted as backlog instead. Add {@code --nice 10}, or
  * the generator measures its own queue.
+ *
+ * <p>One thread generates all calls, on five connections. Each workload first runs with 64 clients until its throughput
+ * is steady, because of JIT compilation. That takes 30 to 90 s by default. PostgreSQL, as a peer, reserves with an
+ * exclusion constraint and waits for any two standbys.
  */
 final class MeasureOptions {
     @Option(

@@ -43,6 +43,8 @@ import java.util.stream.Stream;
  * no-show; one in a hundred gets a waitlist entry. The rules count no-shows and weekly hours. Each term, staff end nine
  * in ten accounts of those who have left, with 30 days' notice; the rest expire after 12 months. The searches for old
  * names and due accounts run once a week.
+ *
+ * <p>At full scale, each year takes about ten minutes to simulate.
  */
 final class University {
 

@@ -34,6 +34,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>It calls the node over HTTP, right after a restart, so the times include JIT compilation. Each is the median of
  * three to nine calls, and the longest wait includes garbage collection. The usual size also has 24,000 past
  * reservations, and 600 draw entries for 200 seats. Each branch has 2,000 seats.
+ *
+ * <p>The first report after a start reads the history of all branches, and later ones only their branch's, never on the
+ * main loop. The first draw after a start also loads the code. Closing an area offers other seats to the winners that
+ * it displaces; at ten times the size, none is free.
  */
 @Tier.All
 class ScaleBenchmark {

@@ -21,6 +21,9 @@ import org.slf4j.LoggerFactory;
  * baseline has adapted.
  *
  * <p>If the leader refuses requests that this node has forwarded, this node refuses a share of further requests itself.
+ *
+ * <p>Judging by the quickest answer is CoDel's criterion. The limit falls to the number of requests answered within the
+ * permitted wait (Little's law).
  */
 final class AdmissionControl {
 

@@ -22,6 +22,9 @@ import java.util.TreeMap;
  * This node's monotonic clock and wall clock. The wall time is the time on which a majority of the voters' clocks
  * agree, rather than this machine's own time. Followers also poll the other nodes' clocks, so that a new leader already
  * knows the agreed time. Thread-safe, except for {@link #tick}.
+ *
+ * <p>The agreed time follows a correction by one second every 20 seconds, or at once if it is over a minute off. An
+ * unreachable node's last reading counts for an hour.
  */
 final class ClusterClock implements Clock {
 

@@ -11,6 +11,9 @@ import java.util.Collection;
  *
  * <p>A single caller never waits. The wait for an in-flight batch is bounded; after that the next batch is sent in
  * parallel. Guarded by the inbox's lock.
+ *
+ * <p>Proposals wait up to 40 ms for the batch in flight. If that batch answered eight or more callers, they also wait
+ * for those callers' next requests, for twice its duration and at most 20 ms.
  */
 final class ProposalBatcher {
 

@@ -13,6 +13,10 @@ import java.util.Collection;
  *
  * <p>Only the latency depends on this timing. Raft sees a read when it is released, and confirms it with a round that
  * begins later still. Guarded by the inbox's lock.
+ *
+ * <p>Only the reads that start streams are batched. By its rate alone, a node can't tell a crowd from one client that
+ * reads in a loop. Holding every read would limit that client to ten reads a second. A read is held if it follows
+ * another within 125 ms.
  */
 final class ReadBatcher {
 

@@ -17,7 +17,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Emails the owner of an account about a password that somebody else may have set. Thread-safe. */
+/**
+ * Emails the owner of an account about a password that somebody else may have set. Thread-safe.
+ *
+ * <p>The email about a first password waits up to a minute for the user's language, and is lost if the node crashes
+ * meanwhile. It is omitted if the code came by email.
+ */
 final class PasswordMails {
 
     /**

@@ -16,7 +16,11 @@ import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Emails a code to users who have forgotten their password. {@link SignInFlow#redeemCode} accepts it. Thread-safe. */
+/**
+ * Emails a code to users who have forgotten their password. {@link SignInFlow#redeemCode} accepts it. Thread-safe.
+ *
+ * <p>The emails count towards {@code --mail-per-hour}, and a failed one isn't retried.
+ */
 public final class PasswordResets {
 
     private static final Logger LOG = LoggerFactory.getLogger(PasswordResets.class);

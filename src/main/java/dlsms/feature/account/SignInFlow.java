@@ -36,7 +36,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Issues tokens to people who sign in or register, and throttles password guessing. Thread-safe. */
+/**
+ * Issues tokens to people who sign in or register, and throttles password guessing. Thread-safe.
+ *
+ * <p>Without a majority, a node repeats a sign-out until it succeeds or the node stops. A renewed token keeps the name
+ * and student ID of the sign-in.
+ */
 public final class SignInFlow {
 
     private static final Logger LOG = LoggerFactory.getLogger(SignInFlow.class);

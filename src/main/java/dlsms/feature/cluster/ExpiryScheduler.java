@@ -28,6 +28,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A leader that was stalled may have been replaced, so it confirms its leadership with a majority before proposing.
  * Runs on its own thread.
+ *
+ * <p>The queue of deadlines is checked four times a second. While a check-in window, a break or an offer has a
+ * deadline, a tick is also proposed after 30 s without a write. So every node can recognize a gap of more than 90 s in
+ * the log as an outage. Each entry that deletes old history covers only a few reservations.
  */
 public final class ExpiryScheduler implements AutoCloseable {
 

@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Raises the cluster's level. The leader does so as soon as every member, including learners, is connected and supports
  * a higher level, unless an operator has put the upgrade on hold. Thread-safe.
+ *
+ * <p>Release 0.1 must be able to apply a hold, so a hold is a generic operation with the text {@code upgrade hold}. An
+ * entry that raises the level is ignored if a hold follows the last entry that all members had confirmed.
  */
 public final class LevelRaiser implements AutoCloseable {
 

@@ -28,7 +28,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The service layer for allocations. Thread-safe. */
+/**
+ * The service layer for allocations. Thread-safe.
+ *
+ * <p>The node that receives an application generates the ticket's code. The rules have no random numbers, and a code
+ * gives no advantage before the public number exists.
+ */
 public final class Allocations {
 
     private static final Logger LOG = LoggerFactory.getLogger(Allocations.class);

@@ -34,7 +34,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Collects the data for a student's start page from one consistent read of the state. Thread-safe. */
+/**
+ * Collects the data for a student's start page from one consistent read of the state. Thread-safe.
+ *
+ * <p>If the overview's last day is not released yet, the page's calendar shows the rest of the month like that day,
+ * until one of those days is tapped. This saves a request in the rush.
+ */
 public final class Overviews {
 
     /** The maximum number of days in one answer of {@link #listDays}. */

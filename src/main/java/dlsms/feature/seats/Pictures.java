@@ -29,7 +29,12 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Validates, stores and reads the pictures of areas and seats. Thread-safe. */
+/**
+ * Validates, stores and reads the pictures of areas and seats. Thread-safe.
+ *
+ * <p>Nodes read only the headers of a picture. A decoder would need the pixels in memory, and the JDK has none for
+ * WebP. Metadata libraries parse far more of an untrusted file.
+ */
 public final class Pictures {
 
     private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");

@@ -36,6 +36,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>An update holds the current state of each changed seat, never a delta. So a watcher can resume on any node with
  * only the index of its last update.
+ *
+ * <p>Each update costs a write per watcher. So crowds get fewer updates, which leaves time for reservations.
  */
 public final class SeatFeed implements AutoCloseable {
 

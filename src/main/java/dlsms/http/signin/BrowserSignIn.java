@@ -26,6 +26,9 @@ import java.util.function.Consumer;
 /**
  * Creates a browser session once the university has authenticated the user, and redirects to a page of this site. A
  * query parameter tells that page the result. Must be called on the event loop.
+ *
+ * <p>A sign-in in progress is kept in a cookie, because users can return to any node. The cookie holds nothing that is
+ * secret from them. The provider's token is passed to {@code CreateSession}, so apps can do the same.
  */
 final class BrowserSignIn {
 

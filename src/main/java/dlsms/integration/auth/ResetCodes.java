@@ -11,6 +11,9 @@ import java.util.stream.LongStream;
  * Creates and checks the emailed codes for a forgotten password. Codes are computed rather than stored, so every node
  * can check them, and requesting a code doesn't change the account. A code is derived from the current password hash,
  * so it stops working once it has been used to set a new password. Thread-safe.
+ *
+ * <p>Guesses aren't limited. A code has 60 bits and only eight are valid at a time, so at 100,000 guesses a second, a
+ * hit takes about 45,000 years.
  */
 public final class ResetCodes {
 

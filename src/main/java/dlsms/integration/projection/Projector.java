@@ -21,6 +21,10 @@ import org.slf4j.LoggerFactory;
  * <p>Progress is recorded in the {@link ProjectionPosition} row. Each transaction first advances that row with a
  * compare-and-set, so if two nodes both believe they are the leader, only one succeeds. After any failure, the row is
  * reread to find out what was committed.
+ *
+ * <p>A transaction begins every 50 ms, or sooner when a batch is full: 2,000 entries, 1 MiB, or 5,000 rows of a
+ * rebuild. It is retried after waiting 5 s for a connection or a lock, 25 s for a statement or 30 s for an answer, or
+ * after idling for 5 s.
  */
 final class Projector implements AutoCloseable {
 

@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
 /**
  * The proxy for all HTTP and HTTPS requests of this process. It becomes the JDK's default, so it also covers the
  * requests that libraries make. Other protocols connect directly. Thread-safe.
+ *
+ * <p>Variables such as {@code https_proxy} are ignored, because they may have been set for other programs.
  */
 public final class OutgoingProxy extends ProxySelector {
 

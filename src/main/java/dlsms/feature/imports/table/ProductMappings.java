@@ -14,7 +14,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The stored mappings for other products' exports, from the resource {@code products.json}. */
+/**
+ * The stored mappings for other products' exports, from the resource {@code products.json}.
+ *
+ * <p>In {@code products.json}, the first entry of a {@code kind} whose {@code titles} are all in the file applies.
+ * {@code columns} maps titles to column names, and {@code translations} lists a title's other languages. {@code words}
+ * has each column's regular expressions for whole cells, with their replacements. They apply to any file with mapped
+ * columns, so put those that could damage another product's cells into {@code ownWords}.
+ */
 final class ProductMappings {
 
     /** The product name that is logged if a file's column titles match no known product. */

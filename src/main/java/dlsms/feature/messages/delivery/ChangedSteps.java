@@ -28,6 +28,13 @@ import java.util.Set;
  * Finds the people whose next step has changed, because other rules or opening hours now apply to their reservation.
  * This can be everybody, so it is done in steps, of which only {@link #keepAffected} needs the main loop, for a part of
  * the reservations at a time.
+ *
+ * <p>A step changes when new rules or hours, the user's new group or the seat's new area change whether, when or how to
+ * check in, or what missing that costs. The notice counts as a change by staff or rules.
+ *
+ * <p>Events cause the same kind of notice, with the new deadline, in these cases: a gate starts a break, an outage
+ * postpones a check-in deadline, a break no longer carries over, or an approval leaves a guest less time to answer. If
+ * a check-in was expected to carry over to the desk's next reservation and doesn't, the notice follows at the start.
  */
 final class ChangedSteps {
 

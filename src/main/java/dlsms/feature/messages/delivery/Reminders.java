@@ -18,6 +18,10 @@ import java.util.stream.Stream;
  * Finds the reminders that are due. Reservations are not marked as reminded. Instead, the state stores the time up to
  * which reminders were created, and each run covers the time since then. So a reservation that is changed after its
  * reminder gets another reminder.
+ *
+ * <p>An early reminder is not sent if it was due before the reservation was made, before the hours were set, or more
+ * than 15 minutes before the end of an outage. A delayed one is dropped 15 minutes before the start. If staff lower the
+ * hours, people who have just been reminded get another reminder at the new time.
  */
 final class Reminders {
 

@@ -10,6 +10,9 @@ import java.util.List;
 /**
  * Confirms a new series to its holder in one message. The message is queued with the notice of the first reservation,
  * and its dates are read from the state when it is sent. Pages and webhooks still get a notice for each date.
+ *
+ * <p>The email lists all dates, and has them in one calendar file. It tells the reader to import that file or to
+ * subscribe, because Outlook and Gmail don't add several dates by themselves.
  */
 final class SeriesConfirmations {
 

@@ -30,6 +30,12 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Previews and performs the actions behind message links. A link needs no sign-in and grants only student rights,
  * regardless of the recipient's role. Thread-safe.
+ *
+ * <p>A message has only the buttons that would work when it is sent. For example, there is no "Check in" before
+ * check-in opens, or where it needs a code. The confirmation page warns if the action counts as a no-show.
+ *
+ * <p>A button is tried before it is offered, by the dry run that its link page uses. Cost: a reminder that is sent
+ * before check-in opens has no button for it.
  */
 public final class LinkedActions {
 

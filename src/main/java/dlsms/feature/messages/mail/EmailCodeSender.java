@@ -6,7 +6,12 @@ import dlsms.service.Result;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends the emails that protect an account. They bypass the queue, so that no code is stored. */
+/**
+ * Sends the emails that protect an account. They bypass the queue, so that no code is stored.
+ *
+ * <p>Users who request a confirmation code during an outage are told so, and the attempt doesn't count towards their
+ * limit.
+ */
 public interface EmailCodeSender {
 
     /**

@@ -33,7 +33,12 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends emails through the university's mail server. */
+/**
+ * Sends emails through the university's mail server.
+ *
+ * <p>The mail server is checked on demand, which needs no log entry and can't become stale. Cost: one follower's fault
+ * shows only when that node serves the staff's page.
+ */
 public final class MailSender implements MessageSender, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MailSender.class);

@@ -23,7 +23,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Composes emails with a plain text part, an HTML part and, for reservations, a calendar entry. */
+/**
+ * Composes emails with a plain text part, an HTML part and, for reservations, a calendar entry.
+ *
+ * <p>A resent email keeps its Message-ID, so that mail programs drop the duplicate. Domains are sent in Punycode.
+ */
 final class MailWriter {
 
     private static final String UTF_8 = StandardCharsets.UTF_8.name();

@@ -27,7 +27,11 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads holidays, which are events that cover whole days, from calendar files (.ics). */
+/**
+ * Reads holidays, which are events that cover whole days, from calendar files (.ics).
+ *
+ * <p>A calendar is reduced before it is parsed, so that no time zone definition is expanded.
+ */
 public final class HolidayFile {
 
     private final List<VEvent> events;
