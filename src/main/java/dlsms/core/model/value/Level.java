@@ -20,9 +20,9 @@ public enum Level {
     THREE,
     /** The level of release 1.0.0. */
     FOUR,
-    /** The level of release 1.1.0. A released level never changes, so new behaviours need a higher one. */
+    /** The level of release 1.1.0. */
     FIVE,
-    /** The level of release 1.2.0, which is not released yet. */
+    /** The level of release 1.2.0. A released level never changes, so new behaviours need a higher one. */
     SIX;
 
     /** The level of a cluster that has never been raised. */

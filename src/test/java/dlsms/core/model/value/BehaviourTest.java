@@ -61,6 +61,11 @@ class BehaviourTest {
             REPORT_DESCRIPTIONS UNDO_RECOUNTS_GUESTS PUBLIC_ROOM_TIMES
             """;
 
+    private static final String LEVEL_SIX = """
+            BREAK_CARRIES_OVER REGAINED_TIME_ENDS_INTERRUPTION REPORT_AUTHORS DISPLACED_WINNERS_FIRST_FOR_OTHER_DESK
+            NEXT_STEP_NOTICES SETTINGS_REVISIONS TYPED_SPELLING PUBLIC_NOTICES SINGLE_SEATS_NEED_NO_PARTY
+            """;
+
     private static final Map<Level, String> RELEASED = Map.of(
             Level.ZERO,
             "",
@@ -73,7 +78,9 @@ class BehaviourTest {
             Level.FOUR,
             LEVEL_FOUR,
             Level.FIVE,
-            LEVEL_FIVE);
+            LEVEL_FIVE,
+            Level.SIX,
+            LEVEL_SIX);
 
     @Test
     void releasedLevelsKeepExactlyTheirBehaviours() {
