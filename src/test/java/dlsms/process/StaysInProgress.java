@@ -7,6 +7,7 @@ import dlsms.wire.library.AddSeatRequest;
 import dlsms.wire.library.AddStaffRequest;
 import dlsms.wire.v1.GetReservationRequest;
 import dlsms.wire.v1.MoveReservationRequest;
+import dlsms.wire.v1.NextStep;
 import dlsms.wire.v1.Reservation;
 import dlsms.wire.v1.ReservationServiceGrpc.ReservationServiceBlockingStub;
 import dlsms.wire.v1.SitDownRequest;
@@ -16,6 +17,12 @@ import java.util.UUID;
 
 /** Two stays that last through an upgrade: one at its first seat, and one that has moved. Needs level 2. */
 record StaysInProgress(RealCluster cluster, Reservation seated, Reservation moved) {
+
+    private static final NextStep NOTHING_TO_DO = NextStep.newBuilder()
+            .setKind(NextStep.Kind.NOTHING)
+            .setOtherwise(NextStep.Consequence.NONE)
+            .setPresence("none")
+            .build();
 
     static StaysInProgress begin(RealCluster cluster) {
         return new StaysInProgress(cluster, sitDown(cluster, "seated"), move(cluster, sitDown(cluster, "moved")));
@@ -27,7 +34,9 @@ record StaysInProgress(RealCluster cluster, Reservation seated, Reservation move
             var request = GetReservationRequest.newBuilder()
                     .setReservationId(before.getId())
                     .build();
-            assertThat(stays(cluster).getReservation(request)).isEqualTo(before);
+            // Releases before 1.2 don't name the next step.
+            assertThat(stays(cluster).getReservation(request))
+                    .isEqualTo(before.toBuilder().setNextStep(NOTHING_TO_DO).build());
             Reservation after = move(cluster, before);
             assertThat(after.getFirstId()).isEqualTo(before.getFirstId() == 0 ? before.getId() : before.getFirstId());
             assertThat(after.getStatus()).isEqualTo(Reservation.Status.CHECKED_IN);
