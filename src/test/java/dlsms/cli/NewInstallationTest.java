@@ -41,7 +41,7 @@ class NewInstallationTest {
 
             node.type("library", "change", "--contact", "desk@library.example");
             browser.press(".forgot");
-            browser.await(".reset", "Ask your server operator for a one-time code");
+            browser.await(".reset", "an administrator or your server operator for a one-time code");
             browser.await(".reset", "desk@library.example");
             browser.pressText("Back to sign-in");
             browser.find("[name=student_id]:focus");

@@ -116,7 +116,7 @@ class StaffAccountEndsTest {
 
     @Test
     @Order(2)
-    void staffCanEndAccountsMissingFromAnUploadedList() {
+    void staffCanEndAccountsMissingFromAnUploadedList() throws Exception {
         browser.open(node.uri("/staff#people"));
         browser.press("a.button[href='#accounts']");
         browser.await(".ending", "No accounts are due to expire.");
@@ -125,6 +125,9 @@ class StaffAccountEndsTest {
         browser.await(".said", "Setting saved.");
         checkLayout("none");
         browser.press("#compare");
+        browser.find("#table").upload(Files.writeString(list.resolveSibling("gap.csv"), "student_id,name\n,Ada\n"));
+        browser.await("dialog", "This file can’t be used: row 2");
+        assertThat(browser.complaints()).singleElement().asString().contains("findMissing", "400");
         browser.find("#table").upload(list);
         browser.await("dialog [role=status]", "4 people are missing");
         browser.find(".groups label:last-child input").sendKeys(Keys.SPACE);

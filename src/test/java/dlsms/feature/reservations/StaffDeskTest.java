@@ -179,6 +179,28 @@ class StaffDeskTest {
     }
 
     @Test
+    void personsDialogListsAWholeSeries() {
+        var student = JsonCalls.student(node, "S-series");
+        Instant start = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofDays(30));
+        for (int day = 0; day < 8; day++) {
+            Instant from = start.plus(Duration.ofDays(day));
+            student.ok(
+                    "POST /v1/reservations",
+                    "{'seat_id':3,'start_time':'%s','end_time':'%s'}".formatted(from, from.plusSeconds(3_600)));
+        }
+
+        browser.press("#find");
+        browser.keys("S-series", Keys.ENTER);
+
+        browser.find("dialog .seats-of li");
+        assertThat(browser.texts("dialog .seats-of li")).hasSize(8);
+        browser.pressText("Edit");
+        browser.find("dialog [name=reason][placeholder='The person may be shown this reason']");
+        browser.keys(Keys.ESCAPE);
+        browser.awaitNo("dialog");
+    }
+
+    @Test
     @Tier.Release
     void staffSetAUsersEmailAddressAndLanguage() {
         change(6, "{\"card\":\"4716\"}");

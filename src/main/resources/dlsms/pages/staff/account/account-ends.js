@@ -3,7 +3,7 @@
  */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../shared/api/api.js';
+import { ask, Problem } from '../../shared/api/api.js';
 import { formatDay, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { capacity, formatNumber, usageTextValues } from '../cluster/capacity.js';
@@ -151,7 +151,11 @@ function compareWithFile() {
       const file = /** @type {HTMLInputElement} */ (event.target).files?.[0];
       missingUsers = undefined;
       if (file) {
-        missingUsers = await upload('/v1/users:findMissing', { file: await readTable(file) });
+        missingUsers = await upload('/v1/users:findMissing', { file: await readTable(file) }).catch((error) => {
+          throw error.reason === 'BAD_VALUE'
+            ? new Problem(400, { detail: say('ends.file-refused', { problem: error.detail }) })
+            : error;
+        });
       }
       selectedUsers = new Set(missingUsers?.users);
     });

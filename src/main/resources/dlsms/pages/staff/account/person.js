@@ -37,7 +37,9 @@ import { staffRoleName, mayChangeAccount, roleFields } from './roles.js';
 /** @typedef {import('../common/desk.js').User} User */
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
 
-const reservationsShownMax = 6;
+/** Past reservations fill the list up to this length. */
+const reservationsShownMin = 6;
+const upcomingReservationsMax = 1_000;
 const apiAccountsMax = 1_000;
 
 /** @param {User} user */
@@ -133,20 +135,24 @@ export function openPerson(user, matchDescription) {
 }
 
 /**
- * Returns the user's latest reservations, followed by the meetings that they have confirmed as a guest.
+ * Returns the user's upcoming and latest reservations, followed by the meetings that they have confirmed as a guest.
  * @param {User} user
  * @returns {Promise<Reservation[]>}
  */
-async function reservationsOf({ id }) {
-  const [ownResponse, invitationResponse] = await Promise.all([
-    ask(`/v1/users/${id}/reservations?page_size=${reservationsShownMax}`),
-    ask(`/v1/users/${id}/invitations`),
-  ]);
+async function reservationsOf(user) {
+  const [own, invitationResponse] = await Promise.all([ownReservations(user), ask(`/v1/users/${user.id}/invitations`)]);
   const isConfirmed = (/** @type {Reservation} */ each) => each.party?.guests[0]?.answer === 'CONFIRMED';
-  return [
-    ...ownResponse.reservations,
-    ...invitationResponse.reservations.filter(isConfirmed).slice(0, reservationsShownMax),
-  ];
+  return [...own, ...invitationResponse.reservations.filter(isConfirmed)];
+}
+
+/** @param {User} user @returns {Promise<Reservation[]>} */
+async function ownReservations({ id }) {
+  const path = `/v1/users/${id}/reservations?page_size=`;
+  const { reservations, next_page_token: hasMore } = await ask(path + reservationsShownMin);
+  // Upcoming reservations come first.
+  return hasMore && parseTime(reservations[reservations.length - 1].end_time) > libraryNow()
+    ? (await ask(`${path}${upcomingReservationsMax}&upcoming_only=true`)).reservations
+    : reservations;
 }
 
 /**
@@ -301,7 +307,7 @@ function openEditDialog(user) {
         : nothing
     }
     ${user.linked_services?.length ? checkbox(say('staff.unlink'), 'unlink') : nothing}
-    ${reasonField(say('staff.for-the-log'))}`,
+    ${reasonField(say('staff.reason-may-be-shown'))}`,
       {
         text: say('staff.save'),
         said: say('staff.said-changed', { name: user.name ?? '' }),
