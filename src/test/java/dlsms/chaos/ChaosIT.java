@@ -11,6 +11,13 @@ import org.junit.jupiter.api.Test;
 /**
  * Runs {@code bin/chaos} with a new seed, which selects among the faults that this machine allows. {@code -Ddlsms.seed}
  * sets the seed, and {@code -Ddlsms.chaos.seconds} the duration of the long run.
+ *
+ * <p>It runs a lighter load for 15 seconds in {@code bin/check --all}, and the full one for a minute in
+ * {@code --release}. {@code bin/chaos} exits with 1 after a violation, or if a kind of write never occurred. Wrong
+ * clocks need gcc.
+ *
+ * <p>For a longer run: {@code mvn verify -Prelease -Dtest=NONE -Dsurefire.failIfNoSpecifiedTests=false}
+ * {@code -Dit.test=ChaosIT -Ddlsms.chaos.seconds=600}.
  */
 @Tier.All
 class ChaosIT {

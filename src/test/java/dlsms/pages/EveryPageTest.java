@@ -30,6 +30,9 @@ import org.junit.jupiter.api.Test;
 /**
  * Adds a right-to-left language with long words by uploading one file. On every page, no English may remain, nothing
  * may be cut off even with 200 % text, the keyboard must reach every control, and axe must find nothing.
+ *
+ * <p>It finds new dialogs and staff pages by pressing buttons three steps deep. Their data belongs in
+ * {@code GreekLibrary}.
  */
 @NeedsBrowser
 @PageFixture(height = 844, sampleData = false)

@@ -21,6 +21,10 @@ import java.util.List;
 /**
  * A student who never looks at "My seats". They learn what to do only from the answers to their own requests and from
  * the product's messages, whose buttons they press.
+ *
+ * <p>They parse their next step from the English text of emails, push notifications and link pages. They come late and
+ * take long breaks, also across the end of a reservation, and check in, return or confirm only as the latest text says.
+ * If one of them still loses a seat or gets a penalty, promise 1 is broken.
  */
 final class MessageReader implements Participant {
 

@@ -16,7 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs a few short terms, and checks that the judge finds broken promises. */
+/**
+ * Runs a few short terms, and checks that the judge finds broken promises.
+ *
+ * <p>It fails if a booking rule is never in force for a reservation, or if a command never changes anything, unless
+ * {@code TermCoverage} lists it with a reason.
+ *
+ * <p>A term's seed determines its seats, rooms, gates, opening hours and booking rules.
+ */
 class TermTest {
 
     private static final int DAYS = 7;

@@ -10,6 +10,9 @@ import java.util.List;
  * ticket can get a better place. Nobody is ever moved to a less preferred place.
  *
  * <p>docs/api/draw-method.md publishes this method, so it must never change.
+ *
+ * <p>Later rounds only assign free places. That equals a new draw without those who left, unless staff have made
+ * changes: with a broken place, a new draw would push applicants down.
  */
 public final class Placement {
 

@@ -48,6 +48,11 @@ import java.util.stream.Stream;
  * Decides for each command whether a user with a staff role acts as staff or as a student. The user acts as staff if
  * the role permits the command in all affected branches. Under {@link BookingRule#LIMITS_FOR_DESK_STAFF}, desk staff
  * are also treated as students for their own seats.
+ *
+ * <p>Staff roles are stored beside {@code role}, so that existing clients meet no unknown value, and clearing
+ * {@code staff_of} still removes all rights. {@code CallGuard} gives a call only the rights that include its method's
+ * permission, so a use case checks only the branch. The rules check writes again, because buttons in emails don't pass
+ * the guard.
  */
 final class StaffRights {
 

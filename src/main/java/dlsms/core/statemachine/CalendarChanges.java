@@ -23,6 +23,8 @@ import java.util.function.Supplier;
 /**
  * Tracks when the content of calendar entries last changed. The times are those of the log and are stored with the
  * state, so they are the same on all nodes and after a restart. Confined to the main loop's thread.
+ *
+ * <p>A restore or recovery marks all entries as changed, because apps may have seen later versions.
  */
 public final class CalendarChanges {
 

@@ -18,6 +18,10 @@ import java.util.zip.CRC32C;
  * length could therefore discard synced entries. This check accepts such a record only if it really looks like a torn
  * write: no valid record follows, and the remaining bytes don't match the record's checksum. See
  * docs/contributing/decisions.md.
+ *
+ * <p>RocksDB's recovery mode "point in time" drops everything after a bad record, and "absolute consistency" rejects a
+ * truncated tail. So we use "tolerate corrupted tail", after this check. A flipped bit in a record's type would even
+ * make version 11.8.1 hang.
  */
 final class JournalCheck {
 

@@ -14,6 +14,9 @@ import java.util.Collection;
  *
  * <p>Proposals wait up to 40 ms for the batch in flight. If that batch answered eight or more callers, they also wait
  * for those callers' next requests, for twice its duration and at most 20 ms.
+ *
+ * <p>Every follower gets every batch at once. Sending to the fastest majority first didn't raise throughput, and made
+ * p99 worse, because one slow follower then delays a commit.
  */
 final class ProposalBatcher {
 

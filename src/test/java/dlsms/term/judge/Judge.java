@@ -17,6 +17,32 @@ import java.util.function.Consumer;
  *
  * <p>It counts each user's usage itself, and objects both when a quota is exceeded and when it refuses what that count
  * allows. {@code JudgeTest} checks that it finds the known faults of levels 4 and 5.
+ *
+ * <p>A term does not check the following:
+ *
+ * <ul>
+ *   <li>The API, the pages' scripts, the preview of rules, allocations, seat imports, account expiry and a change of
+ *       level.
+ *   <li>Late or lost messages, the early reminder, calendar entries, and other languages than English.
+ *   <li>Any wording but the next step and its deadline. A reader takes the seat and the period from the message's data,
+ *       gives whatever proof of presence is required, and gets a page's next step in the words of an email.
+ *   <li>Check-in rules that differ between groups, a seat that moves to another area, and what guests are told after
+ *       they have confirmed.
+ *   <li>Whether a deadline leaves enough time. People act every five minutes, so readers don't ask for a start in the
+ *       past, and a stay of under five minutes is not judged for them.
+ *   <li>Whether a refusal is right, unless a quota, {@code open_minutes_max} or a turnover refuses a reservation or a
+ *       change. The judge asks the real rules whether somebody may have a seat, so any other wrong refusal can hide a
+ *       wasted one.
+ *   <li>That minimum lengths, slots, steps, notice periods and limits on extensions are enforced, and the limits on
+ *       undoing, restoring and confirming an invitation.
+ *   <li>The length of a suspension, and the charges for no-shows and guests, which the judge reads from the account.
+ *   <li>Whether use counts that ended under other rules, or in a stay that the library changed.
+ *   <li>The order of the waitlist, except for displaced winners, and offers after longer hours or relaxed rules, or
+ *       when a suspension or a quota runs out.
+ *   <li>Whether users are told when a change of a seat makes their entry impossible.
+ *   <li>For entries without a period: gaps under 15 minutes, and places whose rules refuse the shortest reservation.
+ *   <li>The fairness of draw entries that don't accept the whole branch, and draws of more than one batch.
+ * </ul>
  */
 public final class Judge {
 

@@ -27,7 +27,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Changes accounts, and checks whether their users may reserve. */
+/**
+ * Changes accounts, and checks whether their users may reserve.
+ *
+ * <p>One flag says whether an administrator knows a password. Administrators already have every staff role, so only a
+ * promotion to operator or full staff could give them new rights. A session that the owner began survives a promotion,
+ * because released programs rely on that.
+ */
 public final class UserRules {
 
     private UserRules() {}

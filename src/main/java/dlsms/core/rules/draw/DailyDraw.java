@@ -47,6 +47,11 @@ import java.util.function.ToIntFunction;
 /**
  * Processes one batch of a daily draw. Each entry is an ordinary request for any seat that fits, and is applied to the
  * state before the next one is decided.
+ *
+ * <p>Each log entry selects about 100 of the remaining entries with a new seed. That is as random as one shuffle, and a
+ * new leader needs no stored order. The day is locked as soon as entries are due, so no request slips in first.
+ *
+ * <p>Losses at accessible desks count separately, or anybody could gain priority by losing on purpose.
  */
 public final class DailyDraw {
 

@@ -20,6 +20,9 @@ import java.util.TreeSet;
  * Groups the entries of a draw that have people in common. All entries of a group share one random rank, so a party
  * cannot improve its odds by entering several times. A shared rank is as likely to be good as an entry's own rank would
  * be, so nobody can lower other users' odds by naming them as guests.
+ *
+ * <p>Guests haven't agreed to be named, so being named must not cost them their chance. But a party gets only one
+ * chance.
  */
 public final class DrawParties {
 

@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  *
  * <p>It ignores two exceptions for a stay that starts at once: it may start between steps or inside a fixed slot, and
  * it may be the remainder of an awaited period.
+ *
+ * <p>The server lists the days, and the browser computes starts and ends. Days are the same for a whole group, so nodes
+ * cache them. Each has the time of its release, because a yes or no would change exactly at the rush.
  */
 public final class BookingDays {
 

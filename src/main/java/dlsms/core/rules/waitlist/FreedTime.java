@@ -36,6 +36,9 @@ import java.util.stream.Stream;
  * {@link SpanOffers} offers it to entries with a period, and {@link GapOffers} to those without one. The table
  * {@link Source} lists where the two differ.
  *
+ * <p>A tick removes a past closure, because offers derive from events, and the removal records that its end was
+ * handled.
+ *
  * @param slot the time that is offered to an entry without a period
  * @param searchedSlot the time in which the entries with a period are examined again. It can be longer, because such an
  *     entry may need the freed time together with time that was already free

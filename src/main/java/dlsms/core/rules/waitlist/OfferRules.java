@@ -35,6 +35,9 @@ import java.util.stream.Stream;
 /**
  * Makes and ends offers, and chooses the next user among those whose entries have no period. Below level 5, commands
  * ask for these offers themselves; see {@link FreedTime.Timing}.
+ *
+ * <p>API v1 marks its waitlist entries, not the original API, so an entry of unknown origin keeps the behaviour that
+ * the original's clients expect.
  */
 public final class OfferRules {
 

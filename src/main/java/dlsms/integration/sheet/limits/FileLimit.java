@@ -1,6 +1,10 @@
 package dlsms.integration.sheet.limits;
 
-/** The limits that bound the memory and the time needed to read an uploaded table or calendar. */
+/**
+ * The limits that bound the memory and the time needed to read an uploaded table or calendar.
+ *
+ * <p>Workbooks are read with StAX, because fastexcel's reader allocates without limits.
+ */
 public enum FileLimit {
     /** Counts the non-empty rows below the header. */
     ROWS("rowsMax", 250_000, "rows"),
