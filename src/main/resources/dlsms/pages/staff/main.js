@@ -394,8 +394,8 @@ const workspace = () => html`
     <button id="menu-button" aria-expanded=${isMenuOpen} @click=${toggleMenu}>${say('staff.menu')}</button>
     <nav aria-label=${say('staff.menu')}>${groups.map(menuGroup)}</nav>
     <footer>
-      ${isPermitted(pages.start) ? stepsLink(visiblePage === 'start') : nothing}
       ${helpLink(pages[visiblePage].help, say('help'), 'to-help')}
+      ${isPermitted(pages.start) ? stepsLink(visiblePage === 'start') : nothing}
       <a class="to-students" href="/">${say('staff.student-view')}</a>
       <select aria-label=${say('staff.language')} lang=${language}
           @change=${(/** @type {Event} */ event) => switchLanguage(inputValue(event))}>

@@ -207,7 +207,7 @@ function librarySettings({ group = '', card }) {
       html`<small>${locationText({ branch: place.branch, area: place.area })}</small>
         ${currentRulesView(group)}${laterRulesView(group)}`,
     ),
-    helpLink('docs/students.md', say('help'), 'entry'),
+    helpLink('docs/students.md', html`<span class="grow">${say('help')}</span>`, 'entry'),
     contact
       ? setting({ name: 'contact', title: say('me.ask'), value: contact }, say('me.contact', { contact }))
       : nothing,
