@@ -12,7 +12,14 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Optional;
 
-/** How the daily draw affects the checks of a request. */
+/**
+ * How the daily draw affects the checks of a request.
+ *
+ * <p>An entry whose period passes midnight is drawn when its {@linkplain OpeningPeriods#lastOpeningDay last opening
+ * day} is released, because only then can all of it be reserved. In a place that is always open, Monday 22:00 to 02:00
+ * is in the draw for Tuesday. If the place closes at 02:00, those hours belong to Monday, and so does the entry. An
+ * entry can't join a draw that comes after its start.
+ */
 final class DrawChecks {
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(2);
