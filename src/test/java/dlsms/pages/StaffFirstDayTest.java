@@ -222,7 +222,7 @@ class StaffFirstDayTest {
         for (String page : List.of("seats", "hours", "rules", "people", "library", "start")) {
             browser.open(node.uri("/staff#" + page));
             browser.find("[aria-current][href='#" + page + "']");
-            browser.find("#content :is(.area-card, .calendar .day, .effect, .table, .steps .done)");
+            browser.find("#content :is(.area-card, .calendar .day, .effect, .table, #branding, .steps .done)");
             browser.ask("document.getElementById('content').scrollIntoView()");
             browser.picture(Librarian.PICTURES.resolve("staff-200-" + page + ".png"));
             assertThat(browser.isWiderThanWindow()).as(page).isFalse();

@@ -38,7 +38,7 @@ class StaffPagesTest {
         browser.press(".to-steps");
         browser.pressText("View options");
         browser.await("dialog", "Ask your server operator");
-        browser.await("dialog", "in the manual, under “Single sign-on”");
+        browser.await("dialog a[href='/help/running/sign-in']", "Steps for your server operator");
         browser.picture(Librarian.PICTURES.resolve("staff-sign-in-options.png"));
         assertThat(browser.text()).contains("Email is not set up").doesNotContain(".md");
         browser.press("dialog .close");
