@@ -46,7 +46,7 @@ class ResetEmailTest {
             giveAliceAnAddress(cluster);
             browser.open(page(cluster, 0, "/staff"));
             browser.press(".forgot");
-            browser.await(".reset", "Ask your server operator");
+            browser.await(".reset", "Ask an administrator or your server operator");
 
             browser.open(page(cluster, 0, "/"));
             browser.fill("[name=student_id]", "S2021001");
