@@ -15,7 +15,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/** Two stays that last through an upgrade: one at its first seat, and one that has moved. Needs level 2. */
+/**
+ * Two stays that last through an upgrade: one at its first seat, and one that has moved. Needs level 2. They have the
+ * fields that 1.2 adds to an older release's response.
+ */
 record StaysInProgress(RealCluster cluster, Reservation seated, Reservation moved) {
 
     private static final NextStep NOTHING_TO_DO = NextStep.newBuilder()
@@ -24,8 +27,14 @@ record StaysInProgress(RealCluster cluster, Reservation seated, Reservation move
             .setPresence("none")
             .build();
 
-    static StaysInProgress begin(RealCluster cluster) {
-        return new StaysInProgress(cluster, sitDown(cluster, "seated"), move(cluster, sitDown(cluster, "moved")));
+    static StaysInProgress begin(RealCluster cluster, int level) {
+        var seated = sitDown(cluster, "seated").toBuilder().setNextStep(NOTHING_TO_DO);
+        Reservation first = sitDown(cluster, "moved");
+        var moved = move(cluster, first).toBuilder().setNextStep(NOTHING_TO_DO);
+        if (level >= 3) { // from which a stay's start is stored
+            moved.setStayStartTime(first.getStartTime());
+        }
+        return new StaysInProgress(cluster, seated.build(), moved.build());
     }
 
     /** Asserts that both stays are unchanged, and that a further move continues them. */
@@ -34,9 +43,7 @@ record StaysInProgress(RealCluster cluster, Reservation seated, Reservation move
             var request = GetReservationRequest.newBuilder()
                     .setReservationId(before.getId())
                     .build();
-            // Releases before 1.2 don't name the next step.
-            assertThat(stays(cluster).getReservation(request))
-                    .isEqualTo(before.toBuilder().setNextStep(NOTHING_TO_DO).build());
+            assertThat(stays(cluster).getReservation(request)).isEqualTo(before);
             Reservation after = move(cluster, before);
             assertThat(after.getFirstId()).isEqualTo(before.getFirstId() == 0 ? before.getId() : before.getFirstId());
             assertThat(after.getStatus()).isEqualTo(Reservation.Status.CHECKED_IN);

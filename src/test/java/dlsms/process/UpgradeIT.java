@@ -63,8 +63,9 @@ class UpgradeIT {
             FilledCluster.fill(cluster);
             try {
                 lend(cluster, version.level, "released");
-                Optional<StaysInProgress> stays =
-                        version.level >= 2 ? Optional.of(StaysInProgress.begin(cluster)) : Optional.empty();
+                Optional<StaysInProgress> stays = version.level >= 2
+                        ? Optional.of(StaysInProgress.begin(cluster, version.level))
+                        : Optional.empty();
                 Optional<LevelThreeData> data =
                         version.level >= 3 ? Optional.of(LevelThreeData.addTo(cluster)) : Optional.empty();
                 upgradeAndGoBack(cluster, released, version.level);
