@@ -13,6 +13,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.rules.administration.ReimportProperties;
+import dlsms.core.rules.administration.ReportErasureProperties;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.draw.DailyDrawProperties;
 import dlsms.core.rules.loans.LendingProperties;
@@ -154,6 +155,7 @@ class LibraryProperties {
         var causes = EnumSet.copyOf(LendingProperties.CAUSES);
         causes.addAll(DailyDrawProperties.CAUSES);
         causes.addAll(ReimportProperties.CAUSES);
+        causes.addAll(ReportErasureProperties.CAUSES);
         causes.addAll(EnumSet.range(Cause.SEAT_REPORTED, Cause.PICTURE_SET)); // TermTest covers these
         // Sample until all are seen: some are so rare that a fixed number of samples would sometimes miss one.
         steps().sampleStream()
