@@ -3,10 +3,11 @@
  */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, Problem } from '../../shared/api/api.js';
+import { ask } from '../../shared/api/api.js';
 import { formatDay, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { capacity, formatNumber, usageTextValues } from '../cluster/capacity.js';
+import { quoteBadValue } from '../common/bad-value.js';
 import { submittedValues, form, saveButton, saveTable, select } from '../common/components.js';
 import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
@@ -151,11 +152,9 @@ function compareWithFile() {
       const file = /** @type {HTMLInputElement} */ (event.target).files?.[0];
       missingUsers = undefined;
       if (file) {
-        missingUsers = await upload('/v1/users:findMissing', { file: await readTable(file) }).catch((error) => {
-          throw error.reason === 'BAD_VALUE'
-            ? new Problem(400, { detail: say('ends.file-refused', { problem: error.detail }) })
-            : error;
-        });
+        missingUsers = await upload('/v1/users:findMissing', { file: await readTable(file) }).catch(
+          quoteBadValue('ends.file-refused'),
+        );
       }
       selectedUsers = new Set(missingUsers?.users);
     });

@@ -4,6 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { saveFile } from '../../shared/base/save-file.js';
 import { sayCount, language, toSearchText, say } from '../../shared/base/words.js';
+import { quoteBadValue } from '../common/bad-value.js';
 import { field, form, toBase64, inputValue } from '../common/components.js';
 import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
 import { changedValues, conflictText, guardedSave } from '../common/guarded-save.js';
@@ -288,11 +289,7 @@ function watchTexts(key) {
 async function change(reload, requestPath, verb, body) {
   const response = await guardedSave(reload, (precondition) =>
     ask(requestPath, { verb, body: { ...body, ...precondition } }),
-  ).catch((error) => {
-    throw error.reason === 'BAD_VALUE'
-      ? new Problem(400, { detail: say('texts.refused', { problem: error.detail }) })
-      : error;
-  });
+  ).catch(quoteBadValue('texts.refused'));
   await read(response.language);
   dismissDialog();
 }
