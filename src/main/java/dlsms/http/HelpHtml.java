@@ -53,7 +53,7 @@ final class HelpHtml {
         page.accept(new AbstractVisitor() {
             @Override
             public void visit(Link link) {
-                redirect(link, URI.create(FOLDER + path));
+                rewriteLink(link, URI.create(FOLDER + path));
             }
         });
         String title = TextContentRenderer.builder().build().render(page.getFirstChild());
@@ -65,8 +65,11 @@ final class HelpHtml {
         return TEMPLATE.formatted(Html.escape(title), PageBundles.filesPath(), Manual.ADDRESS, body);
     }
 
-    /** Points a link at the address of its target. A node has no source files, so a link to one only names it. */
-    private static void redirect(Link link, URI page) {
+    /**
+     * Replaces a link's relative path with the address at which the node serves that file. A link to a file outside the
+     * manual becomes plain text with the file's path.
+     */
+    private static void rewriteLink(Link link, URI page) {
         URI target = page.resolve(link.getDestination());
         if (target.isAbsolute()) {
             return;

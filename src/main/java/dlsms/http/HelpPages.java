@@ -14,11 +14,11 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class HelpPages {
 
-    /** No scripts. The diagram of the architecture has styles of its own. */
+    /** Forbids scripts. Allows inline styles, because the architecture diagram has some. */
     private static final String SECURITY_POLICY = "default-src 'none'; img-src 'self'; style-src 'self' 'unsafe-inline'"
             + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    /** By path. It holds only files that exist, so requests can't make it grow beyond the manual. */
+    /** Caches files by path. Only existing files are added, so its size is limited. */
     private final Map<String, GeneratedFile> files = new ConcurrentHashMap<>();
 
     void addTo(Router router) {
@@ -28,15 +28,12 @@ final class HelpPages {
     private void handle(RoutingContext context) {
         String address = context.request().path();
         Optional<String> path = Manual.pathOf(address).filter(each -> files.containsKey(each) || Manual.has(each));
-        if (Manual.ADDRESS.equals(address + "/")) {
+        if (address.equals(Manual.ADDRESS_WITHOUT_SLASH)) {
             context.redirect(Manual.ADDRESS);
         } else if (path.isEmpty()) {
             context.next();
         } else if (StaticPages.READ_METHODS.contains(context.request().method())) {
-            context.response()
-                    .putHeader("Content-Security-Policy", SECURITY_POLICY)
-                    .putHeader("Referrer-Policy", "same-origin")
-                    .putHeader("X-Accel-Expires", "1");
+            StaticPages.putPageHeaders(context, SECURITY_POLICY);
             files.computeIfAbsent(path.get(), HelpPages::file).send(context);
         } else {
             context.fail(405);

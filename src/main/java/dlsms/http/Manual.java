@@ -1,8 +1,5 @@
 package dlsms.http;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -13,14 +10,15 @@ import java.util.regex.Pattern;
  */
 final class Manual {
 
-    static final String ADDRESS = "/help/";
+    static final String ADDRESS_WITHOUT_SLASH = "/help";
+    static final String ADDRESS = ADDRESS_WITHOUT_SLASH + "/";
 
-    private static final String RESOURCE_FOLDER = "/dlsms/manual/";
+    private static final String RESOURCE_FOLDER = "manual/";
     private static final String CONTENTS_PAGE = "README.md";
     private static final String PAGE_SUFFIX = ".md";
     private static final Pattern PATH = Pattern.compile("(?:[a-z0-9-]+/){0,3}[A-Za-z0-9-]+\\.[a-z]+");
 
-    /** By file extension. */
+    /** Content types by file extension. Markdown is served as HTML. */
     private static final Map<String, String> CONTENT_TYPES = Map.of(
             "md", Responses.HTML,
             "json", "application/json",
@@ -51,8 +49,8 @@ final class Manual {
 
     static boolean has(String path) {
         return PATH.matcher(path).matches()
-                && CONTENT_TYPES.containsKey(extension(path))
-                && Manual.class.getResource(RESOURCE_FOLDER + path) != null;
+                && CONTENT_TYPES.containsKey(JarFiles.extension(path))
+                && JarFiles.exists(RESOURCE_FOLDER + path);
     }
 
     static boolean isPage(String path) {
@@ -60,18 +58,10 @@ final class Manual {
     }
 
     static String contentType(String path) {
-        return CONTENT_TYPES.get(extension(path));
+        return CONTENT_TYPES.get(JarFiles.extension(path));
     }
 
     static byte[] read(String path) {
-        try (InputStream content = Manual.class.getResourceAsStream(RESOURCE_FOLDER + path)) {
-            return content.readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(path + " can't be read", e);
-        }
-    }
-
-    private static String extension(String path) {
-        return path.substring(path.lastIndexOf('.') + 1);
+        return JarFiles.read(RESOURCE_FOLDER + path);
     }
 }

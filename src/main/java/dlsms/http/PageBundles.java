@@ -98,14 +98,14 @@ final class PageBundles {
         static final String PATH;
 
         static {
-            FILES.forEach(name -> CONTENTS.put(name, ResponseBody.of(StaticPages.readResource("bundles/" + name))));
-            var all = new StringBuilder(StaticPages.readResource("pages/manifest.webmanifest"));
+            FILES.forEach(name -> CONTENTS.put(name, ResponseBody.of(JarFiles.readText("bundles/" + name))));
+            var all = new StringBuilder(JarFiles.readText("pages/manifest.webmanifest"));
             CONTENTS.values().forEach(content -> all.append(content.etag()));
             all.append(new TreeMap<>(SECTIONS_BY_GROUP)).append(UNUSED_BY_GROUP);
             Translations.bundled()
                     .names()
                     .keySet()
-                    .forEach(tag -> all.append(StaticPages.readResource("languages/" + tag + ".json")));
+                    .forEach(tag -> all.append(JarFiles.readText("languages/" + tag + ".json")));
             PATH = PREFIX + versionHash(all.toString());
         }
     }

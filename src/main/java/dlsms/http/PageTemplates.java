@@ -37,7 +37,7 @@ final class PageTemplates {
     }
 
     private static String fillPlaceholders(String file, Translations currentTexts, Language language) {
-        String template = StaticPages.readResource("pages" + file).replace("{{page:not-started}}", NOT_STARTED_HTML);
+        String template = JarFiles.readText("pages" + file).replace("{{page:not-started}}", NOT_STARTED_HTML);
         return PLACEHOLDER.matcher(template).replaceAll(found -> {
             String text = switch (found.group(1)) {
                 case "language:tag" -> language.tag();

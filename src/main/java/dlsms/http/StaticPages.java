@@ -5,9 +5,6 @@ import dlsms.integration.auth.ActionLinks;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
@@ -22,7 +19,6 @@ import java.util.regex.Pattern;
  */
 final class StaticPages {
 
-    private static final String RESOURCE_FOLDER = "/dlsms/pages/";
     private static final Pattern PATH_PATTERN =
             Pattern.compile("(?:/modules)?/(?:[a-z0-9-]+/){0,2}[a-z0-9-]+\\.[a-z]+");
 
@@ -53,7 +49,7 @@ final class StaticPages {
             "webmanifest", "application/manifest+json");
 
     /** The only script that is embedded in the HTML, because it must run even if no other file loads. */
-    static final String INLINE_SCRIPT = readResource("pages/not-started.js");
+    static final String INLINE_SCRIPT = JarFiles.readText("pages/not-started.js");
 
     private static final String CONTENT_SECURITY_POLICY =
             "default-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'self'"
@@ -135,15 +131,13 @@ final class StaticPages {
                 .map(PAGES_WITH_ID::get)
                 .orElse(PAGES.getOrDefault(path, path));
         return Optional.of(file)
-                .filter(name -> PATH_PATTERN.matcher(name).matches() && CONTENT_TYPES.containsKey(extension(name)))
+                .filter(name ->
+                        PATH_PATTERN.matcher(name).matches() && CONTENT_TYPES.containsKey(JarFiles.extension(name)))
                 .filter(this::exists);
     }
 
     private boolean exists(String file) {
-        if (!existingFiles.contains(file)
-                && StaticPages.class.getResource(
-                                RESOURCE_FOLDER + sourcePath(file).substring(1))
-                        != null) {
+        if (!existingFiles.contains(file) && JarFiles.exists("pages" + sourcePath(file))) {
             existingFiles.add(file);
         }
         return existingFiles.contains(file);
@@ -156,21 +150,25 @@ final class StaticPages {
     }
 
     private void sendFile(RoutingContext context, String file) {
-        context.response()
-                .putHeader("Content-Security-Policy", securityPolicy(file))
-                .putHeader("Referrer-Policy", "same-origin");
+        putPageHeaders(context, securityPolicy(file));
         boolean isTemplate = file.endsWith(".html") || file.endsWith(".webmanifest");
         ResponseBody content =
                 isTemplate ? templates.render(context, file) : fileCache.computeIfAbsent(file, StaticPages::loadFile);
         if (isTemplate) {
             context.addHeadersEndHandler(end -> context.response().headers().add("Vary", "Accept-Language"));
         }
-        // Let nginx cache the response for one second. nginx 1.22 requires this header to precede Cache-Control.
-        context.response().putHeader("X-Accel-Expires", "1");
         // The service worker is compatible with every version of the pages, so browsers may cache it instead of
         // revalidating it on each visit.
         Responses.sendCacheable(
                 context, contentType(file), content, file.equals("/worker.js") ? "max-age=86400" : "no-cache");
+    }
+
+    static void putPageHeaders(RoutingContext context, String securityPolicy) {
+        context.response()
+                .putHeader("Content-Security-Policy", securityPolicy)
+                .putHeader("Referrer-Policy", "same-origin")
+                // Let nginx cache the response for one second. nginx 1.22 requires this to precede Cache-Control.
+                .putHeader("X-Accel-Expires", "1");
     }
 
     private static String securityPolicy(String file) {
@@ -184,25 +182,13 @@ final class StaticPages {
     }
 
     static String contentType(String file) {
-        return CONTENT_TYPES.get(extension(file));
-    }
-
-    private static String extension(String file) {
-        return file.substring(file.lastIndexOf('.') + 1);
+        return CONTENT_TYPES.get(JarFiles.extension(file));
     }
 
     private static ResponseBody loadFile(String file) {
-        String text = readResource("pages" + sourcePath(file));
+        String text = JarFiles.readText("pages" + sourcePath(file));
         boolean isOwnScript = file.endsWith(".js") && !sourcePath(file).startsWith("/lib/");
         return ResponseBody.of(isOwnScript ? withoutDocComments(text) : text);
-    }
-
-    static String readResource(String file) {
-        try (InputStream text = StaticPages.class.getResourceAsStream("/dlsms/" + file)) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(file + " can't be read", e);
-        }
     }
 
     /** Removes JSDoc comments, which would make up a fifth of the download. Preserves line numbers. */

@@ -22,8 +22,8 @@ import java.util.Optional;
  * The places and weekdays whose use counts towards one limit: those that take their value from the same rules as the
  * seat does on the context's day. Each use thus counts towards one value, in whichever order reservations are made.
  *
- * <p>Dated rules are an exception. If they change a quota within its period, the rules of the requested date decide
- * what counts, so the order of reserving can matter.
+ * <p>The order can matter if dated rules change a quota in the middle of its period. The rules that apply on the new
+ * reservation's date then decide which other reservations count.
  */
 record LimitCoverage(RuleContext context, BookingRule limit, Seat seat, UserId user) {
 
