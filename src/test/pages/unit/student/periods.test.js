@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 import * as place from '/student/state/place.js';
 import * as selection from '/student/state/selection.js';
-import { extensionEnds, quotaLimit, seatCountLimit } from '/shared/domain/booking-times.js';
+import { extensionEnds, latestEnd, quotaLimit, seatCountLimit } from '/shared/domain/booking-times.js';
 import { daysAfter, possibleEnds } from '/shared/domain/slots.js';
 import {
   canReserve,
@@ -228,4 +228,17 @@ test('a chosen day stays chosen, whether it is closed or has no start that late'
   given({ start: at('04T21:00') });
   adjustStart();
   assert.deepEqual(selection.start, at('04T19:45'));
+});
+
+test('a stay that spans a day of 23 hours ends before the next day, if that is not released', () => {
+  useZone('Europe/Berlin');
+  const openPeriods = [period('27T23:00', '28T23:00'), period('28T23:00', '29T22:00'), period('29T22:00', '30T22:00')];
+  const days = openPeriods.map((each) => ({
+    date: isoDate(new Date(each.start_time)),
+    state: 'RESERVABLE',
+    open_periods: [each],
+  }));
+  const rulesOf = (date) => ({ ahead_days_max: date === '2026-03-29' ? 14 : 0 });
+  const schedule = { days, openPeriods, rulesOn: rulesOf, now: at('28T09:00') };
+  assert.deepEqual(latestEnd(schedule, at('28T22:45')), +at('29T22:00'));
 });

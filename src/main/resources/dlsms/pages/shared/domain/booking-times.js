@@ -197,23 +197,31 @@ export const stayFrom = ({ days, openPeriods, rulesOn }, from, isNow) => ({
 });
 
 /**
- * Returns the next closing time, or the beginning of the next day if that comes first and can't be reserved yet.
+ * Returns the next closing time, or the beginning of a later day if that comes first and can't be reserved yet. Two
+ * later days matter, because a stay can span a day that has only 23 hours.
  * @param {Schedule} schedule @param {Date} from
  */
 export function latestEnd(schedule, from) {
   const closing = +nextClosing(schedule.openPeriods, from);
-  const date = openingDate(schedule.days, from);
-  const [day, nextDay] = [date, daysAfter(date, 1)].map((each) => dayOn(schedule, each));
-  const nextOpening = nextDay?.open_periods[0]?.start_time;
-  if (!day || !nextOpening || closing <= +parseTime(nextOpening)) {
+  const day = dayOn(schedule, openingDate(schedule.days, from));
+  if (!day) {
     return closing;
   }
-  const rules = schedule.rulesOn(nextDay.date);
-  const isIncluded =
-    !openDrawTime(schedule, day)
-    && (!rules.group_refusal || day.state === 'OTHER_GROUPS')
-    && Math.max(releaseOfDay(rules, nextDay.date), releaseOfStart(rules, from)) <= requestTime(schedule, day, from);
-  return isIncluded ? closing : +parseTime(nextOpening);
+  for (const date of [1, 2].map((days) => daysAfter(day.date, days))) {
+    const opening = dayOn(schedule, date)?.open_periods[0]?.start_time;
+    if (!opening || closing <= +parseTime(opening)) {
+      return closing;
+    }
+    const rules = schedule.rulesOn(date);
+    const isIncluded =
+      !openDrawTime(schedule, day)
+      && (!rules.group_refusal || day.state === 'OTHER_GROUPS')
+      && Math.max(releaseOfDay(rules, date), releaseOfStart(rules, from)) <= requestTime(schedule, day, from);
+    if (!isIncluded) {
+      return +parseTime(opening);
+    }
+  }
+  return closing;
 }
 
 /** @param {Stay} stay */
