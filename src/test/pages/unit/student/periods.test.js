@@ -240,5 +240,6 @@ test('a stay that spans a day of 23 hours ends before the next day, if that is n
   }));
   const rulesOf = (date) => ({ ahead_days_max: date === '2026-03-29' ? 14 : 0 });
   const schedule = { days, openPeriods, rulesOn: rulesOf, now: at('28T09:00') };
-  assert.deepEqual(latestEnd(schedule, at('28T22:45')), +at('29T22:00'));
+  assert.equal(latestEnd(schedule, at('28T22:45')), +at('29T22:00'));
+  assert.ok(latestEnd(schedule, at('28T12:00')) > +at('29T22:00'), 'an earlier stay cannot reach that day');
 });

@@ -197,8 +197,8 @@ export const stayFrom = ({ days, openPeriods, rulesOn }, from, isNow) => ({
 });
 
 /**
- * Returns the next closing time, or the beginning of a later day if that comes first and can't be reserved yet. Two
- * later days matter, because a stay can span a day that has only 23 hours.
+ * Returns the next closing time, or the beginning of a later day that a stay could reach but that can't be reserved
+ * yet. A stay can reach two later days if the first has only 23 hours.
  * @param {Schedule} schedule @param {Date} from
  */
 export function latestEnd(schedule, from) {
@@ -209,7 +209,7 @@ export function latestEnd(schedule, from) {
   }
   for (const date of [1, 2].map((days) => daysAfter(day.date, days))) {
     const opening = dayOn(schedule, date)?.open_periods[0]?.start_time;
-    if (!opening || closing <= +parseTime(opening)) {
+    if (!opening || closing <= +parseTime(opening) || +parseTime(opening) > +from + dayMinutes * minute) {
       return closing;
     }
     const rules = schedule.rulesOn(date);
