@@ -9,8 +9,8 @@ debian_release=trixie # its Docker supports start_interval; its nginx, Redis and
 configure_apt() {
   local uri key
   # shellcheck disable=SC2016
-  uri=$(apt-get indextargets --format '$(REPO_URI)' | grep -v security | head -1)
-  key=$(find /usr/share/keyrings -name 'debian-archive-keyring.*' | sort | head -1)
+  uri=$(apt-get indextargets --format '$(REPO_URI)' | grep -v security | sed -n 1p)
+  key=$(find /usr/share/keyrings -name 'debian-archive-keyring.*' | sort | sed -n 1p)
   [[ -n $uri && -n $key ]] || return 1
   mkdir -p "$work"/apt/{sources,lists/partial,cache/archives/partial}
   printf 'Types: deb\nURIs: %s\nSuites: %s\nComponents: main\nSigned-By: %s\n' "$uri" "$debian_release" "$key" \

@@ -38,4 +38,4 @@ expect() {
 }
 
 # field NAME: prints the first field with this name in the JSON on stdin.
-field() { grep -o "\"$1\": *\"*[^\",}]*" | head -1 | sed 's/.*[:"] *//'; }
+field() { grep -o "\"$1\": *\"*[^\",}]*" | sed -n 1p | sed 's/.*[:"] *//'; }

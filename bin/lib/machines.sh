@@ -2,7 +2,7 @@
 # For bin/check-servers: simulates Debian machines with namespaces. All their files are under $work.
 
 debian_release=trixie
-groups=$(findmnt -n -t cgroup2 -o TARGET | head -1)/dlsms-servers-$(cksum <<<"$home" | cut -d ' ' -f 1) # one per checkout
+groups=$(findmnt -n -t cgroup2 -o TARGET | sed -n 1p)/dlsms-servers-$(cksum <<<"$home" | cut -d ' ' -f 1) # one per checkout
 
 # The packages that the machines install. They are downloaded in advance, because the machines have no network access.
 to_install=(nginx nftables adduser prometheus postgresql age faketime)
@@ -13,7 +13,7 @@ has_base() { [[ $(cat "$1/complete" 2>/dev/null) == "${to_install[*]}" ]]; }
 make_base() {
   local base=$1 mirror
   # shellcheck disable=SC2016
-  mirror=$(apt-get indextargets --format '$(REPO_URI)' | grep '/debian/*$' | head -1)
+  mirror=$(apt-get indextargets --format '$(REPO_URI)' | grep '/debian/*$' | sed -n 1p)
   rm -rf "$base"
   debootstrap --variant=minbase --include=systemd-sysv,dbus,iproute2,procps,ca-certificates "$debian_release" "$base" \
     "$mirror" || return 1
