@@ -29,7 +29,7 @@ final class PenaltyCheck {
     /** The check-in deadline that the page last showed for each open reservation. */
     private final Map<ReservationId, Instant> deadlines = new HashMap<>();
 
-    /** The deadline that the page showed after a move, which keeps that of the old seat. */
+    /** The deadline that a move or an undo has kept from the old reservation. */
     private final Map<ReservationId, Instant> inheritedDeadlines = new HashMap<>();
 
     /** For a reservation that began during a break in the previous one, the time by which its user had to be back. */
@@ -102,6 +102,11 @@ final class PenaltyCheck {
                                     .plus(observations.state.policy().noShowGrace())));
             if (change.cause() == Cause.MOVED) {
                 inheritedDeadlines.putIfAbsent(after.id(), deadlines.get(after.id()));
+            } else if (change.cause() == Cause.UNDONE) {
+                step.changes(Reservation.class).stream()
+                        .flatMap(each -> each.before().stream())
+                        .filter(old -> old.stayId().equals(after.stayId()))
+                        .forEach(old -> inheritedDeadlines.putIfAbsent(after.id(), regularDeadline(old)));
             }
         } else if (!after.status().isOpen()
                 && deadlines.remove(after.id()) instanceof Instant deadline
