@@ -107,6 +107,16 @@ final class Attendance {
         return leftBeforeItsEnd
                 .map(service.reservations()::latest)
                 .filter(left -> left.status().occupiesSeat() && isFollowedBy(left, due))
+                .filter(left -> left.party().confirmedGuests().isEmpty() || !isReleasedDuringBreak(due))
+                .isPresent();
+    }
+
+    /** This happens if a guest has ended the break, of which the host is told. */
+    private boolean isReleasedDuringBreak(Reservation due) {
+        return service.state()
+                .policy()
+                .seatReleaseTime(due)
+                .filter(deadline -> !deadline.isAfter(awayUntil.plus(SimulatedTerm.STEP)))
                 .isPresent();
     }
 

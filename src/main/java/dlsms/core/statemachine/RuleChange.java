@@ -1,6 +1,7 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.codec.OutboxEntry;
+import dlsms.core.model.Actor;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.OpeningHours;
@@ -29,7 +30,7 @@ import java.util.TreeSet;
  * @param records the changes of booking rules and opening hours
  * @param formerGroups the previous group of each user whose group has changed
  * @param formerSeats the previous state of each seat that has moved to another area
- * @param endedBreaks reservations that the entry ends early, during a break that would have outlasted them
+ * @param endedBreaks reservations whose break would have outlasted them, but is ended by the entry
  * @param changedReservations those that the entry itself changes, which have their own notices
  */
 public record RuleChange(
@@ -51,7 +52,7 @@ public record RuleChange(
                 new TreeMap<>(),
                 new ArrayList<>(),
                 new TreeSet<>());
-        entry.events().forEach(event -> event.recordChange().ifPresent(change::add));
+        entry.events().forEach(event -> event.recordChange().ifPresent(each -> change.add(each, entry.actor())));
         return change.records.isEmpty()
                         && change.formerGroups.isEmpty()
                         && change.formerSeats.isEmpty()
@@ -60,7 +61,7 @@ public record RuleChange(
                 : Optional.of(change);
     }
 
-    private void add(LibraryEvent.Changed changed) {
+    private void add(LibraryEvent.Changed changed, Actor actor) {
         Object before = changed.before().orElse(null);
         switch (changed.record()) {
             case BookingRules _, OpeningHours _ -> records.add(changed);
@@ -73,7 +74,7 @@ public record RuleChange(
                 formerSeats.putIfAbsent(seat.id(), old);
             case Reservation reservation -> {
                 changedReservations.add(reservation.id());
-                if (before instanceof Reservation old && isCutShort(old, reservation)) {
+                if (before instanceof Reservation old && isCutShort(old, reservation, actor)) {
                     endedBreaks.add(old);
                 }
             }
@@ -81,12 +82,15 @@ public record RuleChange(
         }
     }
 
-    private boolean isCutShort(Reservation before, Reservation after) {
+    private boolean isCutShort(Reservation before, Reservation after, Actor actor) {
         Instant end = before.slot().end();
+        boolean mayBeEndedByGuest = !after.isAway()
+                && !after.party().confirmedGuests().isEmpty()
+                && !actor.user().equals(after.user());
         return before.isAway()
                 && before.checkInDeadline().filter(end::isAfter).isEmpty()
                 && time.isBefore(end)
-                && (!after.status().isOpen() || after.slot().end().isBefore(end));
+                && (!after.status().isOpen() || after.slot().end().isBefore(end) || mayBeEndedByGuest);
     }
 
     /** Returns whether a break that would have carried over to the reservation has ended. */

@@ -268,6 +268,40 @@ class ChangedStepsTest {
         assertThat(mailbox.text(ann, CHANGED)).contains("Check in by 10:15");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"gate", "page"})
+    void hostIsToldWhenAGuestEndsABreakThatWouldHaveCarriedOver(String way) {
+        leavesRoomBeforeNextReservation();
+
+        if (way.equals("gate")) {
+            campus.passes(campus.ben, true, "09:50");
+        } else {
+            accepted(campus.ben.checksIn(campus.open(ann).getFirst()));
+        }
+
+        assertThat(mailbox.text(ann, CHANGED)).contains("10:00 – 12:00", "Check in by 10:15");
+    }
+
+    @Test
+    void hostWhoEndsTheirOwnBreakIsNotTold() {
+        leavesRoomBeforeNextReservation();
+
+        accepted(ann.checksIn(campus.open(ann).getFirst()));
+
+        assertThat(mailbox.of(ann, CHANGED)).isEmpty();
+    }
+
+    /** Ben is a guest until 10:00 only. Ann may stay away until 10:50. */
+    private void leavesRoomBeforeNextReservation() {
+        campus.sets("{away_minutes: 60}");
+        Reservation first = accepted(ann.reserves(ROOM, campus.from("08:00", "10:00"), campus.ben));
+        accepted(campus.ben.confirms(first));
+        accepted(ann.checksIn(first));
+        accepted(ann.reserves(ROOM, campus.from("10:00", "12:00")));
+        campus.waitsUntil("09:50");
+        accepted(ann.stepsAway(first));
+    }
+
     @Test
     void breakThatCarriesOverIsToldAtTheStart() {
         campus.sets("{away_minutes: 30}");
