@@ -82,7 +82,7 @@ check_recover() {
   fails_with 'nothing was done' kubectl exec dlsms-2 -- pod recover
   reserve "$(count acknowledged)"
   tool wait >/dev/null
-  follow 'replace volume' 's/data-dlsms-0/& data-dlsms-1/; s/pod dlsms-0/& dlsms-1/'
+  follow 'replace volume' 's/data-dlsms-0/& data-dlsms-1/; s/pod dlsms-0/& dlsms-1 --wait=false/'
   await "the doctor advises a recovery" advises_recovery
   fails_with 'nothing was done' kubectl exec dlsms-0 -- pod recover
   follow recover
