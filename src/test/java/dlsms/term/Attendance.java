@@ -107,17 +107,18 @@ final class Attendance {
         return leftBeforeItsEnd
                 .map(service.reservations()::latest)
                 .filter(left -> left.status().occupiesSeat() && isFollowedBy(left, due))
-                .filter(left -> left.party().confirmedGuests().isEmpty() || !isReleasedDuringBreak(due))
+                .filter(left -> !hasGuestReturned(left))
                 .isPresent();
     }
 
-    /** This happens if a guest has ended the break, of which the host is told. */
-    private boolean isReleasedDuringBreak(Reservation due) {
-        return service.state()
-                .policy()
-                .seatReleaseTime(due)
-                .filter(deadline -> !deadline.isAfter(awayUntil.plus(SimulatedTerm.STEP)))
-                .isPresent();
+    /** That ends the break, of which the host is told. */
+    private boolean hasGuestReturned(Reservation left) {
+        Reservation atDeparture = leftBeforeItsEnd.orElseThrow();
+        return !left.party().confirmedGuests().isEmpty()
+                && !left.details()
+                        .stay()
+                        .lastArrival()
+                        .equals(atDeparture.details().stay().lastArrival());
     }
 
     private boolean isFollowedBy(Reservation own, Reservation next) {
