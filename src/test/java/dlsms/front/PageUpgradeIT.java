@@ -92,17 +92,26 @@ class PageUpgradeIT {
 
     @Test
     void oldAndNewPagesReserveOnOldAndNewNodes() {
-        Path released = ReleasedVersion.NEWEST.home();
+        reserveDuringUpgrade(ReleasedVersion.NEWEST, PageUpgradeIT::reserveSeries);
+    }
+
+    @Test
+    void pagesAndNodesOfTheSixthReleaseWorkWithNewOnes() {
+        reserveDuringUpgrade(ReleasedVersion.SIXTH, PageUpgradeIT::reserveSeriesInSixthRelease);
+    }
+
+    private void reserveDuringUpgrade(ReleasedVersion version, Consumer<Browser> oldSeries) {
+        Path released = version.home();
         try (var cluster = RealCluster.prepare("PageUpgradeIT", 3, List.of("--sample-data"))) {
             List.copyOf(cluster.nodes()).forEach(node -> cluster.switchVersion(node, released));
             cluster.startAll();
             upgrade(cluster, cluster.nodes().get(0));
             reserve(cluster.nodes().get(0), cluster.nodes().get(1), "S2021001", PageUpgradeIT::reserveSeries);
-            reserve(cluster.nodes().get(1), cluster.nodes().get(0), "S2021002", PageUpgradeIT::reserveOldSeries);
+            reserve(cluster.nodes().get(1), cluster.nodes().get(0), "S2021002", oldSeries);
 
             upgrade(cluster, cluster.nodes().get(1));
             reserve(cluster.nodes().get(0), cluster.nodes().get(1), "S2021003", PageUpgradeIT::reserveSeries);
-            reserve(cluster.nodes().get(2), cluster.nodes().get(1), "S2021004", PageUpgradeIT::reserveOldSeries);
+            reserve(cluster.nodes().get(2), cluster.nodes().get(1), "S2021004", oldSeries);
         }
     }
 
@@ -141,7 +150,7 @@ class PageUpgradeIT {
         browser.press(".series .main");
     }
 
-    private static void reserveOldSeries(Browser browser) {
+    private static void reserveSeriesInSixthRelease(Browser browser) {
         browser.press("[name=day] option:nth-child(3)");
         browser.press("[name=weeks] option[value='3/1']");
         browser.press(".asks .finish");

@@ -54,6 +54,13 @@ class ReleasedClientsIT {
     Path folder;
 
     @Test
+    void examplesOfTheSeventhReleasePass() throws Exception {
+        prepare(ReleasedVersion.SEVENTH);
+
+        assertBothPassed(runOnNode(RUN_EXAMPLES, Map.of(), false));
+    }
+
+    @Test
     void examplesOfTheSixthReleasePass() throws Exception {
         prepare(ReleasedVersion.SIXTH);
 

@@ -14,7 +14,8 @@ public enum ReleasedVersion {
     THIRD("b6fc068741045ef572587f1284ef1fe815e7f968", 2, ExitCode.NODE_TOO_OLD),
     FOURTH("f5eb84ee56aebae2c39c8b97fddfcb1954c04eb5", 3, ExitCode.NODE_TOO_OLD),
     FIFTH("ed8f78a41fb3b4553b563fa753f37a0ef54da80f", 4, ExitCode.NODE_TOO_OLD),
-    SIXTH("fe1f69eebda8726f9fe78bc3d53d0a9fcc6642a5", 5, ExitCode.NODE_TOO_OLD);
+    SIXTH("fe1f69eebda8726f9fe78bc3d53d0a9fcc6642a5", 5, ExitCode.NODE_TOO_OLD),
+    SEVENTH("9f65820ff767fde62c438176ffa956556e67b6c1", 6, ExitCode.NODE_TOO_OLD);
 
     /** The only version that {@code bin/check --all} builds. Tests that need another belong to the release tier. */
     public static final ReleasedVersion NEWEST = values()[values().length - 1];

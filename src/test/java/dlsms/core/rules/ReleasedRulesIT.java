@@ -148,6 +148,20 @@ class ReleasedRulesIT {
         raiseTheSame(ReleasedVersion.FIFTH, seed);
     }
 
+    @Tier.Release
+    @Property(tries = 200)
+    void sixthReleaseMakesTheSameDecisions(@ForAll("newerSteps") List<Step> steps) {
+        decideTheSame(ReleasedVersion.SIXTH, Level.FIVE, steps, rules -> rules::decide);
+    }
+
+    @Tier.Release
+    @Property(tries = 12)
+    void sixthReleaseMakesTheSameLoansDrawsAndLevelChanges(@ForAll long seed) {
+        lendTheSame(ReleasedVersion.SIXTH, Level.FIVE, seed);
+        drawTheSame(ReleasedVersion.SIXTH, seed);
+        raiseTheSame(ReleasedVersion.SIXTH, seed);
+    }
+
     /** Erased accounts stop counting towards the user limit only from level 2. */
     @Example
     void erasedAccountsCountTowardsTheUserLimitAtLevelOne() {
