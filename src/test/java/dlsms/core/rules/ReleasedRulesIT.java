@@ -129,9 +129,7 @@ class ReleasedRulesIT {
     @Tier.Release
     @Property(tries = 12)
     void fourthReleaseMakesTheSameLoansDrawsAndLevelChanges(@ForAll long seed) {
-        lendTheSame(ReleasedVersion.FOURTH, Level.THREE, seed);
-        drawTheSame(ReleasedVersion.FOURTH, seed);
-        raiseTheSame(ReleasedVersion.FOURTH, seed);
+        compareLoansDrawsAndLevelChanges(ReleasedVersion.FOURTH, seed);
     }
 
     @Tier.Release
@@ -143,9 +141,7 @@ class ReleasedRulesIT {
     @Tier.Release
     @Property(tries = 12)
     void fifthReleaseMakesTheSameLoansDrawsAndLevelChanges(@ForAll long seed) {
-        lendTheSame(ReleasedVersion.FIFTH, Level.FOUR, seed);
-        drawTheSame(ReleasedVersion.FIFTH, seed);
-        raiseTheSame(ReleasedVersion.FIFTH, seed);
+        compareLoansDrawsAndLevelChanges(ReleasedVersion.FIFTH, seed);
     }
 
     @Tier.Release
@@ -157,9 +153,7 @@ class ReleasedRulesIT {
     @Tier.Release
     @Property(tries = 12)
     void sixthReleaseMakesTheSameLoansDrawsAndLevelChanges(@ForAll long seed) {
-        lendTheSame(ReleasedVersion.SIXTH, Level.FIVE, seed);
-        drawTheSame(ReleasedVersion.SIXTH, seed);
-        raiseTheSame(ReleasedVersion.SIXTH, seed);
+        compareLoansDrawsAndLevelChanges(ReleasedVersion.SIXTH, seed);
     }
 
     /** Erased accounts stop counting towards the user limit only from level 2. */
@@ -250,6 +244,12 @@ class ReleasedRulesIT {
         if (version.level >= 2) {
             assertThat(today.encodedEvents()).containsExactlyElementsOf(then.encodedEvents());
         }
+    }
+
+    private static void compareLoansDrawsAndLevelChanges(ReleasedVersion version, long seed) {
+        lendTheSame(version, levelOf(version), seed);
+        drawTheSame(version, seed);
+        raiseTheSame(version, seed);
     }
 
     private static void lendTheSame(ReleasedVersion version, Level level, long seed) {
