@@ -31,7 +31,7 @@ record StaysInProgress(RealCluster cluster, Reservation seated, Reservation move
         var seated = sitDown(cluster, "seated").toBuilder().setNextStep(NOTHING_TO_DO);
         Reservation first = sitDown(cluster, "moved");
         var moved = move(cluster, first).toBuilder().setNextStep(NOTHING_TO_DO);
-        if (level >= 3) { // from which a stay's start is stored
+        if (level >= 3) { // earlier levels don't store the stay's start time
             moved.setStayStartTime(first.getStartTime());
         }
         return new StaysInProgress(cluster, seated.build(), moved.build());

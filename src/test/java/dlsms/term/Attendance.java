@@ -111,7 +111,7 @@ final class Attendance {
                 .isPresent();
     }
 
-    /** That ends the break, of which the host is told. */
+    /** A guest's return ends the break, and the host is notified. */
     private boolean hasGuestReturned(Reservation left) {
         Reservation atDeparture = leftBeforeItsEnd.orElseThrow();
         return !left.party().confirmedGuests().isEmpty()

@@ -1,11 +1,11 @@
-/** Shows the server's own message about an invalid value, where only that message says what to correct. */
+/** Shows the server's error message for an invalid value, because it names the row or key to correct. */
 
 import { Problem } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
 
 /**
- * Returns a handler for `catch` that rethrows every error, and puts the message of BAD_VALUE into a text.
- * @param {import('../../shared/base/words.js').Text} text has the placeholder `problem`
+ * Returns a `catch` handler that wraps the message of a BAD_VALUE error in `text`. Other errors are rethrown unchanged.
+ * @param {import('../../shared/base/words.js').Text} text the key of a text with the placeholder `problem`
  * @returns {(error: Problem) => never}
  */
 export const quoteBadValue = (text) => (error) => {
