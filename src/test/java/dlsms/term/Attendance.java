@@ -361,7 +361,7 @@ final class Attendance {
                 .forEach(other -> term.judge.observeMeetingAtSeat(there, other.id(), service.now()));
         Optional<SeatProblem.Kind> problem = building.problemAt(there.seat());
         boolean isBroken = problem.equals(Optional.of(SeatProblem.Kind.BROKEN));
-        String text = isBroken && service.state().has(Behaviour.REPORT_DESCRIPTIONS) ? "The lamp flickers" : "";
+        String text = isBroken  ? "The lamp flickers" : "";
         if (problem.isEmpty() || !isHost(there)) {
             building.sit(person.id(), there);
         } else if (proofs.send(there, proof -> new LibraryCommand.ReportProblem(there.id(), problem.get(), text, proof))

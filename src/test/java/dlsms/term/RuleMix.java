@@ -67,16 +67,14 @@ final class RuleMix {
         }
     }
 
-    /** Returns the commands that set the rules. A library of an older level gets only the rules that it knows. */
+    /** Returns the commands that set the rules.  */
     static List<LibraryCommand.SetBookingRules> generate(
-            SeededRandom dice, Level level, Layout layout, LocalDate today) {
+            SeededRandom dice,  Layout layout, LocalDate today) {
         return switch (layout.ruleStyle) {
             case NONE -> List.of();
             case PRESET ->
-                dice.oneOf(PRESETS).stream()
-                        .map(rules -> level.has(Behaviour.DESK_STAFF_LIMITS) ? rules : withoutDeskStaffLimits(rules))
-                        .toList();
-            case MIXED -> mix(dice, level, layout.limitsDeskStaff, today);
+                dice.oneOf(PRESETS);
+            case MIXED -> mix(dice, layout.limitsDeskStaff, today);
         };
     }
 
@@ -87,7 +85,7 @@ final class RuleMix {
     }
 
     private static List<LibraryCommand.SetBookingRules> mix(
-            SeededRandom dice, Level level, boolean bindsDeskStaff, LocalDate today) {
+            SeededRandom dice,  boolean bindsDeskStaff, LocalDate today) {
         var mix = new RuleMix(dice);
         IntStream.range(0, dice.oneOf(0, 0, 1, 1, 2))
                 .forEach(number -> dice.oneOf(PRESETS).forEach(mix::add));
@@ -95,15 +93,15 @@ final class RuleMix {
         mix.addLongQuotas();
         mix.addPresence();
         mix.addMealtimes();
-        mix.addReleaseRules(level);
+        mix.addReleaseRules();
         mix.addAreas();
         mix.addAnnexRestrictions();
         mix.addSpecialDays(today);
         mix.addWeekdayQuota();
-        mix.addOpenTimeLimit(level);
-        mix.addTurnovers(level);
+        mix.addOpenTimeLimit();
+        mix.addTurnovers();
         mix.values.values().forEach(rules -> rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF));
-        if (bindsDeskStaff && level.has(Behaviour.DESK_STAFF_LIMITS)) {
+        if (bindsDeskStaff ) {
             mix.set(Scope.ALL, 100, BookingRule.LIMITS_FOR_DESK_STAFF, 1);
         }
         Stream<LibraryCommand.SetBookingRules> usual = mix.values.entrySet().stream()
@@ -181,9 +179,9 @@ final class RuleMix {
         }
     }
 
-    private void addReleaseRules(Level level) {
+    private void addReleaseRules() {
         set(Scope.ALL, 45, BookingRule.HOLD_MINUTES, 10, 30, 120);
-        set(Scope.ALL, 50, BookingRule.OFFER_MINUTES, level.has(Behaviour.STANDING_OFFERS) ? 0 : 10, 10, 30);
+        set(Scope.ALL, 50, BookingRule.OFFER_MINUTES, 0, 10, 30);
         if (random.chance(70)) {
             set(Scope.ALL, 100, BookingRule.AHEAD_DAYS_MAX, 1, 1, 2, 3);
             set(Scope.ALL, 100, BookingRule.AHEAD_FROM, 420, 1_080);
@@ -271,24 +269,20 @@ final class RuleMix {
         }
     }
 
-    private void addOpenTimeLimit(Level level) {
-        if (level.has(Behaviour.OPEN_TIME_LIMIT)) {
-            set(Scope.ALL, 30, BookingRule.OPEN_MINUTES_MAX, 240, 480, 1_200);
+    private void addOpenTimeLimit() {
+                    set(Scope.ALL, 30, BookingRule.OPEN_MINUTES_MAX, 240, 480, 1_200);
             set(new Scope(Layout.MAIN, Layout.ROOMS), 15, BookingRule.OPEN_MINUTES_MAX, 180, 360);
-        }
     }
 
     /** Rooms are seldom reserved back to back, so some libraries have turnovers at their desks too. */
-    private void addTurnovers(Level level) {
-        if (level.has(Behaviour.TURNOVERS)) {
-            set(Scope.ALL, 25, BookingRule.TURNOVER_MINUTES, 10, 30);
+    private void addTurnovers() {
+                    set(Scope.ALL, 25, BookingRule.TURNOVER_MINUTES, 10, 30);
             set(new Scope(Layout.MAIN, Layout.ROOMS), 35, BookingRule.TURNOVER_MINUTES, 0, 15, 60);
             if (random.chance(15)) {
                 var rules = new TreeMap<>(Map.of(BookingRule.TURNOVER_MINUTES, random.oneOf(0, 20)));
                 var terms = new RuleTerms(Map.of(), Optional.empty(), List.of(DayOfWeek.WEDNESDAY), "");
                 dateSpecificRules.add(new LibraryCommand.SetBookingRules(Scope.ALL, rules, terms));
             }
-        }
     }
 
     private void setText(Scope place, double percent, BookingRule rule, String... choices) {

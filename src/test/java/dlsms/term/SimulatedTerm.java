@@ -163,8 +163,7 @@ final class SimulatedTerm implements GroundTruth {
         }
         // The setting is missing for a moment while staff replace all rules, and some presets cover only one area.
         return !layout.limitsDeskStaff
-                || service.state().has(Behaviour.DESK_STAFF_LIMITS)
-                        && !service.state()
+                ||  !service.state()
                                 .rules()
                                 .at(Scope.ALL, service.now())
                                 .isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF);

@@ -147,14 +147,12 @@ final class Staff {
     }
 
     private void setNotice(SeededRandom dice) {
-        if (state.has(Behaviour.PUBLIC_NOTICES)) {
-            var notice = new PublicNotice(
+                    var notice = new PublicNotice(
                     dice.chance(50) ? "" : Layout.MAIN,
                     "The lift is out of order",
                     service.now().plus(dice.minutes(30, 2_000)));
             service.send(new LibraryCommand.ChangePlace(
                     new Scope(notice.branch(), ""), dice.chance(80) ? notice.toChange() : PublicNotice.removal()));
-        }
     }
 
     private void closeSeat(SeededRandom dice) {
@@ -164,7 +162,7 @@ final class Staff {
         Optional<Reservation> reserved = pages.anyReservation(dice);
         SeatId seat = reserved.isPresent() && dice.chance(50) ? reserved.get().seat() : pages.anySeat(dice);
         SeatChange closure = dice.chance(15) ? Library.maintenance(true) : SeatChanges.closed(slot, "Repairs");
-        if (state.has(Behaviour.SEVERAL_SEATS_AT_ONCE) && dice.chance(25)) {
+        if ( dice.chance(25)) {
             List<SeatId> neighbour = state.seat(new SeatId(seat.value() + 1)).map(Seat::id).stream()
                     .toList();
             service.send(new LibraryCommand.ChangeSeat(seat, closure, LibraryCommand.WhenReserved.MOVE, neighbour));
@@ -233,10 +231,6 @@ final class Staff {
 
     /** Saves from a page that has been open since its last save. If a colleague was faster, reloads it and repeats. */
     private void saveFromOpenPage(LibraryCommand.SetOpeningHours change) {
-        if (!state.has(Behaviour.SETTINGS_REVISIONS)) {
-            service.send(change);
-            return;
-        }
         String current = Preconditions.currentRevision(state, change);
         String seen = seenHoursRevision.orElse(current);
         Outcome outcome = service.send(new LibraryCommand.IfUnchanged(seen, change));

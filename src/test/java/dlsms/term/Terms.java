@@ -66,8 +66,8 @@ final class Terms {
                 case "--days" -> days = Integer.parseInt(value);
                 case "--level" ->
                     level = Level.of(Integer.parseInt(value))
-                            .filter(known -> known.has(Behaviour.DAILY_DRAWS))
-                            .orElseThrow(() -> new IllegalArgumentException("a term needs a level from 3 on"));
+                            .filter(known -> known.supports(Level.OLDEST))
+                            .orElseThrow(() -> new IllegalArgumentException("this release has no rules for level " + value));
                 case "--threads" -> threads = Integer.parseInt(value);
                 case "--explain" -> explainFilter = value;
                 default -> throw new IllegalArgumentException("unknown option: " + option);

@@ -58,7 +58,7 @@ final class WaitlistUse {
                     namesPeriod ? Optional.of(period.end()) : Optional.empty(),
                     namesDesk || dice.chance(60) ? "" : desk.area());
             boolean usesOriginalApi = !namesPeriod && join.area().isEmpty() && dice.chance(25);
-            send(usesOriginalApi || !service.state().has(Behaviour.STANDING_OFFERS) ? join : join.keepingPosition());
+            send(usesOriginalApi  ? join : join.keepingPosition());
         });
     }
 

@@ -242,12 +242,10 @@ public final class Library {
         now = now.plus(duration);
     }
 
-    /** Lets time pass while the cluster is down. Nodes detect that from level 3 on. */
+    /** Lets time pass while the cluster is down.  */
     public void outage(Duration duration) {
         later(duration);
-        if (state.has(Behaviour.FAIR_DEADLINES)) {
-            state.recordOutageEnd(now);
-        }
+        state.recordOutageEnd(now);
     }
 
     public void waitUntil(Instant moment) {

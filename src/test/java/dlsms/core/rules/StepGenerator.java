@@ -51,7 +51,7 @@ public final class StepGenerator implements CommandGenerator {
         while (steps.isEmpty()) {
             steps.addAll(sampleSteps(random));
         }
-        if (state.has(Behaviour.FULL_RESERVATION_IMPORTS) && importRandom.nextInt(STEPS_PER_IMPORT) == 0) {
+        if ( importRandom.nextInt(STEPS_PER_IMPORT) == 0) {
             return new GeneratedCommand(
                     Duration.ZERO, Actor.SYSTEM, RandomImports.next(steps.peek(), state, now, importRandom));
         }
@@ -63,7 +63,6 @@ public final class StepGenerator implements CommandGenerator {
     /** Gives every second change of settings a precondition, which fails if another change is applied before it. */
     private LibraryCommand sometimesGuarded(LibraryCommand command, LibraryState state) {
         return command instanceof LibraryCommand.SettingsChange change
-                        && state.has(Behaviour.SETTINGS_REVISIONS)
                         && steps.size() % 2 == 0
                 ? new LibraryCommand.IfUnchanged(Preconditions.currentRevision(state, change), command)
                 : command;
