@@ -37,8 +37,7 @@ final class SampleHistory {
         if (report.getDone()) {
             return report.getAdded();
         }
-        // Retry without the refused rows. For example, a cluster that still runs below level 3 refuses the visits of
-        // erased users.
+        // Retry without the refused rows, because staff may have changed the sample library.
         Set<Integer> refusedRows =
                 report.getProblemsList().stream().map(ImportProblem::getRow).collect(Collectors.toSet());
         report = upload(

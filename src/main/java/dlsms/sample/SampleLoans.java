@@ -48,10 +48,7 @@ record SampleLoans(SampleClient client) {
                 .isPresent();
     }
 
-    /**
-     * Creates the lockers, carrels, loans and allocation. Ignores refusals, because a cluster that is held at an older
-     * level doesn't support loans.
-     */
+    /** Creates the lockers, carrels, loans and allocation. Leaves out whatever the cluster refuses. */
     void run() {
         List<LoanPlace> lockers = addPlaces(LoanPlace.Kind.LOCKER, LOCKER_AREA, "L01-L32");
         List<LoanPlace> carrels = addPlaces(LoanPlace.Kind.CARREL, CARREL_AREA, "C1-C4");

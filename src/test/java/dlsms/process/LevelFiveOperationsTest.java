@@ -5,14 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.icegreen.greenmail.util.GreenMail;
 import dlsms.core.backup.Restore;
-import dlsms.core.model.value.Level;
 import dlsms.engine.raft.NodeId;
 import dlsms.feature.messages.mail.MailServers;
-import dlsms.http.JsonCalls;
-import dlsms.http.WebNode;
 import dlsms.server.EmbeddedCluster;
 import dlsms.server.config.NodeOption;
-import dlsms.service.TestNode;
 import dlsms.tier.Tier;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
@@ -27,7 +23,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the features of {@link LevelFiveData} during a held upgrade, after a restore and across a change of leader. */
+/** Tests the features of {@link LevelFiveData} after a restore and across a change of leader. */
 class LevelFiveOperationsTest {
 
     private static final Duration WAIT_MAX = Duration.ofMinutes(2);
@@ -37,18 +33,6 @@ class LevelFiveOperationsTest {
 
     @TempDir
     Path folder;
-
-    @Test
-    void everySettingIsRefusedAtLevelFour() throws IOException {
-        try (var node = new WebNode(TestNode.atFirstLevel(folder))) {
-            node.testNode.raiseTo(Level.FOUR);
-            JsonCalls staff = JsonCalls.staff(node);
-
-            assertThat(LevelFiveData.SETTINGS)
-                    .allSatisfy(setting -> assertThat(staff.outcome(setting.getKey(), setting.getValue()))
-                            .isEqualTo("UPGRADE_UNDER_WAY"));
-        }
-    }
 
     @Test
     @Tier.Release

@@ -24,7 +24,7 @@ record KeyHolder(String name, Optional<User> account, boolean isNamedById) {
         var byName = new KeyHolder(input, accountById.apply(MachineAccountIds.PROGRAM_PREFIX + input), false);
         String name = ID_PREFIX.matcher(input).replaceFirst("");
         var byId = new KeyHolder(name, accountById.apply(MachineAccountIds.PROGRAM_PREFIX + name), true);
-        // Release 1.0 took an ID for a name, so a script may renew the account api:api:NAME in this way.
+        // An account api:api:NAME may exist, whose key a script renews under the name api:NAME.
         return name.equals(input) || byName.account.isPresent() ? byName : byId;
     }
 

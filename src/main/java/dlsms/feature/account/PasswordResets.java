@@ -1,7 +1,6 @@
 package dlsms.feature.account;
 
 import dlsms.core.model.User;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.TextRule;
 import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.service.Call;
@@ -36,18 +35,13 @@ public final class PasswordResets {
         this.sender = sender;
     }
 
-    /**
-     * Returns the reason why password resets are unavailable, or empty if they are available. Resets need cluster level
-     * 3, because older nodes reject reset codes.
-     */
+    /** Returns the reason why password resets are unavailable, or empty if they are available. */
     Optional<Failure> checkAvailable() {
         PasswordSignInScope passwords = access.logIns().signInMethods().passwords();
         if (passwords == PasswordSignInScope.NOBODY || passwords == PasswordSignInScope.STAFF) {
             return Optional.of(new Failure.FeatureDisabled(Failure.Feature.PASSWORDS));
         }
-        return sender.isEmpty()
-                ? Optional.of(new Failure.FeatureDisabled(Failure.Feature.MAIL))
-                : gateway.checkLevel(Behaviour.PASSWORD_RESETS);
+        return sender.isEmpty() ? Optional.of(new Failure.FeatureDisabled(Failure.Feature.MAIL)) : Optional.empty();
     }
 
     /**

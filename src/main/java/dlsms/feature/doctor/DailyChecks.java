@@ -49,9 +49,6 @@ public final class DailyChecks {
         SortedMap<String, Health> fetchPeerHealth();
 
         boolean isMember();
-
-        /** Returns whether the cluster's level allows a node to write the {@link HealthFile} to its data folder. */
-        boolean allowsHealthFile();
     }
 
     /** The recipient of the findings. */
@@ -90,9 +87,7 @@ public final class DailyChecks {
             run(now);
         }
         history.setCanSendEmail(operator.isPresent() && !isWaitingToRetry(now));
-        if (cluster.allowsHealthFile()) {
-            file.writeIfChanged(history.current());
-        }
+        file.writeIfChanged(history.current());
     }
 
     /**

@@ -161,8 +161,7 @@ public final class MessageQueues {
         return Inputs.check(request.validate(webhookSender))
                 .then(valid -> gateway.read(call, state -> state.messages().webhook(request.name())))
                 .thenCompose(result -> result.then(oldWebhook -> {
-                    Webhook webhook =
-                            request.toWebhook(oldWebhook, gateway.machine().level(), gateway.now());
+                    Webhook webhook = request.toWebhook(oldWebhook, gateway.now());
                     return gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook);
                 }))
                 // If this call is a retry, the secret generated above was not stored. Return the stored webhook, which
@@ -258,8 +257,7 @@ public final class MessageQueues {
         List<QueuedMessage> messages = part.stream()
                 .map(notice -> MessageFactory.createWebhookMessage(
                         name,
-                        MessageFactory.downgradeToLevel(
-                                notice, gateway.machine().level()),
+                        notice,
                         MessageFactory.withClusterPrefix(
                                 gateway.machine().cluster(), notice.id().toString()),
                         now))

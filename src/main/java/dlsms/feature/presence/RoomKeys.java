@@ -3,7 +3,6 @@ package dlsms.feature.presence;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.TextRule;
 import dlsms.integration.auth.DeviceKeys;
@@ -28,17 +27,13 @@ final class RoomKeys {
         this.keys = new DeviceKeys(gateway::secretsFor);
     }
 
-    /**
-     * Finds the room for which a device key is being created. Fails if the cluster's level is below 3, because nodes of
-     * earlier releases would refuse such a key.
-     */
+    /** Finds the room for which a device key is being created. */
     CompletableFuture<Result<Seat>> findRoom(Call call, Scope place, int seat) {
         return Inputs.check(
                         Inputs.required(TextRule.BRANCH, place.branch()),
                         Inputs.require(
                                 place.area().isEmpty(), "area", "area must be empty: this key belongs to a room"),
-                        Inputs.require(seat > 0, "seat_id", "seat_id must be the number of the room"),
-                        gateway.checkLevel(Behaviour.ROOM_DEVICES))
+                        Inputs.require(seat > 0, "seat_id", "seat_id must be the number of the room"))
                 .then(valid -> gateway.readBranch(
                         call,
                         place.branch(),

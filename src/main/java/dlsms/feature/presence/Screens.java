@@ -9,7 +9,6 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.UserId;
@@ -73,10 +72,7 @@ public final class Screens {
 
     /** Returns the stored spelling of a branch or area for a device. Fails if the place is unknown or has no seats. */
     public CompletableFuture<Result<Scope>> resolvePlace(Call call, Scope input) {
-        return Inputs.check(
-                        Inputs.required(TextRule.BRANCH, input.branch()),
-                        Inputs.place(input),
-                        gateway.checkLevel(Behaviour.PRESENCE_PROOFS))
+        return Inputs.check(Inputs.required(TextRule.BRANCH, input.branch()), Inputs.place(input))
                 .then(valid -> gateway.read(
                         call,
                         state -> Result.of(state.places().find(input), Refusal.BRANCH_UNKNOWN)

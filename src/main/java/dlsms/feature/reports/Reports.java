@@ -216,7 +216,7 @@ public final class Reports {
     }
 
     // Returns whether old reservations of the period may have been deleted without being added to the totals. Deleted
-    // reservations are normally added to the totals, but a cluster below level 2 kept no totals.
+    // reservations are normally added to the totals, but the oldest data may have no totals.
     private boolean mayHaveUncountedDeletions(Period period, Instant now) {
         int kept = period.input().retentionDays();
         if (kept == 0 || !period.slot().start().isBefore(now.minus(Duration.ofDays(kept)))) {

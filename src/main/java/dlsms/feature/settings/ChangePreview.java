@@ -63,22 +63,12 @@ public record ChangePreview(
      * refused.
      */
     public static CompletableFuture<Result<ChangePreview>> of(Gateway gateway, Call call, LibraryCommand command) {
-        return of(gateway, call, List.of(command));
-    }
-
-    /** Previews commands that need the same level. Each is evaluated on the current state, as if it were the first. */
-    public static CompletableFuture<Result<ChangePreview>> of(
-            Gateway gateway, Call call, List<? extends LibraryCommand> commands) {
         var rules = new LibraryRules(gateway.machine().policy());
-        return Inputs.check(gateway.checkLevel(commands.getFirst().requiredLevel()))
+        return Inputs.check(gateway.checkLevel(command.requiredLevel()))
                 .then(valid -> gateway.read(call, state -> {
                     Instant now = gateway.now();
-                    return Result.mapAll(commands, command -> eventsOf(rules.decide(state, call.actor(), now, command)))
-                            .map(events -> of(
-                                    state,
-                                    call.actor(),
-                                    now,
-                                    events.stream().flatMap(List::stream).toList()));
+                    return eventsOf(rules.decide(state, call.actor(), now, command))
+                            .map(events -> of(state, call.actor(), now, events));
                 }))
                 .thenApply(result -> result.flatMap(preview -> preview));
     }

@@ -112,7 +112,7 @@ final class CasSignIn {
             return access.tokens()
                     .casSessions()
                     .createName(new CasSessions.Session(
-                            token.actor().user(), access.guard().sessions().signInTimeOf(token)))
+                            token.actor().user(), token.origin().signInTime()))
                     .map(name -> server.sessionUrl(name, page).toString());
         }
         return Optional.empty();

@@ -21,11 +21,7 @@ final class SignInAttemptCookies {
     /** The allowed redirect targets. Only pages of this site match, to prevent open redirects. */
     private static final Pattern ALLOWED_PAGES = Pattern.compile("/(staff|hall\\?kiosk|s/[0-9]{1,10})?");
 
-    /** The cookie of the latest sign-in attempt. Nodes of earlier releases read only this cookie. */
-    private static final String LATEST_ATTEMPT_COOKIE = "dlsms_visit";
-
-    private static final String COOKIE_PREFIX = LATEST_ATTEMPT_COOKIE + "_";
-    private static final Pattern STATE_PATTERN = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+    private static final String COOKIE_PREFIX = "dlsms_visit_";
 
     /** The prefix of an attempt's {@code state} if the user wants to stay signed in. */
     private static final String STAY_SIGNED_IN_PREFIX = "stay-signed-in_";
@@ -81,32 +77,25 @@ final class SignInAttemptCookies {
                 .limit(Math.max(0, existingCookies.size() - ATTEMPTS_MAX + 1))
                 .forEach(name -> set(context, name, "", 0));
         String cookieValue = String.join("~", attempt.state(), attempt.nonce(), attempt.codeVerifier(), page);
-        set(context, LATEST_ATTEMPT_COOKIE, cookieValue, LIFETIME_SECONDS);
         set(context, COOKIE_PREFIX + id, cookieValue, LIFETIME_SECONDS);
         return attempt;
     }
 
     /**
-     * Returns the sign-in attempt with this {@code state} and deletes its cookies. Returns empty if this browser has no
+     * Returns the sign-in attempt with this {@code state} and deletes its cookie. Returns empty if this browser has no
      * such cookie.
      */
     static Optional<SignInAttempt> take(RoutingContext context, String state) {
         if (state == null) {
             return Optional.empty();
         }
-        String attemptCookie = COOKIE_PREFIX + state.split("/", 2)[0];
-        List<String> names = STATE_PATTERN.matcher(state.split("/", 2)[0]).matches()
-                ? List.of(LATEST_ATTEMPT_COOKIE, attemptCookie)
-                : List.of(LATEST_ATTEMPT_COOKIE);
-        Optional<SignInAttempt> attempt = Optional.empty();
-        for (String name : names) {
-            String[] cookieValue = value(context.request(), name).split("~");
-            if (cookieValue.length == 4 && cookieValue[0].equals(state)) {
-                attempt = Optional.of(new SignInAttempt(cookieValue[0], cookieValue[1], cookieValue[2]));
-                set(context, name, "", 0); // an authorization code can be used only once
-            }
+        String name = COOKIE_PREFIX + state.split("/", 2)[0];
+        String[] cookieValue = value(context.request(), name).split("~");
+        if (cookieValue.length != 4 || !cookieValue[0].equals(state)) {
+            return Optional.empty();
         }
-        return attempt;
+        set(context, name, "", 0); // an authorization code can be used only once
+        return Optional.of(new SignInAttempt(cookieValue[0], cookieValue[1], cookieValue[2]));
     }
 
     private static String value(HttpServerRequest request, String name) {

@@ -25,8 +25,8 @@ public final class SignInRoutes {
         methods.cas().ifPresent(server -> new CasSignIn(server, signIn, access).addTo(router));
         methods.proxy()
                 .ifPresent(
-                        proxy -> new ProxySignIn(proxy, signIn, access.guard().sessions()).addTo(router));
-        // Apps and older pages know only this URL, so redirect it to the first sign-in service.
+                        proxy -> new ProxySignIn(proxy, signIn).addTo(router));
+        // Apps know only this URL, so redirect it to the first sign-in service.
         methods.universityPages().stream()
                 .findFirst()
                 .ifPresent(first -> router.get(OidcAuthenticator.SIGN_IN_PATH)

@@ -40,9 +40,8 @@ public final class CasSessions {
 
     /** Creates the name of a session. Returns empty if there is no secret yet. */
     public Optional<String> createName(Session casSession) {
-        // Write whole seconds where possible, because earlier releases can't read the microsecond format.
         Instant end = casSession.signIn().plus(LIFETIME);
-        String session = casSession.user().value() + "-" + (end.getNano() == 0 ? end.getEpochSecond() : Micros.of(end));
+        String session = casSession.user().value() + "-" + Micros.of(end);
         return secrets.get().stream().findFirst().map(secret -> sign(session, secret));
     }
 
@@ -67,6 +66,7 @@ public final class CasSessions {
                         parseExpiry(parts).minus(LIFETIME)));
     }
 
+    /** Also reads whole seconds, which the names that a CAS server holds may contain. */
     private static Instant parseExpiry(Matcher parts) {
         long number = Long.parseLong(parts.group(2));
         return parts.group(2).length() > EPOCH_SECONDS_DIGITS_MAX

@@ -27,23 +27,8 @@ public final class ResetCodes {
 
     private final OneTimeCodes codes;
 
-    private final boolean includesChangeCounters;
-
-    /**
-     * Creates an instance whose codes don't depend on the account's past changes, as required below cluster level 4.
-     */
+    /** @param secret the cluster's secret */
     public ResetCodes(byte[] secret) {
-        this(secret, false);
-    }
-
-    /**
-     * @param secret the cluster's secret
-     * @param includesChangeCounters whether codes also depend on the account's past changes. If true, a code that was
-     *     invalidated by a change of email address or role stays invalid when that change is undone. Requires level 4,
-     *     because nodes at lower levels compute different codes
-     */
-    public ResetCodes(byte[] secret, boolean includesChangeCounters) {
-        this.includesChangeCounters = includesChangeCounters;
         // Don't use the same key as for sign-in codes. A sign-in code is derived from a request id that an
         // administrator chooses. With the same key, an administrator could choose an id that yields a user's reset
         // code.
@@ -59,11 +44,11 @@ public final class ResetCodes {
                 user.details().signedOutTime().map(Instant::toString).orElse(""),
                 Long.toString(now.getEpochSecond() / TIME_STEP.toSeconds()));
         AccountAccess access = user.details().access();
-        // Include rightsLostAt, the time of the last demotion to student. Otherwise a code that was invalidated by a
-        // student's promotion would become valid again after a demotion.
+        // A code that a change of ID, email address or role has invalidated must stay invalid when the change is
+        // undone. rightsLostAt is the time of the last demotion to student.
         String changeCounters = "\n" + access.idChanges() + " " + access.emailChanges() + " "
                 + user.security().revokedSessions().rightsLostAt();
-        return codes.create(includesChangeCounters ? inputs + changeCounters : inputs, user.studentId());
+        return codes.create(inputs + changeCounters, user.studentId());
     }
 
     /**

@@ -50,7 +50,7 @@ public sealed interface TokenStatus {
     }
 
     /**
-     * How a token was issued. Tokens of release 0.4 and earlier contain only the sign-in time, in whole seconds.
+     * How a token was issued. The oldest format of tokens contains only the sign-in time, in whole seconds.
      *
      * @param signInTime the time of the sign-in to the microsecond, which identifies the session
      * @param lastSignOut when the user last signed out on all devices before this sign-in. Doing so again revokes the

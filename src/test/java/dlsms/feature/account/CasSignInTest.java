@@ -102,7 +102,7 @@ class CasSignInTest {
     private String[] begin(String page) {
         var answer = node.send(node.request("/sign-in/cas?to=" + page));
         String cookie = answer.headers().allValues("Set-Cookie").stream()
-                .filter(each -> each.startsWith("dlsms_visit="))
+                .filter(each -> each.startsWith("dlsms_visit_"))
                 .findFirst()
                 .orElseThrow()
                 .split(";")[0];
@@ -187,7 +187,7 @@ class CasSignInTest {
     @Test
     void ticketIssuedToAnotherBrowserIsRefused() {
         String[] visit = begin("/");
-        assertRefused(comeBack("dlsms_visit=none", visit[1], campus.ticket(visit[1], false)), "another browser");
+        assertRefused(comeBack("dlsms_visit_other=none", visit[1], campus.ticket(visit[1], false)), "another browser");
     }
 
     @Test

@@ -3,7 +3,6 @@ package dlsms.feature.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.MachineAccountIds;
 import dlsms.core.storage.DecodedRecords;
 import dlsms.http.JsonCalls;
@@ -30,16 +29,15 @@ import java.util.TreeMap;
  */
 final class CredentialSequence implements AutoCloseable {
 
-    static final String GAINED = "an administrator acts with the permission to operate";
+    private static final String GAINED = "an administrator acts with the permission to operate";
     static final String CAME_BACK = "an ended token works again";
-    static final String NOT_ENDED = "a token outlasts its sign-out";
+    private static final String NOT_ENDED = "a token outlasts its sign-out";
     static final String ENDED_OTHER = "a sign-out ends another session";
 
     private static final List<String> TARGETS = List.of("L1", "L2", "api:app");
     private static final int TOKENS_MAX = 10;
 
     private final Path folder;
-    private final Level level;
     private final Random random;
     private final List<String> story = new ArrayList<>();
     private final List<Token> tokens = new ArrayList<>();
@@ -67,9 +65,8 @@ final class CredentialSequence implements AutoCloseable {
         }
     }
 
-    CredentialSequence(Path folder, Level level, long seed) {
+    CredentialSequence(Path folder,  long seed) {
         this.folder = folder;
-        this.level = level;
         this.random = new Random(seed);
         start();
         signIns.add("admin", "{'staff_of':{'role':'ADMINISTRATOR'}}");
@@ -81,9 +78,7 @@ final class CredentialSequence implements AutoCloseable {
 
     private void start() {
         try {
-            TestNode one = TestNode.atFirstLevel(data(restores));
-            one.raiseTo(level);
-            signIns = new SignInClient(new WebNode(one));
+            signIns = new SignInClient(new WebNode(TestNode.withSampleData(data(restores))));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -10,7 +10,6 @@ import dlsms.integration.auth.ClaimMapping;
 import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.SignInProxy;
 import dlsms.net.gate.TrustedProxies;
-import dlsms.service.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -186,13 +185,6 @@ class ProxySignInTest {
         assertThat(authenticated.headers().firstValue("Location")).contains("/sign-in/mellon/logout?ReturnTo=%2Fstaff");
         var again = node.send(node.request("/sign-out?to=/staff"));
         assertThat(again.headers().firstValue("Location")).contains("/staff");
-    }
-
-    @Test
-    void signOutAvoidsTheNewRouteWhileOldNodesMayRun() throws Exception {
-        node = new WebNode(TestNode.atFirstLevel(folder), 0, ways("127.0.0.1", Optional.of("/logout?to="), false));
-        var left = node.send(node.request("/sign-out").header("Cookie", "dlsms_sso=yes"));
-        assertThat(left.headers().firstValue("Location")).contains("/logout?to=%2F");
     }
 
     @Test

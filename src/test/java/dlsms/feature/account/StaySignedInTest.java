@@ -8,13 +8,10 @@ import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.TokenStatus;
 import dlsms.integration.auth.Tokens;
-import dlsms.service.TestNode;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -146,16 +143,6 @@ class StaySignedInTest extends SingleNodeTestBase {
                 both.renew((TokenStatus.Valid) both.verify(signIn(STAY))).orElseThrow();
         assertThat(new Tokens(() -> List.of(fresh), node.testNode.clock::now).verify(renewed))
                 .isInstanceOf(TokenStatus.Valid.class);
-    }
-
-    @Test
-    void nobodyStaysSignedInWhileOldNodesMayRun(@TempDir Path folder) throws Exception {
-        try (var upgrading = new WebNode(TestNode.atFirstLevel(folder))) {
-            var calls = new JsonCalls(upgrading, "none");
-            assertThat(calls.get("/v1/sessions:ways").get("stay_signed_in_days").getAsInt())
-                    .isZero();
-            assertThat(calls.ok(SIGN_IN, ALICE.formatted(STAY)).keySet()).doesNotContain("stay_signed_in");
-        }
     }
 
     private JsonCalls anybody() {

@@ -185,16 +185,6 @@ class UniversitySignInFlowTest {
         assertThat(visitor.goes(visitor.signsIn(last))).isEqualTo("/?signed-in");
     }
 
-    /** During an upgrade, an older node may start or finish the sign-in. It uses one cookie for all tabs. */
-    @Test
-    void signInCookieIsCompatibleWithEarlierReleases() {
-        var visitor = new Visitor();
-        String page = visitor.goes("/sign-in");
-        assertThat(visitor.cookies.get("dlsms_visit").split("~")).hasSize(4);
-        visitor.cookies.keySet().removeIf(name -> name.startsWith("dlsms_visit_"));
-        assertThat(visitor.goes(visitor.signsIn(page))).isEqualTo("/?signed-in");
-    }
-
     @Test
     void localSignOutAlsoSignsOutAtTheProvider() {
         var visitor = new Visitor();

@@ -217,13 +217,13 @@ class UniversitySignInIT {
         assertThat(location(come(back.getRawQuery().replaceFirst("state=[^&]*", "state=another"), kept)))
                 .isEqualTo("/?refused=ID_TOKEN_INVALID");
         awaitRefused("another browser");
-        assertThat(location(come(back.getRawQuery(), "dlsms_visit=none"))).isEqualTo("/?refused=ID_TOKEN_INVALID");
+        assertThat(location(come(back.getRawQuery(), "dlsms_visit_other=none"))).isEqualTo("/?refused=ID_TOKEN_INVALID");
 
         var done = come(back.getRawQuery(), kept);
         assertThat(location(done)).isEqualTo("/?signed-in");
         assertThat(done.headers().allValues("Set-Cookie"))
                 .anyMatch(each -> each.startsWith("dlsms_session="))
-                .anyMatch(each -> each.startsWith("dlsms_visit=;"));
+                .anyMatch(each -> each.startsWith(kept.split("=")[0] + "=;"));
 
         assertThat(location(come(back.getRawQuery(), kept))).isEqualTo("/?refused=ID_TOKEN_INVALID");
         awaitRefused("invalid_grant");

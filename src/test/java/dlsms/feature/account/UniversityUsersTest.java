@@ -6,9 +6,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dlsms.core.model.Actor;
-import dlsms.core.model.Outcome;
 import dlsms.core.model.User;
-import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.Level;
@@ -56,11 +54,7 @@ class UniversityUsersTest {
 
     @BeforeEach
     void start(@TempDir Path folder) {
-        // Use the lowest level that supports university accounts, because the rule must also hold during an upgrade.
-        one = TestNode.atFirstLevel(folder);
-        one.gateway
-                .propose(CALL, new LibraryCommand.RaiseLevel(Level.ONE, 0), Outcome.class, done -> done)
-                .join();
+        one = TestNode.withSampleData(folder);
         tokens = new Tokens(one.secrets(), one.clock::now);
         access = Access.of(one.gateway, tokens, passwords, false);
         people = new UniversityUsers(access.accounts());

@@ -269,10 +269,5 @@ class DailyChecksTest {
         public boolean isMember() {
             return true;
         }
-
-        @Override
-        public boolean allowsHealthFile() {
-            return true;
-        }
     }
 }

@@ -1,5 +1,7 @@
 package dlsms.feature.messages;
 
+import dlsms.integration.language.Translations;
+import dlsms.feature.reservations.CalendarIds;
 import dlsms.core.model.AccountAccess;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountHistory;
@@ -35,9 +37,15 @@ public final class SampleMessages {
     public static final MessageContent.SeatLocation PLACE =
             new MessageContent.SeatLocation("A5", "Reading room", "2", "Main library");
     public static final MessageContent.Library LIBRARY =
-            new MessageContent.Library("University Library", "https://seats.uni.example", ZoneId.of("Europe/Berlin"));
+            library("University Library", "https://seats.uni.example", ZoneId.of("Europe/Berlin"));
 
     private SampleMessages() {}
+
+    /** Returns a library with the bundled texts, whose calendar UIDs are the reservations' numbers. */
+    public static MessageContent.Library library(String name, String siteUrl, ZoneId zone) {
+        return new MessageContent.Library(
+                name, siteUrl, zone, new CalendarIds("", Integer.MAX_VALUE), Translations.bundled());
+    }
 
     public static MessageContent offer(int number) {
         return of(PersonalNotice.Kind.SEAT_FREE, "en", number);

@@ -171,19 +171,6 @@ class GuestPrivacyTest {
     }
 
     @Test
-    void personNamedTwiceIsOneGuestBelowLevelThree(@TempDir Path folder) throws IOException {
-        try (var old = new WebNode(TestNode.atFirstLevel(folder))) {
-            old.testNode.raiseTo(Level.TWO);
-            account(old, "both", "{'email':'both@example.org'}");
-            room = 1;
-
-            assertThat(guests(JsonCalls.staff(old)
-                            .ok("POST /v1/reservations", request("'user':'1','guests':['both','both@example.org']"))))
-                    .containsExactly("both INVITED");
-        }
-    }
-
-    @Test
     void hostSeesTheIdentifierThatTheyEnteredLast() {
         JsonCalls host = student(node, "switcher");
         account(node, "twice", "{'email':'twice@example.org'}");

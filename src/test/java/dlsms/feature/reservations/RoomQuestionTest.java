@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dlsms.core.model.value.Level;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.service.TestNode;
@@ -33,8 +32,7 @@ class RoomQuestionTest {
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
-        node = new WebNode(TestNode.atFirstLevel(folder));
-        node.testNode.raiseTo(Level.TWO);
+        node = new WebNode(TestNode.withSampleData(folder));
         staff = JsonCalls.staff(node);
         host = JsonCalls.student(node, "host");
         start = node.testNode.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
@@ -53,7 +51,6 @@ class RoomQuestionTest {
     }
 
     private void ask() {
-        node.testNode.raiseTo(Level.NEWEST);
         assertThat(staff.ok(SET_RULES, "{'branch':'Main Library','area':'Rooms','room_question':' 用途？ Why; how,who '}")
                         .get("room_question")
                         .getAsString())
@@ -75,13 +72,6 @@ class RoomQuestionTest {
 
     private static String answer(JsonElement reservation) {
         return reservation.getAsJsonObject().get("room_answer").getAsString();
-    }
-
-    @Test
-    void questionAndAnswerNeedLevelThree() {
-        assertThat(staff.outcome(SET_RULES, "{'room_question':'Why?'}")).isEqualTo("UPGRADE_UNDER_WAY");
-        assertThat(host.outcome(RESERVE, request(room, ANSWER))).isEqualTo("UPGRADE_UNDER_WAY");
-        host.ok(RESERVE, request(room, " "));
     }
 
     @Test

@@ -3,13 +3,9 @@ package dlsms.feature.seats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.core.model.value.Level;
 import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
-import dlsms.service.TestNode;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -17,7 +13,6 @@ import java.time.ZoneId;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class PublicRoomTimesTest extends SingleNodeTestBase {
 
@@ -101,15 +96,6 @@ class PublicRoomTimesTest extends SingleNodeTestBase {
     void studentCannotTurnItOn() {
         assertThat(JsonCalls.student(node, "ann").outcome(UPDATE_BRANCH, "{'public_room_times':true}"))
                 .isEqualTo("NOT_ALLOWED");
-    }
-
-    @Test
-    void settingNeedsLevelFive(@TempDir Path folder) throws IOException {
-        try (var old = new WebNode(TestNode.atFirstLevel(folder))) {
-            old.testNode.raiseTo(Level.FOUR);
-            assertThat(JsonCalls.staff(old).outcome(UPDATE_BRANCH, "{'public_room_times':true}"))
-                    .isEqualTo("UPGRADE_UNDER_WAY");
-        }
     }
 
     @Test

@@ -3,20 +3,13 @@ package dlsms.feature.seats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.core.model.value.Level;
 import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
-import dlsms.http.WebNode;
-import dlsms.service.TestNode;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests changing several seats with one request. */
 class SeveralSeatsOverHttpTest extends SingleNodeTestBase {
@@ -84,20 +77,6 @@ class SeveralSeatsOverHttpTest extends SingleNodeTestBase {
                         .statusCode())
                 .isEqualTo(403);
         local.ok("PATCH /v1/seats/" + first, closingWith(second));
-    }
-
-    @Test
-    void belowLevelFiveTheSeatsAreChangedOneByOne(@TempDir Path folder) throws IOException {
-        TestNode old = TestNode.atFirstLevel(folder);
-        old.raiseTo(Level.FOUR);
-        try (var web = new WebNode(old)) {
-            staff = JsonCalls.staff(web);
-
-            staff.ok("POST /v1/seats/1:preview", closingWith(2));
-            staff.ok("PATCH /v1/seats/1", closingWith(2));
-
-            assertThat(List.of(stateOf(1), stateOf(2))).containsOnly("CLOSED");
-        }
     }
 
     private static String closingWith(int furtherSeat) {

@@ -3,19 +3,14 @@ package dlsms.feature.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.TextRule;
 import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
-import dlsms.service.TestNode;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class PublicNoticesTest extends SingleNodeTestBase {
 
@@ -89,15 +84,6 @@ class PublicNoticesTest extends SingleNodeTestBase {
         assertThat(manager.outcome(SET, notice("", "No lift"))).isEqualTo("NOT_ALLOWED");
         assertThat(JsonCalls.student(node, "ann").outcome(SET, notice(MAIN, "")))
                 .isEqualTo("NOT_ALLOWED");
-    }
-
-    @Test
-    void noticeNeedsLevelSix(@TempDir Path folder) throws IOException {
-        try (var old = new WebNode(TestNode.atFirstLevel(folder))) {
-            old.testNode.raiseTo(Level.FIVE);
-            assertThat(JsonCalls.staff(old).outcome(SET, notice(MAIN, "No lift")))
-                    .isEqualTo("UPGRADE_UNDER_WAY");
-        }
     }
 
     private String notice(String branch, String text) {

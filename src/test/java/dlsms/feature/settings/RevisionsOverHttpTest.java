@@ -3,16 +3,10 @@ package dlsms.feature.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dlsms.core.model.value.Level;
 import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
-import dlsms.http.WebNode;
-import dlsms.service.TestNode;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class RevisionsOverHttpTest extends SingleNodeTestBase {
 
@@ -75,18 +69,6 @@ class RevisionsOverHttpTest extends SingleNodeTestBase {
         String body = RULES.body(1, revision(manager, RULES));
         assertThat(manager.outcome(RULES.write(), body)).isEqualTo("NOT_ALLOWED");
         manager.ok(RULES.write(), body.replace("Main", "Science"));
-    }
-
-    @Test
-    void belowLevelSixOnlyAWriteWithoutARevisionIsAccepted(@TempDir Path folder) throws IOException {
-        TestNode old = TestNode.atFirstLevel(folder);
-        old.raiseTo(Level.FIVE);
-        try (var web = new WebNode(old)) {
-            JsonCalls staff = JsonCalls.staff(web);
-            assertThat(staff.outcome(RULES.write(), RULES.body(1, revision(staff, RULES))))
-                    .isEqualTo("UPGRADE_UNDER_WAY");
-            staff.ok(RULES.write(), RULES.body(1, ""));
-        }
     }
 
     private static String revision(JsonCalls staff, Setting setting) {

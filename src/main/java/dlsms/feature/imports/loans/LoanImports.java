@@ -5,7 +5,6 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.command.ImportLoans;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.value.Behaviour;
 import dlsms.feature.imports.loans.LoanTable.PlaceChange;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportJob;
@@ -20,7 +19,6 @@ import dlsms.service.Call;
 import dlsms.service.Exports;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
-import dlsms.service.Inputs;
 import dlsms.service.Result;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,14 +38,13 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
     public CompletableFuture<Result<ImportReport>> importFile(
             Call call, Upload upload, boolean validateOnly, boolean removeMissing) {
         TableSource source = LoanColumns.SOURCE;
-        return Inputs.check(gateway.checkLevel(Behaviour.LOAN_IMPORTS))
-                .then(valid -> queue.submit(
+        return queue.submit(
                         call,
                         source.kind(),
                         upload,
                         List.of(removeMissing),
                         validateOnly,
-                        job -> source.runImport(job, file -> importFile(job, file, validateOnly, removeMissing))));
+                        job -> source.runImport(job, file -> importFile(job, file, validateOnly, removeMissing)));
     }
 
     private ImportReport importFile(ImportJob job, SheetFile.Table file, boolean validateOnly, boolean removeMissing) {

@@ -5,7 +5,6 @@ import dlsms.core.model.User;
 import dlsms.core.model.value.TypedText;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.MangledNumbers;
-import dlsms.feature.imports.table.PeopleColumns;
 import dlsms.feature.imports.table.SeatTable;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
@@ -58,18 +57,6 @@ public final class UserSeatResolver {
      */
     Optional<String> findIdCorruption(String id) {
         return mangledIds.findProblem(id, false);
-    }
-
-    public Optional<User> findUser(SheetFile.Line line) {
-        String id = MangledNumbers.repairId(line.cell(PeopleColumns.STUDENT_ID));
-        Optional<User> found =
-                findByStudentId(id).size() == 1 ? findByStudentId(id).stream().findFirst() : Optional.empty();
-        if (found.isEmpty()) {
-            String why = findIdCorruption(id).orElse("has no account: import the people first");
-            cells.reportProblem(
-                    line, PeopleColumns.STUDENT_ID, id.isEmpty() ? "the student ID is missing" : "'" + id + "' " + why);
-        }
-        return found;
     }
 
     /**

@@ -27,7 +27,6 @@ final class ReservationMatcher {
     private static final long LENGTH_MICROS_MAX = TimeUnit.MICROSECONDS.convert(Policy.DEFAULT.reservationMax());
 
     private final List<ReservationRow> entries;
-    private final boolean mayReplace;
     private final boolean hasStatusColumn;
     private final Optional<ExportedRows> exportConverter;
     private final Map<Integer, List<ReservationRow>> rowsBySeat = new HashMap<>(); // each ordered by start
@@ -44,13 +43,11 @@ final class ReservationMatcher {
     private final BitSet submittedRows = new BitSet();
 
     /**
-     * @param mayReplace whether rows may replace reservations from an earlier import; false below level 3
      * @param hasStatusColumn see {@link ReservationTable#hasStatusColumn}
      * @param exportConverter present if the file is an export of this system
      */
     ReservationMatcher(
             List<ReservationRow> parsed,
-            boolean mayReplace,
             boolean hasStatusColumn,
             Optional<ExportedRows> exportConverter) {
         // Sort by start, because reservations are numbered in this order. Lists and searches assume that newer
@@ -58,7 +55,6 @@ final class ReservationMatcher {
         this.entries = parsed.stream()
                 .sorted(Comparator.comparingLong(ReservationRow::start))
                 .toList();
-        this.mayReplace = mayReplace;
         this.hasStatusColumn = hasStatusColumn;
         this.exportConverter = exportConverter;
         entries.forEach(this::add);
@@ -123,8 +119,7 @@ final class ReservationMatcher {
     void compare(Reservation existing) {
         Row row = toRow(existing);
         var stored = StoredReservation.of(existing, row);
-        boolean canBePaired =
-                mayReplace && (stored.isReplaceable() || row.sourceId().isPresent());
+        boolean canBePaired = stored.isReplaceable() || row.sourceId().isPresent();
         if (!markIfUnchanged(row, stored)
                 && canBePaired
                 && (stored.wasOpen()
@@ -151,7 +146,7 @@ final class ReservationMatcher {
     private boolean markIfUnchanged(Row row, StoredReservation stored) {
         Optional<ReservationRow> identicalRow = rowsAtSeatAndStart(stored)
                 .filter(entry -> entry.toCommandRow().isSameReservation(row))
-                .filter(entry -> !mayReplace || !stored.isReplaceable() || !differsFrom(entry, row))
+                .filter(entry -> !stored.isReplaceable() || !differsFrom(entry, row))
                 .findFirst();
         identicalRow.ifPresent(entry -> unchangedRows.set(entry.row()));
         return identicalRow.isPresent();

@@ -57,18 +57,17 @@ final class ReservationTable {
 
     private final DateTimeCells dateParser;
     private final UserSeatResolver seatResolver;
-    private final Optional<RowUserResolver> userResolver;
+    private final RowUserResolver userResolver;
     private final boolean hasStatusColumn;
     private final boolean isOwnExport;
     private final Calendars calendars;
     private final Instant now;
     private final CellReader cells;
 
-    /** @param userResolver empty below level 3, where only past reservations with a known student ID can be imported */
     ReservationTable(
             SheetFile.Table table,
             UserSeatResolver seatResolver,
-            Optional<RowUserResolver> userResolver,
+            RowUserResolver userResolver,
             Calendars calendars,
             Instant now,
             CellReader cells) {
@@ -135,7 +134,7 @@ final class ReservationTable {
             return Optional.empty();
         }
         int problemCountBefore = cells.problemCount();
-        Optional<User> user = userResolver.isPresent() ? userResolver.get().find(line) : seatResolver.findUser(line);
+        Optional<User> user = userResolver.find(line);
         Optional<Seat> seat = seatResolver.findSeat(line);
         groupByBooking(line, user, seat);
         Optional<Status> status =
@@ -182,7 +181,7 @@ final class ReservationTable {
         }
         Status blockingStatus = slot.end().isAfter(now) ? Status.CONFIRMED : Status.COMPLETED;
         Status status = statusInFile.occupiesSeat() ? blockingStatus : statusInFile;
-        Optional<Integer> partySize = userResolver.flatMap(any -> readPartySize(line));
+        Optional<Integer> partySize = readPartySize(line);
         var commandRow = new Row(
                 user.map(User::id).orElse(Reservation.ANONYMOUS_USER),
                 seat.id(),
@@ -190,10 +189,8 @@ final class ReservationTable {
                 status,
                 created.orElse(isFuture ? now : slot.start()),
                 checkInTime,
-                userResolver.flatMap(any -> readSourceId(line)),
-                userResolver
-                        .map(any -> readExtras(line, slot, zone, status, partySize.orElse(1)))
-                        .orElse(Extras.NONE));
+                readSourceId(line),
+                readExtras(line, slot, zone, status, partySize.orElse(1)));
         String person =
                 user.map(User::studentId).orElseGet(() -> status.isOpen() ? RowUserResolver.describePerson(line) : "");
         return ReservationRow.of(
@@ -311,9 +308,7 @@ final class ReservationTable {
         if (slot.start().isBefore(Instant.EPOCH)) {
             return Optional.of("lies before 1970");
         }
-        return userResolver.isEmpty() && slot.end().isAfter(now)
-                ? Optional.of("is not over yet: only past reservations can be imported until the upgrade is complete")
-                : Optional.empty();
+        return Optional.empty();
     }
 
     private Optional<LocalDate> readDate(SheetFile.Line line) {

@@ -12,7 +12,6 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TextRule;
@@ -102,9 +101,10 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
             SeatFeature.ACCESSIBLE,
             Column.of("accessible", "Wheelchair", "Barrierefrei", "Rollstuhl", "无障碍"),
             SeatFeature.STANDING,
-            Column.of("standing", "Stehplatz", "Höhenverstellbar", "站立"),
-            SeatFeature.GROUP_ROOM,
-            Column.of("group_room", "Group room", "Gruppenraum", "研讨室")));
+            Column.of("standing", "Stehplatz", "Höhenverstellbar", "站立")));
+
+    /** Follows the texts in an export, unlike the other features, because programs may read columns by position. */
+    private static final Column GROUP_ROOM = Column.of("group_room", "Group room", "Gruppenraum", "研讨室");
 
     private static final SortedMap<SeatQuantity, Column> QUANTITY_COLUMNS = new TreeMap<>(
             Map.of(SeatQuantity.PEOPLE, Column.of("people", "Places", "Persons", "Personen", "Plätze", "人数")));
@@ -116,10 +116,9 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
                     Stream.of(BRANCH, AREA, LABEL, NUMBER, POWER, MONITOR, CLOSED, RETIRED),
                     QUANTITY_COLUMNS.values().stream(),
                     Stream.of(PLAN_X, PLAN_Y, CLOSED_FROM, CLOSED_UNTIL, CLOSED_REASON),
-                    featureColumns(Behaviour.SEAT_DETAILS).values().stream(),
+                    FEATURE_COLUMNS.values().stream(),
                     TEXT_COLUMNS.values().stream(),
-                    featureColumns(Behaviour.GROUP_ROOMS).values().stream(),
-                    Stream.of(CAPACITY, ACTIVE, CLOSED_ZONE, LIBCAL_SPACE_TYPE))
+                    Stream.of(GROUP_ROOM, CAPACITY, ACTIVE, CLOSED_ZONE, LIBCAL_SPACE_TYPE))
             .flatMap(columns -> columns)
             .toList();
 
@@ -309,6 +308,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
         BiConsumer<SeatFeature, Column> readFeature = (feature, column) ->
                 reader.parseBoolean(line, column).ifPresent(answer -> features.put(feature, answer));
         FEATURE_COLUMNS.forEach(readFeature);
+        readFeature.accept(SeatFeature.GROUP_ROOM, GROUP_ROOM);
         ownColumns.forEach(readFeature);
         return features;
     }
@@ -536,24 +536,14 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
                 CLOSED_REASON.name(), closure.map(SeatDetails.Closure::reason).orElse("")));
         BiConsumer<SeatFeature, Column> addFeature = (feature, column) ->
                 cells.add(new Cell(column.name(), seat.details().features().contains(feature) ? "yes" : "no"));
-        featureColumns(Behaviour.SEAT_DETAILS).forEach(addFeature);
+        FEATURE_COLUMNS.forEach(addFeature);
         TEXT_COLUMNS.forEach((field, column) ->
                 cells.add(new Cell(column.name(), seat.details().texts().getOrDefault(field, ""))));
-        featureColumns(Behaviour.GROUP_ROOMS).forEach(addFeature);
+        addFeature.accept(SeatFeature.GROUP_ROOM, GROUP_ROOM);
         cells.add(new Cell(
                 CLOSED_ZONE.name(),
                 closure.map(any -> calendars.at(seat).zone().zone()).orElse("")));
         ownColumns.forEach(addFeature);
         return cells;
-    }
-
-    /**
-     * Returns the columns of the seat features that the given {@link Behaviour} introduced. This lets an export put
-     * newer columns last, so that programs that read columns by position keep working.
-     */
-    private static SortedMap<SeatFeature, Column> featureColumns(Behaviour behaviour) {
-        var selected = new TreeMap<>(FEATURE_COLUMNS);
-        selected.keySet().removeIf(feature -> feature.behaviour() != behaviour);
-        return selected;
     }
 }

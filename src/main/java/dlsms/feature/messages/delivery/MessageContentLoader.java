@@ -124,7 +124,7 @@ final class MessageContentLoader {
     }
 
     private List<MessageContent> furtherDates(QueuedMessage message, User user) {
-        if (!SeriesConfirmations.listsDates(state, message.notice())) {
+        if (!SeriesConfirmations.listsDates(message.notice())) {
             return List.of();
         }
         return SeriesConfirmations.currentDates(state, message.notice()).stream()

@@ -62,12 +62,7 @@ public record MessageContent(
 
     /** @param siteUrl the base URL of the web pages, such as {@code https://seats.uni.example}; empty if not set */
     public record Library(
-            String name, String siteUrl, ZoneId zone, CalendarIds calendarIds, Translations translations) {
-
-        public Library(String name, String address, ZoneId zone) {
-            this(name, address, zone, CalendarIds.NUMBERED, Translations.bundled());
-        }
-    }
+            String name, String siteUrl, ZoneId zone, CalendarIds calendarIds, Translations translations) {}
 
     /** @param label the link's text, in the reader's language */
     public record Link(String label, URI url) {}

@@ -57,10 +57,7 @@ public final class CalendarFile {
             String description,
             Optional<Instant> modifiedAt) {}
 
-    /**
-     * Returns a calendar event's UID in the old format, which is unique only within one installation. Stays that began
-     * before the cluster reached level 3 keep this format.
-     */
+    /** Returns a calendar event's UID in the old format, which is unique only within one installation. */
     public static String legacyReservationUid(int number) {
         return "reservation-" + number + "@dlsms";
     }

@@ -14,7 +14,6 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.MessagePriority;
 import dlsms.core.rules.Campus;
@@ -320,16 +319,5 @@ class ChangedStepsTest {
         assertThat(MessagePreferences.channelsFor(SampleMessages.reader("en"), CHANGED, MessageDefaults.BUILT_IN))
                 .containsExactly(MessageChannel.MAIL, MessageChannel.PHONE);
         assertThat(CHANGED.isOptIn()).isTrue();
-    }
-
-    @Test
-    void nothingNewIsQueuedBelowLevelSix() {
-        var old = new Campus(Level.FIVE);
-        var letters = new Mailbox(old);
-        old.ann.reserves(DESK, old.from("14:00", "16:00"));
-
-        old.sets("{no_check_in: true}");
-
-        assertThat(letters.all).extracting(each -> each.notice().kind()).containsExactly(Kind.OWN_RESERVED);
     }
 }

@@ -17,8 +17,6 @@ import dlsms.core.model.SeatPreference;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.command.MessagingCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.messages.SampleMessages;
@@ -205,15 +203,11 @@ class MessageDefaultsTest extends MessageProducerFixture {
     }
 
     @Test
-    void settingsNeedLevelFiveAndWebhooksMustAskForEarlyReminders() {
+    void webhooksMustAskForEarlyReminders() {
         var existing = new Webhook("sms", "https://sms.uni.example", "secret", Instant.EPOCH, "");
         var asking = new Webhook(
                 "sms", "https://sms.uni.example", "secret", Instant.EPOCH, "", List.of(Kind.EARLY_REMINDER), false, "");
 
-        assertThat(List.<LibraryCommand>of(
-                        new LibraryCommand.ChangePlace(Scope.ALL, MessageDefaults.BUILT_IN.toChange()),
-                        new MessagingCommand.SetWebhook(asking)))
-                .allMatch(command -> command.requiredLevel() == Level.FIVE);
         assertThat(List.of(existing, asking))
                 .filteredOn(webhook -> webhook.isSubscribedTo(SampleMessages.notice(Kind.EARLY_REMINDER, 1, "")))
                 .containsExactly(asking);

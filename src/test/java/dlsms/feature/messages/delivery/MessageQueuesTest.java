@@ -16,7 +16,6 @@ import dlsms.core.model.User;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Role;
@@ -26,7 +25,6 @@ import dlsms.core.model.value.UserId;
 import dlsms.feature.messages.MessageQueues;
 import dlsms.feature.messages.SampleMessages;
 import dlsms.feature.messages.text.LinkFactory;
-import dlsms.feature.messages.webhook.WebhookRequest;
 import dlsms.feature.messages.webhook.WebhookSender;
 import dlsms.feature.messages.webhook.WebhookSettings;
 import dlsms.http.LogCapture;
@@ -248,22 +246,6 @@ class MessageQueuesTest {
                 .isNotEmpty();
         assertThat(MessagePreferences.channelsFor(user, PersonalNotice.Kind.OWN_CHECKED_IN, MessageDefaults.BUILT_IN))
                 .isEmpty();
-    }
-
-    @Test
-    void nothingNewIsStoredBelowLevelThree() {
-        assertThat(levelNeeded(Optional.empty(), Optional.empty())).isEqualTo(Level.TWO);
-        assertThat(levelNeeded(Optional.of(true), Optional.empty())).isEqualTo(Level.THREE);
-        assertThat(levelNeeded(Optional.empty(), Optional.of("token"))).isEqualTo(Level.THREE);
-        var moved = SampleMessages.notice(PersonalNotice.Kind.MOVED, 1, "");
-        assertThat(MessageFactory.downgradeToLevel(moved.withReplaced(Optional.of(new ReservationId(9))), Level.TWO))
-                .isEqualTo(moved);
-    }
-
-    private static Level levelNeeded(Optional<Boolean> ownActions, Optional<String> token) {
-        var request = new WebhookRequest("sms", "https://sms.uni.example", List.of(), ownActions, token);
-        return new MessagingCommand.SetWebhook(request.toWebhook(Optional.empty(), Level.TWO, Instant.EPOCH))
-                .requiredLevel();
     }
 
     @Test

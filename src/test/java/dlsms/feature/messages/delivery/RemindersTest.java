@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.NextStep;
 import dlsms.core.model.PersonalNotice;
-import dlsms.core.model.Reservation;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
@@ -44,20 +42,6 @@ class RemindersTest {
         assertThat(stepOf(campus, reminder)).isEqualTo(NextStep.Kind.CHECK_IN);
         assertThat(MessageFactory.expiresAt(reminder)).isEqualTo(campus.at("10:15"));
         assertThat(remindersAt(campus, "10:01")).isEmpty();
-    }
-
-    @Test
-    void belowLevelSixUserWhoTakesABreakAfterTheFirstReminderIsAskedToCheckIn() {
-        var campus = new Campus(Level.FIVE);
-        campus.sets("{away_minutes: 30}");
-        Reservation first = accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
-        accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));
-        campus.waitsUntil("09:50");
-        accepted(campus.ann.stepsAway(first));
-
-        assertThat(remindersAt(campus, "10:00"))
-                .singleElement()
-                .matches(each -> stepOf(campus, each) == NextStep.Kind.CHECK_IN);
     }
 
     private static NextStep.Kind stepOf(Campus campus, PersonalNotice reminder) {

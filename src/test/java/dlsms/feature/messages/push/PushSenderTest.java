@@ -1,5 +1,6 @@
 package dlsms.feature.messages.push;
 
+import dlsms.feature.messages.SampleMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -118,7 +119,7 @@ class PushSenderTest {
                 notice,
                 ann(),
                 Optional.of(new MessageContent.SeatLocation("A5", "Silent", "1", "Main")),
-                new MessageContent.Library("", "https://seats.uni.example", ZoneOffset.UTC),
+                SampleMessages.library("", "https://seats.uni.example", ZoneOffset.UTC),
                 List.of(new MessageContent.Link("Accept seat", URI.create("https://seats.uni.example/do/t4-7-1"))),
                 Optional.empty());
         return sender.send(letter, browsers().getFirst().id());

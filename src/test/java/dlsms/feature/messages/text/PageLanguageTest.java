@@ -59,25 +59,6 @@ class PageLanguageTest {
     }
 
     @Test
-    void confirmedAddressSetsTheLanguageDuringAnUpgrade() {
-        alice.signIn("/#me");
-        browser.run("""
-                const send = window.fetch;
-                window.fetch = async (path, how) => how?.body?.includes('page_language')
-                  ? Response.json({ reason: 'UPGRADE_UNDER_WAY' }, { status: 409 }) : send(path, how);""");
-        browser.press(".channels summary");
-        browser.fill(".messages [name=email]", "alice@uni.example\n");
-        browser.find(".messages [name=code]");
-        browser.fill(".messages [name=code]", alice.node.testNode.emailCodes.get("alice@uni.example"));
-        browser.fill(".messages [name=password]", "password123\n");
-
-        JsonCalls staff = JsonCalls.staff(alice.node);
-        await().atMost(Duration.ofSeconds(30))
-                .untilAsserted(
-                        () -> assertThat(staff.get("/v1/users/1").toString()).contains("\"language\":\"en\""));
-    }
-
-    @Test
     void staffChooseTheDefaultLanguage() {
         JsonCalls staff = JsonCalls.staff(alice.node);
         staff.ok("PATCH /v1/users/1", "{'role':'STAFF'}");

@@ -1,5 +1,6 @@
 package dlsms.feature.messages.webhook;
 
+import dlsms.feature.messages.SampleMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
@@ -101,7 +102,7 @@ class WebhookSenderTest {
                 notice,
                 reader,
                 Optional.of(new MessageContent.SeatLocation("A7", "Silent", "1", "Main")),
-                new MessageContent.Library("", "", ZoneOffset.UTC),
+                SampleMessages.library("", "", ZoneOffset.UTC),
                 List.of(),
                 Optional.empty());
         return sender.send(letter, "sms");
