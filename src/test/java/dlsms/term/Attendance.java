@@ -7,7 +7,6 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PresenceCommand;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
@@ -361,7 +360,7 @@ final class Attendance {
                 .forEach(other -> term.judge.observeMeetingAtSeat(there, other.id(), service.now()));
         Optional<SeatProblem.Kind> problem = building.problemAt(there.seat());
         boolean isBroken = problem.equals(Optional.of(SeatProblem.Kind.BROKEN));
-        String text = isBroken  ? "The lamp flickers" : "";
+        String text = isBroken ? "The lamp flickers" : "";
         if (problem.isEmpty() || !isHost(there)) {
             building.sit(person.id(), there);
         } else if (proofs.send(there, proof -> new LibraryCommand.ReportProblem(there.id(), problem.get(), text, proof))

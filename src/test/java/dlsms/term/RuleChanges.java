@@ -50,7 +50,7 @@ final class RuleChanges {
                     new TreeMap<>(),
                     new RuleTerms(Map.of(), old.terms().days(), old.terms().weekdays(), "")));
         }
-        RuleMix.generate(dice,  term.layout, pages.today()).forEach(service::send);
+        RuleMix.generate(dice, term.layout, pages.today()).forEach(service::send);
     }
 
     /** Sets or removes one rule of the whole library. */

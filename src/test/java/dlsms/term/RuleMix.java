@@ -4,8 +4,6 @@ import dlsms.core.model.BookingRule;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Behaviour;
-import dlsms.core.model.value.Level;
 import dlsms.feature.settings.RuleFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,13 +65,11 @@ final class RuleMix {
         }
     }
 
-    /** Returns the commands that set the rules.  */
-    static List<LibraryCommand.SetBookingRules> generate(
-            SeededRandom dice,  Layout layout, LocalDate today) {
+    /** Returns the commands that set the rules. */
+    static List<LibraryCommand.SetBookingRules> generate(SeededRandom dice, Layout layout, LocalDate today) {
         return switch (layout.ruleStyle) {
             case NONE -> List.of();
-            case PRESET ->
-                dice.oneOf(PRESETS);
+            case PRESET -> dice.oneOf(PRESETS);
             case MIXED -> mix(dice, layout.limitsDeskStaff, today);
         };
     }
@@ -85,7 +81,7 @@ final class RuleMix {
     }
 
     private static List<LibraryCommand.SetBookingRules> mix(
-            SeededRandom dice,  boolean bindsDeskStaff, LocalDate today) {
+            SeededRandom dice, boolean bindsDeskStaff, LocalDate today) {
         var mix = new RuleMix(dice);
         IntStream.range(0, dice.oneOf(0, 0, 1, 1, 2))
                 .forEach(number -> dice.oneOf(PRESETS).forEach(mix::add));
@@ -101,7 +97,7 @@ final class RuleMix {
         mix.addOpenTimeLimit();
         mix.addTurnovers();
         mix.values.values().forEach(rules -> rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF));
-        if (bindsDeskStaff ) {
+        if (bindsDeskStaff) {
             mix.set(Scope.ALL, 100, BookingRule.LIMITS_FOR_DESK_STAFF, 1);
         }
         Stream<LibraryCommand.SetBookingRules> usual = mix.values.entrySet().stream()
@@ -270,19 +266,19 @@ final class RuleMix {
     }
 
     private void addOpenTimeLimit() {
-                    set(Scope.ALL, 30, BookingRule.OPEN_MINUTES_MAX, 240, 480, 1_200);
-            set(new Scope(Layout.MAIN, Layout.ROOMS), 15, BookingRule.OPEN_MINUTES_MAX, 180, 360);
+        set(Scope.ALL, 30, BookingRule.OPEN_MINUTES_MAX, 240, 480, 1_200);
+        set(new Scope(Layout.MAIN, Layout.ROOMS), 15, BookingRule.OPEN_MINUTES_MAX, 180, 360);
     }
 
     /** Rooms are seldom reserved back to back, so some libraries have turnovers at their desks too. */
     private void addTurnovers() {
-                    set(Scope.ALL, 25, BookingRule.TURNOVER_MINUTES, 10, 30);
-            set(new Scope(Layout.MAIN, Layout.ROOMS), 35, BookingRule.TURNOVER_MINUTES, 0, 15, 60);
-            if (random.chance(15)) {
-                var rules = new TreeMap<>(Map.of(BookingRule.TURNOVER_MINUTES, random.oneOf(0, 20)));
-                var terms = new RuleTerms(Map.of(), Optional.empty(), List.of(DayOfWeek.WEDNESDAY), "");
-                dateSpecificRules.add(new LibraryCommand.SetBookingRules(Scope.ALL, rules, terms));
-            }
+        set(Scope.ALL, 25, BookingRule.TURNOVER_MINUTES, 10, 30);
+        set(new Scope(Layout.MAIN, Layout.ROOMS), 35, BookingRule.TURNOVER_MINUTES, 0, 15, 60);
+        if (random.chance(15)) {
+            var rules = new TreeMap<>(Map.of(BookingRule.TURNOVER_MINUTES, random.oneOf(0, 20)));
+            var terms = new RuleTerms(Map.of(), Optional.empty(), List.of(DayOfWeek.WEDNESDAY), "");
+            dateSpecificRules.add(new LibraryCommand.SetBookingRules(Scope.ALL, rules, terms));
+        }
     }
 
     private void setText(Scope place, double percent, BookingRule rule, String... choices) {

@@ -4,7 +4,6 @@ import dlsms.core.model.BookingRule;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.UserId;
 import dlsms.term.judge.GroundTruth;
@@ -163,10 +162,7 @@ final class SimulatedTerm implements GroundTruth {
         }
         // The setting is missing for a moment while staff replace all rules, and some presets cover only one area.
         return !layout.limitsDeskStaff
-                ||  !service.state()
-                                .rules()
-                                .at(Scope.ALL, service.now())
-                                .isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF);
+                || !service.state().rules().at(Scope.ALL, service.now()).isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF);
     }
 
     @Override

@@ -27,7 +27,6 @@ import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -147,12 +146,12 @@ final class Staff {
     }
 
     private void setNotice(SeededRandom dice) {
-                    var notice = new PublicNotice(
-                    dice.chance(50) ? "" : Layout.MAIN,
-                    "The lift is out of order",
-                    service.now().plus(dice.minutes(30, 2_000)));
-            service.send(new LibraryCommand.ChangePlace(
-                    new Scope(notice.branch(), ""), dice.chance(80) ? notice.toChange() : PublicNotice.removal()));
+        var notice = new PublicNotice(
+                dice.chance(50) ? "" : Layout.MAIN,
+                "The lift is out of order",
+                service.now().plus(dice.minutes(30, 2_000)));
+        service.send(new LibraryCommand.ChangePlace(
+                new Scope(notice.branch(), ""), dice.chance(80) ? notice.toChange() : PublicNotice.removal()));
     }
 
     private void closeSeat(SeededRandom dice) {
@@ -162,7 +161,7 @@ final class Staff {
         Optional<Reservation> reserved = pages.anyReservation(dice);
         SeatId seat = reserved.isPresent() && dice.chance(50) ? reserved.get().seat() : pages.anySeat(dice);
         SeatChange closure = dice.chance(15) ? Library.maintenance(true) : SeatChanges.closed(slot, "Repairs");
-        if ( dice.chance(25)) {
+        if (dice.chance(25)) {
             List<SeatId> neighbour = state.seat(new SeatId(seat.value() + 1)).map(Seat::id).stream()
                     .toList();
             service.send(new LibraryCommand.ChangeSeat(seat, closure, LibraryCommand.WhenReserved.MOVE, neighbour));

@@ -1,6 +1,5 @@
 package dlsms.term;
 
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Level;
 import dlsms.term.judge.Finding;
 import java.time.Duration;
@@ -67,7 +66,8 @@ final class Terms {
                 case "--level" ->
                     level = Level.of(Integer.parseInt(value))
                             .filter(known -> known.supports(Level.OLDEST))
-                            .orElseThrow(() -> new IllegalArgumentException("this release has no rules for level " + value));
+                            .orElseThrow(
+                                    () -> new IllegalArgumentException("this release has no rules for level " + value));
                 case "--threads" -> threads = Integer.parseInt(value);
                 case "--explain" -> explainFilter = value;
                 default -> throw new IllegalArgumentException("unknown option: " + option);

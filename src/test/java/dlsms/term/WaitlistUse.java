@@ -7,7 +7,6 @@ import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
@@ -58,7 +57,7 @@ final class WaitlistUse {
                     namesPeriod ? Optional.of(period.end()) : Optional.empty(),
                     namesDesk || dice.chance(60) ? "" : desk.area());
             boolean usesOriginalApi = !namesPeriod && join.area().isEmpty() && dice.chance(25);
-            send(usesOriginalApi  ? join : join.keepingPosition());
+            send(usesOriginalApi ? join : join.keepingPosition());
         });
     }
 

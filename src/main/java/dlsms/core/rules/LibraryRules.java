@@ -291,7 +291,7 @@ public final class LibraryRules {
             case LibraryCommand.JoinWaitlist join -> waitlistRules.join(context, join);
             case LibraryCommand.LeaveWaitlist leave -> waitlistRules.leave(context, leave);
             case LibraryCommand.Notify notify -> waitlistRules.notify(context, notify);
-            case LibraryCommand.Operation operation -> catalogueRules.recordOperation(context, operation);
+            case LibraryCommand.Operation operation -> catalogueRules.recordOperation(operation);
             case LibraryCommand.Tick tick -> tickRules.tick(context);
             case LibraryCommand.SetRetention retention -> historyRules.setRetention(context, retention);
             case LibraryCommand.DropHistory drop -> historyRules.dropExpired(context);

@@ -13,7 +13,6 @@ import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Role;
@@ -242,7 +241,7 @@ public final class Library {
         now = now.plus(duration);
     }
 
-    /** Lets time pass while the cluster is down.  */
+    /** Lets time pass while the cluster is down. */
     public void outage(Duration duration) {
         later(duration);
         state.recordOutageEnd(now);

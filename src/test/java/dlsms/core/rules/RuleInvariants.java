@@ -27,7 +27,6 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.accounts.UserRules;
-import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.waitlist.OfferChecks;
 import dlsms.core.rules.waitlist.OfferRules;
@@ -269,11 +268,7 @@ public final class RuleInvariants {
                         seat,
                         entry.desired().orElse(given.slot().start()))
                 && OfferChecks.canAcceptOffer(
-                        new RuleContext(library.state, Actor.SYSTEM, library.now()),
-                        seat,
-                        entry,
-                        given.slot(),
-                        new PartialDecision());
+                        new RuleContext(library.state, Actor.SYSTEM, library.now()), seat, entry, given.slot());
     }
 
     /** Returns whether the step changed what the user can take. Offers are decided on the state before the step. */

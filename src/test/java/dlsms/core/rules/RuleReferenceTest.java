@@ -146,8 +146,7 @@ class RuleReferenceTest {
         List<String> withGuestLimits = new ArrayList<>();
         List<String> others = new ArrayList<>();
         for (BookingPath path : BookingPath.values()) {
-            boolean isSkipped = path == BookingPath.UNDO && requirement.isSkippedByUndo();
-            switch (isSkipped ? Requirement.Cell.N : requirement.cellFor(path)) {
+            switch (requirement.cellFor(path)) {
                 case F, Y, L -> always.add(label(path));
                 case G -> withGuestLimits.add(label(path));
                 case N -> others.add(label(path));

@@ -4,7 +4,6 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.Policy;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Level;
 import dlsms.core.rules.settings.Preconditions;
 import java.time.Duration;
@@ -51,7 +50,7 @@ public final class StepGenerator implements CommandGenerator {
         while (steps.isEmpty()) {
             steps.addAll(sampleSteps(random));
         }
-        if ( importRandom.nextInt(STEPS_PER_IMPORT) == 0) {
+        if (importRandom.nextInt(STEPS_PER_IMPORT) == 0) {
             return new GeneratedCommand(
                     Duration.ZERO, Actor.SYSTEM, RandomImports.next(steps.peek(), state, now, importRandom));
         }
@@ -62,8 +61,7 @@ public final class StepGenerator implements CommandGenerator {
 
     /** Gives every second change of settings a precondition, which fails if another change is applied before it. */
     private LibraryCommand sometimesGuarded(LibraryCommand command, LibraryState state) {
-        return command instanceof LibraryCommand.SettingsChange change
-                        && steps.size() % 2 == 0
+        return command instanceof LibraryCommand.SettingsChange change && steps.size() % 2 == 0
                 ? new LibraryCommand.IfUnchanged(Preconditions.currentRevision(state, change), command)
                 : command;
     }

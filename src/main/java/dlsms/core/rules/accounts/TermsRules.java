@@ -34,9 +34,9 @@ public final class TermsRules {
         TermsOfUse before = context.state().terms();
         boolean isRequired = !command.text().isEmpty() || !command.url().isEmpty();
         boolean isNewVersion = isRequired && !(command.correction() && before.isRequired());
-        // Clients of release 0.4 send no translations, so the stored translations are normally kept. They are dropped
-        // if a new version changes the text. Otherwise a user could accept the new text after reading a translation of
-        // the old text.
+        // If the command leaves out the translations, the stored ones are normally kept. They are dropped if a new
+        // version changes the text. Otherwise a user could accept the new text after reading a translation of the old
+        // text.
         boolean keepsTranslations = command.translations().isEmpty()
                 && !command.text().isEmpty()
                 && (!isNewVersion || command.text().equals(before.text()));

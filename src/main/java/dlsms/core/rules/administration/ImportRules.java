@@ -21,18 +21,17 @@ public final class ImportRules {
 
     public Decision importUsers(RuleContext context, LibraryCommand.ImportUsers command) {
         var importer = new UserImport(context, policy, command.codeDays());
-        return applyRows(context, command.users(), importer::applyRow)
+        return applyRows(command.users(), importer::applyRow)
                 .orElseGet(() -> importer.changes().toDecision(List.of()));
     }
 
     public Decision importSeats(RuleContext context, LibraryCommand.ImportSeats command) {
         var importer = new SeatImport(context, policy);
-        return applyRows(context, command.seats(), importer::applyRow).orElseGet(importer::decision);
+        return applyRows(command.seats(), importer::applyRow).orElseGet(importer::decision);
     }
 
     /** Applies the rows in order. Returns the first refusal, or empty if all rows were accepted. */
-    private static <R> Optional<Decision> applyRows(
-            RuleContext context, List<R> rows, Function<R, Optional<Outcome.Rejected>> applyRow) {
+    private static <R> Optional<Decision> applyRows(List<R> rows, Function<R, Optional<Outcome.Rejected>> applyRow) {
         int rowNumber = 0;
         for (R row : rows) {
             rowNumber += 1;

@@ -14,7 +14,6 @@ import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.Decision;
-import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.waitlist.OfferRules;
 import java.util.ArrayList;
@@ -96,8 +95,7 @@ public final class ReservationImport {
                 each.status().isOpen() ? Cause.UPCOMING_IMPORTED : Cause.RESERVATION_IMPORTED, each)));
         events.addAll(OfferRules.endAcceptedOffers(
                 context,
-                newReservations.stream().filter(each -> each.status().isOpen()).toList(),
-                new PartialDecision()));
+                newReservations.stream().filter(each -> each.status().isOpen()).toList()));
         return new Decision(new Outcome.Imported(newReservations.size(), 0), List.copyOf(events));
     }
 

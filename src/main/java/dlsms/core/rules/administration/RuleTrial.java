@@ -17,8 +17,8 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.ChangedUsers;
 import dlsms.core.rules.context.Decision;
-import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.context.Stays;
@@ -219,7 +219,7 @@ public final class RuleTrial {
     private boolean isLongerThan(Reservation reservation, BookingRules rules, int minutes) {
         return state.seat(reservation.seat())
                 .map(seat -> state.calendars().at(seat))
-                .filter(calendar -> SlotRules.isLongerThan(state, rules, calendar, reservation.slot(), minutes))
+                .filter(calendar -> SlotRules.isLongerThan(rules, calendar, reservation.slot(), minutes))
                 .isPresent();
     }
 
@@ -277,7 +277,7 @@ public final class RuleTrial {
                 applyCharges(
                         context,
                         LibraryEvent.Changed.updated(Cause.NO_SHOW, open, open.with(Reservation.Status.NO_SHOW)),
-                        NoShowRules.recordNoShow(context, open, new PartialDecision()));
+                        NoShowRules.recordNoShow(context, open, new ChangedUsers()));
             } else {
                 Reservation ended = Stays.markRelinquished(context, open, open.with(Reservation.Status.CANCELLED));
                 applyCharges(

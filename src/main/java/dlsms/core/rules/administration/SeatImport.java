@@ -101,7 +101,7 @@ final class SeatImport {
         }
         var id = new SeatId(state.lastIds().seat() + 1 + changes.addedCount());
         var blank = new Seat(id, branch, area, false, false, false, "", SeatDetails.DEFAULT);
-        Seat seat = TypedSpelling.keepInTexts(context, row.change().applyTo(blank), row.change());
+        Seat seat = TypedSpelling.keepInTexts(row.change().applyTo(blank), row.change());
         spelling.addArea(seat, row.area());
         seatCount += capacityUsedBy(seat);
         changes.add(Cause.SEAT_ADDED, seat);

@@ -10,7 +10,6 @@ import dlsms.core.model.command.UserChange;
 import dlsms.core.rules.accounts.CredentialRules;
 import dlsms.core.rules.accounts.UserRules;
 import dlsms.core.rules.context.Decision;
-import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.waitlist.OfferRules;
 import java.util.ArrayList;
@@ -62,7 +61,7 @@ public final class UserChangeRules {
         return new Decision(changed.outcome(), List.copyOf(events));
     }
 
-    /** Ends the offers of a user who was blocked, and offers the seats to the next waiting users. */
+    /** Ends the offers of a user who was blocked. */
     private static List<LibraryEvent> expireOffersIfBlocked(RuleContext context, LibraryEvent event) {
         User before = (User)
                 event.recordChange().flatMap(LibraryEvent.Changed::before).orElseThrow();
@@ -70,11 +69,9 @@ public final class UserChangeRules {
         if (before.details().isBlocked() || !after.details().isBlocked()) {
             return List.of();
         }
-        var partial = new PartialDecision();
-        partial.putUser(after);
         return context.state().waitlistOf(after.id()).stream()
                 .filter(entry -> entry.offer().isPresent())
-                .flatMap(entry -> OfferRules.expireOffer(context, entry, partial).stream())
+                .map(entry -> OfferRules.expireOffer(context, entry))
                 .toList();
     }
 }

@@ -23,7 +23,7 @@ public final class AvailabilityChecks {
         Policy policy = attempt.context().state().policy();
         return attempt.path() == BookingPath.EXTEND
                 ? policy.checkLength(attempt.slot(), attempt.calendar(), attempt.now())
-                : attempt.context().checkSlot(policy, attempt.seat(), attempt.slot());
+                : attempt.context().checkSlot(attempt.seat(), attempt.slot());
     }
 
     /** Refuses a seat that is closed, lent, reserved, held for another user, or in a turnover. */

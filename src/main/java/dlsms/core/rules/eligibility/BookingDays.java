@@ -88,7 +88,7 @@ public final class BookingDays {
     /** Returns the shortest allowed stay for starts in an opening period, among them the first and the last. */
     private Stream<Slot> shortestStays(BookingRules rules, Slot open) {
         return rules.textValue(BookingRule.SLOTS)
-                .map(text -> staysInSlots(rules, SlotRules.fixedSlots(state, text, calendar, open.start()), open))
+                .map(text -> staysInSlots(rules, SlotRules.fixedSlots(text, calendar, open.start()), open))
                 .orElseGet(() -> firstAndLastStay(rules, open));
     }
 
@@ -125,7 +125,7 @@ public final class BookingDays {
         return stay.length().isPositive()
                 && state.policy().checkLength(stay, calendar, LONG_AGO).isEmpty()
                 && LocalDayRules.checkOpeningHours(calendar, stay).isEmpty()
-                && BookingRuleChecks.checkSlotAndLength(rules, state, calendar, stay, LONG_AGO)
+                && BookingRuleChecks.checkSlotAndLength(rules, calendar, stay, LONG_AGO)
                         .isEmpty();
     }
 

@@ -126,7 +126,7 @@ public final class Eligibility {
             case HOURS_AHEAD -> attempt.checkUndelayed(Eligibility::checkHoursAhead);
             case FREE_GUESTS -> GuestChecks.checkGuestsAvailable(attempt);
             case ONE_ROOM -> GuestChecks.checkNoOtherMeeting(attempt);
-            case SEATS_AT_A_TIME -> BookingRuleChecks.checkSimultaneousSeats(attempt, attempt.addedSlot());
+            case SEATS_AT_A_TIME -> SimultaneousSeatLimit.check(attempt);
             case OPEN_RESERVATIONS -> BookingRuleChecks.checkOpenReservations(attempt);
             case OPEN_TIME -> QuotaExemptions.checkQuota(attempt, OpenTimeLimit::check);
             case MINIMUM_GAP -> BookingRuleChecks.checkGap(attempt);

@@ -32,6 +32,10 @@ record QuotaWindow(Optional<QuotaPeriod> kind, LocalDate firstDay, Slot time) {
         return new Slot(calendar.startOfDay(first), calendar.startOfDay(last.plusDays(1)));
     }
 
+    boolean isDay() {
+        return kind.isEmpty();
+    }
+
     BookingRule minutesRule() {
         return kind.map(QuotaPeriod::minutesRule).orElse(BookingRule.DAY_MINUTES_MAX);
     }

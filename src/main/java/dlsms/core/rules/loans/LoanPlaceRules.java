@@ -65,7 +65,7 @@ final class LoanPlaceRules {
                 .distinct()
                 .filter(existing -> TypedText.areEquivalent(existing, command.area()))
                 .findFirst()
-                .orElseGet(() -> context.resolveAreaName(command.area()));
+                .orElseGet(() -> context.state().places().resolveArea(command.area()));
         return Stream.concat(
                         command.labels().stream()
                                 .map(label ->

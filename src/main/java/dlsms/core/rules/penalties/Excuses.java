@@ -26,57 +26,52 @@ public final class Excuses {
 
     private static final List<Excuse> ALL = List.of(Excuse.values());
 
-    private final RuleContext context;
     private final Predicate<Excuse> applies;
 
-    private Excuses(RuleContext context, Predicate<Excuse> applies) {
-        this.context = context;
+    private Excuses(Predicate<Excuse> applies) {
         this.applies = applies;
     }
 
     /** Returns the excuses that a reservation has now. */
     public static Excuses of(RuleContext context, Reservation reservation) {
-        return new Excuses(context, excuse -> applies(excuse, context, reservation, Optional.empty()));
+        return new Excuses(excuse -> applies(excuse, context, reservation, Optional.empty()));
     }
 
     /** Returns these excuses without one of them. */
     public Excuses without(Excuse ignored) {
-        return new Excuses(context, applies.and(excuse -> excuse != ignored));
+        return new Excuses(applies.and(excuse -> excuse != ignored));
     }
 
     /** Returns the excuses of a reservation that has just ended, including those that depend on why it ended. */
     public static Excuses ofEnded(RuleContext context, Reservation ended, Cause cause) {
-        return new Excuses(context, excuse -> applies(excuse, context, ended, Optional.of(cause)));
+        return new Excuses(excuse -> applies(excuse, context, ended, Optional.of(cause)));
     }
 
     /** Returns the excuses that a request inherits from the reservation that it replaces. */
     public static Excuses ofRequest(BookingAttempt attempt) {
-        return new Excuses(
-                attempt.context(),
-                excuse -> excuse == Excuse.INTERRUPTED
-                        && attempt.request()
-                                .replaced()
-                                .filter(old -> Interruptions.isInherited(attempt.context(), old, attempt.slot()))
-                                .isPresent());
+        return new Excuses(excuse -> excuse == Excuse.INTERRUPTED
+                && attempt.request()
+                        .replaced()
+                        .filter(old -> Interruptions.isInherited(attempt.context(), old, attempt.slot()))
+                        .isPresent());
     }
 
     /** Returns the excuses for an offer that the library has withdrawn. */
-    public static Excuses ofWithdrawnOffer(RuleContext context) {
-        return new Excuses(context, excuse -> excuse == Excuse.OFFER_WITHDRAWN);
+    public static Excuses ofWithdrawnOffer() {
+        return new Excuses(excuse -> excuse == Excuse.OFFER_WITHDRAWN);
     }
 
     /** Returns the excuses for an offer that ends unanswered. An entry whose own time is over needs none. */
     public static Excuses ofExpiredOffer(RuleContext context, WaitlistEntry entry) {
         boolean isStillWanted = entry.end().or(entry::desired).stream().allMatch(context.now()::isBefore);
-        return new Excuses(
-                context, excuse -> excuse == Excuse.OFFER_WITHOUT_DEADLINE && entry.isQueued() && isStillWanted);
+        return new Excuses(excuse -> excuse == Excuse.OFFER_WITHOUT_DEADLINE && entry.isQueued() && isStillWanted);
     }
 
     /** Returns the reasons that waive the consequence, in the order of the table. */
     List<Excuse> reasonsToWaive(Consequence consequence) {
         List<Excuse> reasons = new ArrayList<>();
         for (Excuse excuse : ALL) {
-            if (excuse.waives(context, consequence) && applies.test(excuse)) {
+            if (excuse.waives(consequence) && applies.test(excuse)) {
                 reasons.add(excuse);
             }
         }

@@ -25,7 +25,7 @@ public final class HostDepartures {
      * gate no earlier than the host's exit.
      */
     public static boolean hostLeftBeforeGuests(RuleContext context, Reservation room) {
-        if (!KnownPresence.isTracked(context, room) || !KnownPresence.hasLeft(context, room, room.user())) {
+        if (!KnownPresence.isTracked(room) || !KnownPresence.hasLeft(context, room, room.user())) {
             return false;
         }
         Instant exitTime =

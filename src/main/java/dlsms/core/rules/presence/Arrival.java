@@ -5,7 +5,6 @@ import dlsms.core.model.value.Passage;
 import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.KnownPresence;
-import dlsms.core.rules.context.RuleContext;
 import java.time.Instant;
 import java.util.List;
 
@@ -21,9 +20,9 @@ public record Arrival(UserId user, Proof proof, Instant time, List<Reservation> 
      * Returns whether this is a gate entry that proves presence for a group room. Such an entry is valid even if it
      * happened before another party member checked in.
      */
-    public boolean provesPartyPresence(RuleContext context, Reservation room) {
+    public boolean provesPartyPresence(Reservation room) {
         return proof == Proof.GATE
-                && KnownPresence.isTracked(context, room)
+                && KnownPresence.isTracked(room)
                 && time.plus(Passage.PRESENCE_DURATION_MAX).isAfter(room.slot().start());
     }
 
@@ -31,7 +30,7 @@ public record Arrival(UserId user, Proof proof, Instant time, List<Reservation> 
      * Marks the user as present in the reservation if this arrival is a scan of a screen's code. A gate passage needs
      * no such mark, because it is recorded in the user's account.
      */
-    public Reservation markPresent(RuleContext context, Reservation reservation) {
-        return proof == Proof.GATE ? reservation : PartyPresence.withPresence(context, reservation, user, true);
+    public Reservation markPresent(Reservation reservation) {
+        return proof == Proof.GATE ? reservation : PartyPresence.withPresence(reservation, user, true);
     }
 }

@@ -5,8 +5,8 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.context.ChangedUsers;
 import dlsms.core.rules.context.KnownPresence;
-import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.Stays;
 import dlsms.core.rules.eligibility.PartyChecks;
@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tracks which members of a party are in their room. From level 4 on, a stay is in use as long as a gate, a door or a
- * check-in shows that any member is present.
+ * Tracks which members of a party are in their room. A stay is in use as long as a gate, a door or a check-in shows
+ * that any member is present.
  */
 public final class PartyPresence {
 
@@ -32,16 +32,15 @@ public final class PartyPresence {
     }
 
     /** Returns the reservation after a member has checked in or left. */
-    public static Reservation withPresence(RuleContext context, Reservation room, UserId member, boolean isPresent) {
-        return KnownPresence.isTracked(context, room)
+    public static Reservation withPresence(Reservation room, UserId member, boolean isPresent) {
+        return KnownPresence.isTracked(room)
                 ? room.with(room.details().with(room.party().withPresence(member, isPresent)))
                 : room;
     }
 
     /** Returns the event for a member who joins or leaves a room that stays in use, or empty if nothing changes. */
-    public static Optional<LibraryEvent> updatePresence(
-            RuleContext context, Reservation room, UserId member, boolean isPresent) {
-        return eventIfChanged(room, withPresence(context, room, member, isPresent));
+    public static Optional<LibraryEvent> updatePresence(Reservation room, UserId member, boolean isPresent) {
+        return eventIfChanged(room, withPresence(room, member, isPresent));
     }
 
     static Optional<LibraryEvent> eventIfChanged(Reservation room, Reservation after) {
@@ -54,9 +53,9 @@ public final class PartyPresence {
     public static Optional<LibraryEvent> onMemberJoined(RuleContext context, Reservation room, UserId member) {
         Reservation attendedRoom =
                 isCheckedInWithoutArrival(room) && context.seatOf(room).isShared()
-                        ? Stays.withArrival(context, room, context.now())
+                        ? Stays.withArrival(room, context.now())
                         : room;
-        return eventIfChanged(room, withPresence(context, attendedRoom, member, true));
+        return eventIfChanged(room, withPresence(attendedRoom, member, true));
     }
 
     /** Returns whether the room was checked in automatically, and nobody is known to have come. */
@@ -79,9 +78,9 @@ public final class PartyPresence {
                     : Optional.empty();
         }
         if (!KnownPresence.hasLeft(context, room, room.user())) {
-            return KnownPresence.isTracked(context, before) || isCheckedInWithoutArrival(room)
+            return KnownPresence.isTracked(before) || isCheckedInWithoutArrival(room)
                     ? Optional.empty()
-                    : updatePresence(context, room, room.user(), true);
+                    : updatePresence(room, room.user(), true);
         }
         boolean wasPresent = previousMembers.stream()
                 .anyMatch(member ->
@@ -106,12 +105,10 @@ public final class PartyPresence {
      * is not penalized, as in {@link #onReportedEmpty}.
      */
     public static Optional<LibraryEvent> onExitBeforeReport(
-            RuleContext context, Reservation room, UserId member, Instant exitTime, PartialDecision partial) {
+            RuleContext context, Reservation room, UserId member, Instant exitTime, ChangedUsers changedUsers) {
         boolean wasLeftToGuests = member.equals(room.user())
-                && KnownPresence.isTracked(context, room)
-                && KnownPresence.stayCheckInTime(context, room)
-                        .filter(exitTime::isAfter)
-                        .isPresent()
+                && KnownPresence.isTracked(room)
+                && KnownPresence.stayCheckInTime(room).filter(exitTime::isAfter).isPresent()
                 && room.details()
                         .emptyReport()
                         .filter(report -> report.isOpen() && report.time().isAfter(exitTime))
@@ -121,12 +118,12 @@ public final class PartyPresence {
         }
         return room.status().isOpen()
                 ? eventIfChanged(room, room.withGuestLeftLast(true))
-                : NoShowRules.withdrawNoShow(context, room, partial);
+                : NoShowRules.withdrawNoShow(context, room, changedUsers);
     }
 
     /** Returns whether a checked-in room stays in use when one member leaves. */
     public static boolean staysInUse(RuleContext context, Reservation room, UserId leavingMember) {
-        return KnownPresence.isTracked(context, room)
+        return KnownPresence.isTracked(room)
                 && room.members().stream()
                         .anyMatch(member -> !member.equals(leavingMember) && isPresent(context, room, member));
     }
@@ -136,7 +133,7 @@ public final class PartyPresence {
      * compared because gates may report exits in any order.
      */
     static Instant emptySince(RuleContext context, Reservation room, Instant exitTime) {
-        return KnownPresence.isTracked(context, room)
+        return KnownPresence.isTracked(room)
                 ? lastExit(context, room, room.members())
                         .filter(exitTime::isBefore)
                         .orElse(exitTime)
@@ -148,13 +145,13 @@ public final class PartyPresence {
      * guest. Guests can't check out, so in that case the host is not penalized if nobody returns.
      */
     static Reservation recordLastExit(RuleContext context, Reservation room, UserId member, Instant exitTime) {
-        if (!KnownPresence.isTracked(context, room)) {
+        if (!KnownPresence.isTracked(room)) {
             return RemovedGuests.recordHostExit(room, exitTime);
         }
         Instant lastExitTime = emptySince(context, room, exitTime);
         boolean isHostExit = member.equals(room.user()) && lastExitTime.equals(exitTime)
                 || lastExit(context, room, List.of(room.user())).equals(Optional.of(lastExitTime));
-        Reservation emptyRoom = withPresence(context, room, member, false).withGuestLeftLast(!isHostExit);
+        Reservation emptyRoom = withPresence(room, member, false).withGuestLeftLast(!isHostExit);
         return isHostExit ? RemovedGuests.recordHostExit(emptyRoom, lastExitTime) : emptyRoom;
     }
 
@@ -212,10 +209,7 @@ public final class PartyPresence {
                             : nextReservation;
                     for (UserId member : endedReservation.party().present()) {
                         updated = withPresence(
-                                context,
-                                updated,
-                                member,
-                                nextReservation.members().contains(member));
+                                updated, member, nextReservation.members().contains(member));
                     }
                     return needsCheckIn
                             ? Optional.of(LibraryEvent.Changed.updated(Cause.CHECKED_IN, nextReservation, updated))

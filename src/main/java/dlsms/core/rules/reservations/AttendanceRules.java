@@ -12,7 +12,6 @@ import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.BookingPath;
 import dlsms.core.rules.context.Decision;
-import dlsms.core.rules.context.PartialDecision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.context.Stays;
@@ -53,8 +52,7 @@ public final class AttendanceRules {
                 .map(Decision::of)
                 .orElseGet(() -> new Decision(
                         new Outcome.Reserved(checkedIn),
-                        ReservationRules.creationEvents(
-                                context, Cause.SAT_DOWN, List.of(checkedIn), new PartialDecision())));
+                        ReservationRules.creationEvents(context, Cause.SAT_DOWN, List.of(checkedIn))));
     }
 
     public Decision startBreak(RuleContext context, LibraryCommand.StepAway command) {
@@ -70,7 +68,7 @@ public final class AttendanceRules {
         if (PartyPresence.staysInUse(context, reservation, reservation.user())) {
             return new Decision(
                     new Outcome.Changed(reservation),
-                    PartyPresence.updatePresence(context, reservation, reservation.user(), false).stream()
+                    PartyPresence.updatePresence(reservation, reservation.user(), false).stream()
                             .toList());
         }
         return LocalDayRules.breakLength(context, reservation, context.now())
@@ -78,10 +76,7 @@ public final class AttendanceRules {
                     Instant returnBy = BreakDeadlines.returnBy(
                             context, reservation, context.now().plus(breakLength));
                     Reservation awayReservation = PartyPresence.withPresence(
-                                    context,
-                                    CarriedCheckIns.afterOwnBreak(context, reservation),
-                                    reservation.user(),
-                                    false)
+                                    CarriedCheckIns.afterOwnBreak(context, reservation), reservation.user(), false)
                             .withGuestLeftLast(false)
                             .withCheckInDeadline(Optional.of(returnBy));
                     return Decision.of(
@@ -98,8 +93,7 @@ public final class AttendanceRules {
         var statusCheck = new ReservationRules.StatusCheck(Refusal.CANNOT_END, status -> status != Status.CHECKED_IN);
         return reservationRules.checkAndChange(context, command.reservation(), statusCheck, found -> {
             Reservation endedReservation = Stays.markRelinquished(context, found, found.endedAt(context.now()));
-            return ReservationRules.decisionWithOffersBelowLevelFive(
-                    context,
+            return Decision.of(
                     new Outcome.Changed(endedReservation),
                     LibraryEvent.Changed.updated(Cause.ENDED, found, endedReservation));
         });

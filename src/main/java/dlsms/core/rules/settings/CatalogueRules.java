@@ -71,8 +71,8 @@ public final class CatalogueRules {
         }
         var seat = new Seat(
                 new SeatId(context.state().lastIds().seat() + 1),
-                context.resolveBranchName(command.branch()),
-                context.resolveAreaName(command.area()),
+                context.state().places().resolveBranch(command.branch()),
+                context.state().places().resolveArea(command.area()),
                 command.power(),
                 command.monitor(),
                 command.maintenance(),
@@ -83,7 +83,7 @@ public final class CatalogueRules {
                         new TypedSpelling(context).addArea(seat, command.area()).nameNewAreas());
     }
 
-    public Decision recordOperation(RuleContext context, LibraryCommand.Operation command) {
+    public Decision recordOperation(LibraryCommand.Operation command) {
         String text = command.text().isEmpty() ? NO_OPERATION : command.text();
         return Decision.of(new Outcome.Executed(text), new LibraryEvent.OperationExecuted(text, command.sourceId()));
     }

@@ -1,7 +1,6 @@
 /**
  * Decides who is offered a free seat next, and what the offer gives.
  *
- * <p>Start with {@link FreedTime}. This layer is below the reservations, because commands make offers while they
- * decide.
+ * <p>Start with {@link FreedTime}. This layer is below the reservations, because a reservation can accept an offer.
  */
 package dlsms.core.rules.waitlist;

@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Actor;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.value.Level;
 import dlsms.core.rules.Campus;
-import dlsms.core.rules.Library;
 import dlsms.core.rules.context.Interruptions;
 import dlsms.core.rules.context.RuleContext;
 import java.util.List;
@@ -20,32 +18,21 @@ class ExcusesTest {
 
     private final Campus campus = new Campus();
 
-    /** If a released waiver changed, nodes of two releases would decide differently. */
     @Test
-    void levelFourKeepsItsWaivers() {
-        RuleContext context = contextAt(Level.FOUR);
-
-        assertThat(Stream.of(Consequence.values())
-                        .map(consequence -> consequence + ": " + waiving(context, consequence)))
+    void eachConsequenceHasItsExcuses() {
+        assertThat(Stream.of(Consequence.values()).map(consequence -> consequence + ": " + waiving(consequence)))
                 .containsExactly(
                         "NO_SHOW: [INTERRUPTED, SCREENS_OFFLINE, SEAT_REPORTED, CONFIRMED_LATE,"
                                 + " MADE_AFTER_CHECK_IN_DEADLINE]",
-                        "LATE_RETURN: [INTERRUPTED, SCREENS_OFFLINE, OWN_SEAT_REPORT, LEFT_TO_GUESTS,"
+                        "LATE_RETURN: [INTERRUPTED, SCREENS_OFFLINE, SEAT_REPORTED, OWN_SEAT_REPORT, LEFT_TO_GUESTS,"
                                 + " NO_CHECK_IN_NEEDED]",
-                        "LATE_CANCELLATION: [INTERRUPTED, SCREENS_OFFLINE, PENDING, CONFIRMED_LATE]",
-                        "CANCELLATION_DEADLINE: [INTERRUPTED, PENDING, MADE_AFTER_CANCELLATION_DEADLINE]",
+                        "LATE_CANCELLATION: [INTERRUPTED, SCREENS_OFFLINE, SEAT_REPORTED, PENDING, CONFIRMED_LATE]",
+                        "CANCELLATION_DEADLINE: [INTERRUPTED, SEAT_REPORTED, PENDING,"
+                                + " MADE_AFTER_CANCELLATION_DEADLINE]",
                         "QUOTA: [INTERRUPTED]",
                         "DRAW_PRIORITY: [INTERRUPTED, CANCELLED_BY_LIBRARY, NOT_APPROVED, CHECK_IN_IMPOSSIBLE,"
                                 + " RELEASED_BY_MISTAKE]",
-                        "WAITLIST_POSITION: [OFFER_WITHDRAWN]");
-    }
-
-    @Test
-    void interruptionWaivesTheQuotaButNoPenaltyAtLevelThree() {
-        RuleContext context = contextAt(Level.THREE);
-
-        assertThat(waiving(context, Consequence.QUOTA)).contains(Excuse.INTERRUPTED);
-        assertThat(waiving(context, Consequence.NO_SHOW)).doesNotContain(Excuse.INTERRUPTED);
+                        "WAITLIST_POSITION: [OFFER_WITHDRAWN, OFFER_WITHOUT_DEADLINE]");
     }
 
     @Test
@@ -53,7 +40,7 @@ class ExcusesTest {
         campus.sets("{cancel_before_minutes: 60}");
         Reservation madeLate = accepted(campus.ann.reserves(DESK, campus.from("08:30", "12:00")));
         var context = new RuleContext(campus.library.state, Actor.SYSTEM, campus.library.now());
-        Excuses excuses = Excuses.of(context, Interruptions.afterDisplacement(context, madeLate, madeLate));
+        Excuses excuses = Excuses.of(context, Interruptions.afterDisplacement(madeLate, madeLate));
 
         assertThat(excuses.reasonsToWaive(Consequence.CANCELLATION_DEADLINE))
                 .containsExactly(Excuse.INTERRUPTED, Excuse.MADE_AFTER_CANCELLATION_DEADLINE);
@@ -62,13 +49,9 @@ class ExcusesTest {
                 .isEmpty();
     }
 
-    private static RuleContext contextAt(Level level) {
-        return new RuleContext(Library.openAt(level).state, Actor.SYSTEM, Library.MORNING);
-    }
-
-    private static List<Excuse> waiving(RuleContext context, Consequence consequence) {
+    private static List<Excuse> waiving(Consequence consequence) {
         return Stream.of(Excuse.values())
-                .filter(excuse -> excuse.waives(context, consequence))
+                .filter(excuse -> excuse.waives(consequence))
                 .toList();
     }
 }

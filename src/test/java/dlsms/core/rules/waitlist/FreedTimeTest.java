@@ -52,7 +52,7 @@ class FreedTimeTest {
 
         assertThat(freedBy(Cause.COMPLETED)).singleElement().satisfies(freed -> {
             assertThat(freed.source()).isEqualTo(FreedTime.Source.RESERVATION_OVER);
-            assertThat(freed.isOffered()).isFalse();
+            assertThat(freed.isOfferedWithoutPeriod()).isFalse();
         });
     }
 
