@@ -68,7 +68,7 @@ final class GeneratedLoad {
         CommandGenerator.GeneratedCommand drawn = generator.next(state, now());
         skip(drawn.delay());
         // Like the services, propose nothing that the cluster's level can't store.
-        LibraryCommand command = drawn.command().restrictToLevel(state.level());
+        LibraryCommand command = drawn.command();
         if (command.requiredLevel().compareTo(state.level()) <= 0) {
             proposer.proposeUntilAnswered(drawn.actor(), command, this::sendNext);
         } else {

@@ -65,7 +65,7 @@ final class ChangeDescriptions {
                 .add(
                         "as",
                         change.assignment()
-                                .filter(assignment -> assignment.needsStaffRoles())
+                                .filter(assignment -> assignment.hasExplicitRole())
                                 .map(assignment -> assignment.role().externalName()))
                 .add("student ID", change.studentId())
                 .add("unlink", change.unlink() ? Optional.of(true) : Optional.empty())

@@ -85,7 +85,7 @@ public final class UserCodec {
                         .setTermsAccepted(Micros.of(accepted.time()))
                         .setTermsLanguage(accepted.language()));
         Assignment assignment = details.access().assignment();
-        if (assignment.needsStaffRoles()) {
+        if (assignment.hasExplicitRole()) {
             record.setAssignment(encode(assignment));
         } else {
             record.addAllBranches(assignment.branches());

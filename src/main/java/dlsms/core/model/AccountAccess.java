@@ -146,7 +146,7 @@ public record AccountAccess(
      */
     public void hashInto(StableHash hash) {
         assignment.branches().forEach(hash::add);
-        if (assignment.needsStaffRoles()) {
+        if (assignment.hasExplicitRole()) {
             hash.add(assignment.role().name()).add(assignment.everywhere());
         }
         if (rightsBlocked) {

@@ -1,32 +1,21 @@
 package dlsms.core.model;
 
-import dlsms.core.model.value.Behaviour;
-import dlsms.core.model.value.VersionedField;
+import dlsms.core.model.value.NamedField;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The boolean fields of an account. A new constant needs a field of the same name in {@code command.proto} and {@code
  * accounts.proto}, and a column in PostgreSQL; tests report any that are missing.
  */
-public enum AccountFlag implements VersionedField {
+public enum AccountFlag implements NamedField {
     /** Staff have blocked the user from reserving. */
-    BLOCKED(Behaviour.ACCOUNT_MANAGEMENT);
+    BLOCKED;
 
-    /** The flags added after level 1. Older releases don't hash them, and exports put their columns last. */
-    public static final List<AccountFlag> ADDED_AFTER_LEVEL_ONE =
-            VersionedField.addedAfter(Behaviour.ACCOUNT_MANAGEMENT, values());
-
-    private final Behaviour behaviour;
-
-    AccountFlag(Behaviour behaviour) {
-        this.behaviour = behaviour;
-    }
-
-    @Override
-    public Behaviour behaviour() {
-        return behaviour;
-    }
+    /** The flags without a fixed position in the state hash and in exports; see {@link ProfileField#APPENDED}. */
+    public static final List<AccountFlag> APPENDED =
+            Stream.of(values()).filter(flag -> flag != BLOCKED).toList();
 
     @Override
     public String fieldName() {

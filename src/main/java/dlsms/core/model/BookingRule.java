@@ -1,9 +1,7 @@
 package dlsms.core.model;
 
-import dlsms.core.model.value.Behaviour;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -63,8 +61,6 @@ public enum BookingRule {
     /** How long a free seat is held for the user to whom it was offered; 0 means it is not held. */
     HOLD_MINUTES(0, 240),
 
-    // The following rules exist from level 2 on.
-
     /** The fixed time slots to which reservations are restricted. */
     SLOTS(RuleTextFormat.TIMES),
     /** The length of a reservation must be a multiple of this many minutes. */
@@ -118,8 +114,6 @@ public enum BookingRule {
     /** Returning from a break also requires proof of presence. */
     PRESENCE_ON_RETURN(Kind.FLAG),
 
-    // The following rules exist from level 3 on.
-
     /** The minimum time between two reservations of one user. */
     GAP_MINUTES(0, 1_440),
     /** The minimum number of local days between making a reservation and its start. */
@@ -149,14 +143,10 @@ public enum BookingRule {
     /** A question that users may answer when they reserve a room. */
     ROOM_QUESTION(RuleTextFormat.QUESTION),
 
-    // The following rules exist from level 4 on.
-
     /**
      * Desk staff are treated like students when they reserve seats for themselves, unless they also manage the branch.
      */
     LIMITS_FOR_DESK_STAFF(Kind.FLAG),
-
-    // The following rules exist from level 5 on.
 
     /** The maximum time that remains in a user's current and future reservations. */
     OPEN_MINUTES_MAX(1, 527_040),
@@ -164,7 +154,6 @@ public enum BookingRule {
     TURNOVER_MINUTES(0, 240);
 
     private static final int MINUTES_PER_DAY = 1_440;
-    private static final int BASIC_STEP_MINUTES_MAX = 60;
 
     private final Kind kind;
     private final int min;
@@ -198,19 +187,6 @@ public enum BookingRule {
         this.min = min;
         this.max = max;
         this.textFormat = textFormat;
-    }
-
-    /**
-     * Returns whether a cluster that has only {@link Behaviour#BOOKING_RULES} supports all of these rules and values.
-     */
-    public static boolean areAllBasic(Map<BookingRule, Integer> values) {
-        return values.keySet().stream().allMatch(rule -> rule.compareTo(HOLD_MINUTES) <= 0)
-                && values.getOrDefault(START_STEP_MINUTES, 1) <= BASIC_STEP_MINUTES_MAX;
-    }
-
-    /** Returns whether any of these rules needs {@link Behaviour#FURTHER_BOOKING_RULES}. */
-    public static boolean containsFurtherRules(Map<BookingRule, ?> values) {
-        return values.keySet().stream().anyMatch(rule -> rule.compareTo(GAP_MINUTES) >= 0);
     }
 
     /** Returns the rule's name as used in the API, in files and in refusals. */

@@ -1,14 +1,13 @@
 package dlsms.core.model;
 
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.TextField;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
-import dlsms.core.model.value.VersionedField;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The text fields of an account, other than name and student ID. A new constant needs a field of the same name in
@@ -16,53 +15,48 @@ import java.util.regex.Pattern;
  */
 public enum ProfileField implements TextField {
     /** The user's group, such as doctoral, which can have its own booking rules. Case-insensitive. */
-    GROUP(TextRule.GROUP, Behaviour.ACCOUNT_MANAGEMENT),
+    GROUP(TextRule.GROUP),
     /** The number of the library card. */
-    CARD(TextRule.CARD, Behaviour.ACCOUNT_MANAGEMENT),
+    CARD(TextRule.CARD),
     EMAIL(
             TextRule.EMAIL,
-            Behaviour.MESSAGES,
             "[^\\s@<>,;:\"()]+@[^\\s@<>,;:\"()]+",
             "email must be one address, such as ann@uni.example"),
     /** The user's preferred language for messages. */
     LANGUAGE(
             TextRule.LANGUAGE,
-            Behaviour.MESSAGES,
             "[A-Za-z]{2,3}(-[A-Za-z0-9]{2,8})*",
             "language must be a code, such as en, de or zh-Hant"),
     /** The user's choice of message channels, in the format of {@link MessagePreferences}. */
     MESSAGES(
             TextRule.MESSAGE_PREFERENCES,
-            Behaviour.MESSAGES,
             MessagePreferences.PATTERN,
             "messages must be choices such as 'offers:mail+phone reminders:none', each group once");
 
     /**
-     * The fields added after level 1. Older nodes omit these fields when they hash a user. Exports put them in the last
-     * columns, so that programs that read columns by position keep working.
+     * The fields without a fixed position. The state hash includes them only if they are set. Exports put them in the
+     * last columns, so that programs that read columns by position keep working.
      */
-    public static final List<ProfileField> ADDED_AFTER_LEVEL_ONE =
-            VersionedField.addedAfter(Behaviour.ACCOUNT_MANAGEMENT, values());
+    public static final List<ProfileField> APPENDED =
+            Stream.of(values()).filter(field -> field != GROUP && field != CARD).toList();
 
     /** The fields that control messages to a user. Users may change these fields themselves. */
     public static final List<ProfileField> MESSAGE_SETTINGS = List.of(EMAIL, LANGUAGE, MESSAGES);
 
     private final TextRule rule;
-    private final Behaviour behaviour;
     private final Pattern pattern;
     private final String formatError;
 
-    ProfileField(TextRule rule, Behaviour behaviour) {
-        this(rule, behaviour, ".*", "");
+    ProfileField(TextRule rule) {
+        this(rule, ".*", "");
     }
 
     /**
      * @param pattern a regular expression that valid values match
      * @param formatError the error message for a value that doesn't match
      */
-    ProfileField(TextRule rule, Behaviour behaviour, String pattern, String formatError) {
+    ProfileField(TextRule rule, String pattern, String formatError) {
         this.rule = rule;
-        this.behaviour = behaviour;
         this.pattern = Pattern.compile(pattern);
         this.formatError = formatError;
     }
@@ -83,11 +77,6 @@ public enum ProfileField implements TextField {
                 .or(() -> text.isEmpty() || pattern.matcher(text.strip()).matches()
                         ? Optional.empty()
                         : Optional.of(formatError));
-    }
-
-    @Override
-    public Behaviour behaviour() {
-        return behaviour;
     }
 
     /** Normalizes user input for storage. */

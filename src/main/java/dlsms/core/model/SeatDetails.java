@@ -1,6 +1,5 @@
 package dlsms.core.model;
 
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.StableHash;
@@ -181,7 +180,7 @@ public record SeatDetails(
                 .ifPresent(author -> hash.add("author").add(author.value()));
         picture.hashInto(hash);
         quantities.forEach((field, value) -> {
-            if (field.behaviour() != Behaviour.SEAT_DETAILS) {
+            if (field != SeatQuantity.PEOPLE) {
                 hash.add(field.name()).add(value);
             }
         });

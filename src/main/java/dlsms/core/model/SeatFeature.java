@@ -1,7 +1,6 @@
 package dlsms.core.model;
 
-import dlsms.core.model.value.Behaviour;
-import dlsms.core.model.value.VersionedField;
+import dlsms.core.model.value.NamedField;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param fieldName the id in the API, in tables and in {@link Seat#features}
  */
-public record SeatFeature(String fieldName) implements VersionedField, Comparable<SeatFeature> {
+public record SeatFeature(String fieldName) implements NamedField, Comparable<SeatFeature> {
 
     /** The seat is at a window. */
     public static final SeatFeature WINDOW = new SeatFeature("window");
@@ -80,14 +79,6 @@ public record SeatFeature(String fieldName) implements VersionedField, Comparabl
 
     public boolean isOwn() {
         return fieldName.startsWith(OWN_PREFIX);
-    }
-
-    @Override
-    public Behaviour behaviour() {
-        if (isOwn()) {
-            return Behaviour.OWN_SEAT_FEATURES;
-        }
-        return equals(GROUP_ROOM) ? Behaviour.GROUP_ROOMS : Behaviour.SEAT_DETAILS;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dlsms.core.model;
 
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.TextField;
 import dlsms.core.model.value.TextRule;
 
@@ -21,10 +20,5 @@ public enum SeatText implements TextField {
     @Override
     public TextRule rule() {
         return rule;
-    }
-
-    @Override
-    public Behaviour behaviour() {
-        return Behaviour.SEAT_NOTES;
     }
 }

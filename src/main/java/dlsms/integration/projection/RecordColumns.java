@@ -78,7 +78,7 @@ final class RecordColumns {
             // accounts without a role, and the rows must not depend on which release wrote them.
             text(
                     "staff_role",
-                    user -> user.assignment().needsStaffRoles()
+                    user -> user.assignment().hasExplicitRole()
                             ? user.assignment().role().externalName()
                             : ""),
             flag("staff_everywhere", user -> user.assignment().everywhere()),
@@ -354,12 +354,12 @@ final class RecordColumns {
         return json.toString();
     }
 
-    /** Appends the columns for the text fields and flags added after level 1. */
+    /** Appends the columns for {@link ProfileField#APPENDED} and {@link AccountFlag#APPENDED}. */
     private static List<RecordColumn<User>> appendProfileColumns(List<RecordColumn<User>> columns) {
-        Stream<RecordColumn<User>> texts = ProfileField.ADDED_AFTER_LEVEL_ONE.stream()
+        Stream<RecordColumn<User>> texts = ProfileField.APPENDED.stream()
                 .map(field ->
                         text(field.fieldName(), user -> user.details().profile().get(field)));
-        Stream<RecordColumn<User>> flags = AccountFlag.ADDED_AFTER_LEVEL_ONE.stream()
+        Stream<RecordColumn<User>> flags = AccountFlag.APPENDED.stream()
                 .map(flag -> flag(flag.fieldName(), user -> user.details().has(flag)));
         return Stream.concat(columns.stream(), Stream.concat(texts, flags)).toList();
     }

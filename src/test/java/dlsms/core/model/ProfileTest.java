@@ -3,9 +3,7 @@ package dlsms.core.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.command.UserChange;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.NamedField;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Library;
@@ -13,10 +11,7 @@ import dlsms.wire.command.ChangeUser;
 import dlsms.wire.command.Standing;
 import dlsms.wire.v1.UpdateUserRequest;
 import dlsms.wire.v1.User;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,38 +70,11 @@ class ProfileTest {
     }
 
     @Test
-    void newerProfileFieldsNeedLevelTwo() {
-        var mail = UserChange.NONE.with(ProfileField.EMAIL, Optional.of("ann@uni.example"));
-        var both = mail.with(ProfileField.CARD, Optional.of("4711"));
-        assertThat(new LibraryCommand.ChangeUser(ANN, mail).requiredLevel()).isEqualTo(Level.TWO);
-        var list = new LibraryCommand.ImportUsers(List.of(new LibraryCommand.UserRow("S1", both, "")), 1);
-        assertThat(list.requiredLevel()).isEqualTo(Level.ONE);
-        assertThat(list.restrictToLevel(Level.ONE).users().getFirst().change().texts())
-                .containsOnlyKeys(ProfileField.CARD);
-        assertThat(list.restrictToLevel(Level.TWO)).isEqualTo(list);
-    }
-
-    @Test
     void emailFieldAcceptsExactlyOneAddress() {
         assertThat(ProfileField.EMAIL.validate("ann@uni.example")).isEmpty();
         assertThat(ProfileField.EMAIL.validate("jörg.groß@bücher.example")).isEmpty();
         assertThat(Stream.of("ann", "a@b, c@d", "Ann <ann@uni.example>", "a@b\nBcc: c@d"))
                 .allSatisfy(
                         text -> assertThat(ProfileField.EMAIL.validate(text)).isPresent());
-    }
-
-    @Test
-    void languageFieldsNeedLevelFour() {
-        var details = new TreeMap<>(Map.of(LibraryDetail.DEFAULT_LANGUAGE, "de"));
-        var change = new PlaceDetails.Change(
-                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), details, new TreeMap<>());
-
-        assertThat(List.<LibraryCommand>of(
-                        new LibraryCommand.ChooseMessages(ANN, new TreeMap<>(), false, Optional.of("de")),
-                        new LibraryCommand.ChangePlace(Scope.ALL, change),
-                        new PrivacyCommand.SetTerms("Quiet", "", false, new TreeMap<>(Map.of("de", "Ruhe"))),
-                        new PrivacyCommand.AcceptTerms(1, "de")))
-                .extracting(LibraryCommand::requiredLevel)
-                .containsOnly(Level.FOUR);
     }
 }

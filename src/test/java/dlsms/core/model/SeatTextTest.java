@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.rules.Library;
-import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SeatTextTest {
@@ -37,19 +34,5 @@ class SeatTextTest {
         assertThat(details().texts()).containsKey(SeatText.NOTE);
         note("");
         assertThat(details()).isEqualTo(SeatDetails.DEFAULT);
-    }
-
-    @Test
-    void seatNotesNeedLevelTwo() {
-        var change =
-                SeatChange.builder().label("A-1").text(SeatText.NOTE, "Cold").build();
-        assertThat(new LibraryCommand.ChangeSeat(SEAT, change, LibraryCommand.WhenReserved.REFUSE).requiredLevel())
-                .isEqualTo(Level.TWO);
-        var list = new LibraryCommand.ImportSeats(
-                List.of(new LibraryCommand.SeatRow(Optional.empty(), "Main", "Hall", change)));
-        assertThat(list.requiredLevel()).isEqualTo(Level.ONE);
-        assertThat(list.restrictToLevel(Level.ONE).seats().getFirst().change())
-                .isEqualTo(SeatChange.builder().label("A-1").build());
-        assertThat(list.restrictToLevel(Level.TWO)).isEqualTo(list);
     }
 }

@@ -28,8 +28,8 @@ class OutageDetectorTest {
     private final CommittedLog log = new CommittedLog();
     private LibraryMachine machine = new LibraryMachine(records, Policy.DEFAULT);
 
-    private void reserveAt(Level level) {
-        apply(new LibraryCommand.RaiseLevel(level, 0));
+    private void reserve() {
+        apply(new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
         apply(new LibraryCommand.Register("S1", "Alice", "$2b$hash", Role.STUDENT));
         apply(new LibraryCommand.AddSeat("Main", "Silent", true, false, false));
         apply(new LibraryCommand.Reserve(new UserId(1), new SeatId(1), new Slot(TEN, TEN.plus(Duration.ofHours(4)))));
@@ -46,7 +46,7 @@ class OutageDetectorTest {
 
     @Test
     void idleClusterTicksOnlyWhileACheckInWindowIsOpen() {
-        reserveAt(Level.NEWEST);
+        reserve();
         assertThat(machine.nextHeartbeatAt()).contains(TEN.plusSeconds(30));
 
         for (int tick = 0; tick < 30; tick++) {
@@ -59,7 +59,7 @@ class OutageDetectorTest {
 
     @Test
     void gapOfMoreThanNinetySecondsIsAnOutage() {
-        reserveAt(Level.NEWEST);
+        reserve();
         tickAt(TEN.plusSeconds(90));
         assertThat(machine.outageEnd()).isEqualTo(Instant.EPOCH);
 
@@ -69,7 +69,7 @@ class OutageDetectorTest {
 
     @Test
     void outageIsDetectedByAnyEntryAndSurvivesARestart() {
-        reserveAt(Level.NEWEST);
+        reserve();
         machine = new LibraryMachine(records, Policy.DEFAULT);
         machine.apply(List.of(log.after(Duration.ofHours(3)).add(LogEntry.Kind.NOOP, new byte[0])));
         long hash = machine.state().hash();
@@ -79,14 +79,5 @@ class OutageDetectorTest {
         apply(new LibraryCommand.Tick());
         assertThat(machine.state().reservation(ID).flatMap(Reservation::checkInDeadline))
                 .contains(log.clock().plus(Duration.ofMinutes(15)));
-    }
-
-    @Test
-    void levelTwoHasNeitherHeartbeatsNorOutages() {
-        reserveAt(Level.TWO);
-        assertThat(machine.nextHeartbeatAt()).isEmpty();
-
-        tickAt(TEN.plus(Duration.ofHours(1)));
-        assertThat(machine.readPastReservation(ID)).map(Reservation::status).contains(Reservation.Status.NO_SHOW);
     }
 }

@@ -5,17 +5,13 @@ import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatQuantity;
 import dlsms.core.model.SeatText;
-import dlsms.core.model.value.Behaviour;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TypedText;
-import dlsms.core.model.value.VersionedField;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -71,31 +67,6 @@ public record SeatChange(
                 retired,
                 area.map(resolveName),
                 texts);
-    }
-
-    /** Returns the lowest level at which a cluster can store the whole change. */
-    public Level requiredLevel() {
-        return VersionedField.requiredLevel(
-                Behaviour.SEAT_DETAILS,
-                Stream.of(features.keySet(), quantities.keySet(), texts.keySet())
-                        .<VersionedField>flatMap(Set::stream)
-                        .toList());
-    }
-
-    /** Returns the part of the change that a cluster at this level can store. */
-    SeatChange supportedAt(Level level) {
-        return new SeatChange(
-                label,
-                power,
-                monitor,
-                maintenance,
-                VersionedField.supportedAt(level, features),
-                VersionedField.supportedAt(level, quantities),
-                closing,
-                position,
-                retired,
-                area,
-                VersionedField.supportedAt(level, texts));
     }
 
     /**

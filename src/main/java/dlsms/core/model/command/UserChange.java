@@ -5,11 +5,8 @@ import dlsms.core.model.AccountFlag;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.User;
 import dlsms.core.model.value.Assignment;
-import dlsms.core.model.value.Behaviour;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.Role;
-import dlsms.core.model.value.VersionedField;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -73,10 +70,6 @@ public record UserChange(
     public UserChange with(AccountFlag flag, Optional<Boolean> value) {
         var next = new TreeMap<>(flags);
         value.ifPresent(given -> next.put(flag, given));
-        return withFlags(next);
-    }
-
-    private UserChange withFlags(SortedMap<AccountFlag, Boolean> next) {
         return new UserChange(name, role, texts, next, forgive, assignment, studentId, unlink);
     }
 
@@ -107,26 +100,6 @@ public record UserChange(
     /** Returns a copy that also unlinks all university identities. */
     public UserChange withUnlink() {
         return new UserChange(name, role, texts, flags, forgive, assignment, studentId, true);
-    }
-
-    /** Returns the part of the change that a cluster at this level can store. */
-    UserChange supportedAt(Level level) {
-        return with(VersionedField.supportedAt(level, texts))
-                .withFlags(VersionedField.supportedAt(level, flags))
-                .withAssignment(assignment.filter(next -> level.has(next.requiredBehaviour())));
-    }
-
-    /** Returns the lowest level at which a cluster can store the whole change. */
-    Level requiredLevel() {
-        if (assignment.filter(Assignment::needsStaffRoles).isPresent()) {
-            return Behaviour.STAFF_ROLES.level();
-        }
-        return unlink
-                ? Behaviour.UNIVERSITY_IDENTITIES.level()
-                : VersionedField.requiredLevel(
-                        Behaviour.ACCOUNT_MANAGEMENT,
-                        Stream.<VersionedField>concat(texts.keySet().stream(), flags.keySet().stream())
-                                .toList());
     }
 
     public User applyTo(User user) {

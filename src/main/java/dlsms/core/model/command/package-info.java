@@ -1,6 +1,6 @@
 /**
  * The commands in the log. The package is pure.
  *
- * <p>Start with {@link LibraryCommand}. {@link CommandLevels} says which level each command needs.
+ * <p>Start with {@link LibraryCommand}.
  */
 package dlsms.core.model.command;

@@ -52,15 +52,9 @@ public record Assignment(StaffRole role, List<String> branches, boolean everywhe
     }
 
     /**
-     * Returns whether the assignment needs {@link Behaviour#STAFF_ROLES}. Only the manager role in specific branches
-     * works without that behaviour.
+     * Returns whether the role must be stored. A record with branches alone means the manager role in those branches.
      */
-    public boolean needsStaffRoles() {
+    public boolean hasExplicitRole() {
         return role != StaffRole.MANAGER || everywhere;
-    }
-
-    /** Returns the behaviour that a cluster needs to store the assignment. */
-    public Behaviour requiredBehaviour() {
-        return needsStaffRoles() ? Behaviour.STAFF_ROLES : Behaviour.ACCOUNT_MANAGEMENT;
     }
 }

@@ -3,7 +3,7 @@ package dlsms.core.model.value;
 import java.util.Optional;
 
 /** A text field with a validation rule. The protobuf messages on disk, in the log and in the API use its name. */
-public interface TextField extends VersionedField {
+public interface TextField extends NamedField {
 
     TextRule rule();
 

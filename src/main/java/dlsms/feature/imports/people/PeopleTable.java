@@ -372,9 +372,9 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
                 new Cell(GROUP.name(), details.group()),
                 new Cell(CARD.name(), details.card()),
                 cell(details, AccountFlag.BLOCKED)));
-        ProfileField.ADDED_AFTER_LEVEL_ONE.forEach(field -> cells.add(
+        ProfileField.APPENDED.forEach(field -> cells.add(
                 new Cell(PeopleColumns.of(field).name(), details.profile().get(field))));
-        AccountFlag.ADDED_AFTER_LEVEL_ONE.forEach(flag -> cells.add(cell(details, flag)));
+        AccountFlag.APPENDED.forEach(flag -> cells.add(cell(details, flag)));
         return List.copyOf(cells);
     }
 

@@ -89,8 +89,8 @@ public final class PeopleColumns {
 
     public static final List<Column> ALL = Stream.of(
                     Stream.of(STUDENT_ID, NAME, FIRST_NAME, LAST_NAME, GROUP, STATUS, CARD, BLOCKED),
-                    ProfileField.ADDED_AFTER_LEVEL_ONE.stream().map(PeopleColumns::of),
-                    AccountFlag.ADDED_AFTER_LEVEL_ONE.stream().map(PeopleColumns::of),
+                    ProfileField.APPENDED.stream().map(PeopleColumns::of),
+                    AccountFlag.APPENDED.stream().map(PeopleColumns::of),
                     Stream.of(VALID_UNTIL, BLOCKED_UNTIL))
             .flatMap(Function.identity())
             .toList();

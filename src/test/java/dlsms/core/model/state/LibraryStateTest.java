@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.model.Cause;
-import dlsms.core.model.Cluster;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation;
@@ -14,14 +13,11 @@ import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatDetails;
-import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.Limits;
-import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -138,17 +134,5 @@ class LibraryStateTest {
         state.restore(new LastIds(1, 1, 1, 9));
 
         assertThat(state.lastIds()).isEqualTo(new LastIds(5, 6, 7, 9));
-    }
-
-    /** The expected hash is pinned: every process, machine and Java version must compute the same value. */
-    @Test
-    void hashIsTheSameInEveryProcess() {
-        var first = Library.openAt(Level.ZERO);
-        first.does(new LibraryCommand.InitializeCluster(new Cluster("fixed", new byte[] {1, 2, 3})));
-        first.checkIn(first.reserved(1, 1, hours(0, 3)));
-        first.waits(2, 1, hour(2));
-        first.later(Duration.ofMinutes(5));
-
-        assertThat(Long.toHexString(first.state.hash())).isEqualTo("eb574aefc761907e");
     }
 }

@@ -100,30 +100,22 @@ public final class PinnedState {
 
     private PinnedState() {}
 
-    static LibraryState at(Level level) {
+    static LibraryState atLevelSix() {
         var state = new LibraryState(Policy.DEFAULT);
-        state.restore(level);
+        state.restore(Level.SIX);
         state.restore(new Cluster("pinned", new byte[] {1, 2, 3}));
         state.restore(new Retention(30, 2, new NameRetention(20, time(-1))));
         records().forEach(state::restore);
-        if (level.compareTo(Level.THREE) >= 0) {
-            levelThreeRecords().forEach(state::restore);
-        }
+        levelThreeRecords().forEach(state::restore);
         MessageQueue messages = state.messages();
         messages.restore(new MessageProgress(new NoticeId(7, 2), time(1), 3, 4));
         messages.restore(message());
         messages.restore(List.of(new Webhook("sms", "https://sms.example.org/", "secret", time(2), "gone")));
         messages.restore(
                 new Announcement(1, 5, 6, time(3), "Paint", UserSet.of(new byte[] {6}), UserSet.of(new byte[] {2})));
-        if (level.compareTo(Level.FOUR) >= 0) {
-            PinnedLevelFour.restoreInto(state);
-        }
-        if (level.compareTo(Level.FIVE) >= 0) {
-            PinnedLevelFive.records().forEach(state::restore);
-        }
-        if (level.compareTo(Level.SIX) >= 0) {
-            PinnedLevelSix.records().forEach(state::restore);
-        }
+        PinnedLevelFour.restoreInto(state);
+        PinnedLevelFive.records().forEach(state::restore);
+        PinnedLevelSix.records().forEach(state::restore);
         return state;
     }
 

@@ -35,12 +35,12 @@ class StateHashTest {
     /** The expected hash is pinned: every process, machine and Java version must compute the same value. */
     @Test
     void hashIsTheSameInEveryProcess() {
-        var library = Library.openAt(Level.ZERO);
+        var library = Library.openAt(Level.SIX);
         library.does(new LibraryCommand.InitializeCluster(new Cluster("fixed", new byte[] {1, 2, 3})));
         library.checkIn(library.reserved(1, 1, hours(0, 3)));
         library.waits(2, 1, hour(2));
 
-        assertThat(Long.toHexString(library.state.hash())).isEqualTo("eb574aefc761907e");
+        assertThat(Long.toHexString(library.state.hash())).isEqualTo("57a87ac1fcea2404");
     }
 
     @Test
