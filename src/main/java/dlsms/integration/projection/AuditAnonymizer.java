@@ -60,13 +60,13 @@ final class AuditAnonymizer {
 
     private final Handle handle;
     private final int ownClusterNumber;
-    private final Optional<AuditSealer> auditSealer;
+    private final AuditSealer auditSealer;
 
     /**
      * @param auditSealer computes the seals (HMACs) of this cluster's rows. The seals of earlier clusters are never
      *     checked
      */
-    AuditAnonymizer(Handle handle, int ownClusterNumber, Optional<AuditSealer> auditSealer) {
+    AuditAnonymizer(Handle handle, int ownClusterNumber, AuditSealer auditSealer) {
         this.handle = handle;
         this.ownClusterNumber = ownClusterNumber;
         this.auditSealer = auditSealer;
@@ -138,7 +138,7 @@ final class AuditAnonymizer {
         Map<String, Number> range =
                 Map.of("cluster", progress.cluster(), "after", progress.afterIndex(), "through", throughIndex);
         Optional<AuditSealWriter> sealWriter = progress.cluster() == ownClusterNumber
-                ? auditSealer.map(sealer -> new AuditSealWriter(handle, ownClusterNumber, sealer))
+                ? Optional.of(new AuditSealWriter(handle, ownClusterNumber, auditSealer))
                 : Optional.empty();
         List<Long> intactRowNumbers = sealWriter
                 .map(sealer -> sealer.findIntactRows(

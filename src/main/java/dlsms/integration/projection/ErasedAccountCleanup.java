@@ -1,10 +1,9 @@
 package dlsms.integration.projection;
 
 import java.util.List;
-import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/** Removes the user group from the audit rows of erased accounts. Earlier releases left the group in place. */
+/** Removes the user group from those audit rows of erased accounts that still have it. */
 final class ErasedAccountCleanup {
 
     private static final int BATCH_ROWS_MAX = 2_000;
@@ -32,7 +31,7 @@ final class ErasedAccountCleanup {
      * @param auditSealer computes the seals (HMACs) of this cluster's rows. The seals of earlier clusters are never
      *     checked
      */
-    static boolean cleanBatch(Handle handle, int cluster, Optional<AuditSealer> auditSealer) {
+    static boolean cleanBatch(Handle handle, int cluster, AuditSealer auditSealer) {
         // The rows are locked, so their physical addresses stay valid until the update.
         List<String> rowAddresses = handle.createQuery(SELECT_NEXT_BATCH)
                 .bind("rows", BATCH_ROWS_MAX)
@@ -41,16 +40,14 @@ final class ErasedAccountCleanup {
         if (rowAddresses.isEmpty()) {
             return false;
         }
-        Optional<AuditSealWriter> sealWriter = auditSealer.map(sealer -> new AuditSealWriter(handle, cluster, sealer));
-        List<Long> intactRowNumbers = sealWriter
-                .map(sealer -> sealer.findIntactRows(handle.createQuery(SELECT_SEALED_ROWS)
-                        .bind("cluster", cluster)
-                        .bindArray("rows", String.class, rowAddresses)))
-                .orElse(List.of());
+        var sealWriter = new AuditSealWriter(handle, cluster, auditSealer);
+        List<Long> intactRowNumbers = sealWriter.findIntactRows(handle.createQuery(SELECT_SEALED_ROWS)
+                .bind("cluster", cluster)
+                .bindArray("rows", String.class, rowAddresses));
         handle.createUpdate(REMOVE_GROUP)
                 .bindArray("rows", String.class, rowAddresses)
                 .execute();
-        sealWriter.ifPresent(sealer -> sealer.reseal(intactRowNumbers));
+        sealWriter.reseal(intactRowNumbers);
         return true;
     }
 }

@@ -48,16 +48,12 @@ final class HistoryWriter {
 
     private final Handle handle;
     private final int cluster;
-    private final Optional<AuditSealWriter> sealWriter;
+    private final AuditSealWriter sealWriter;
 
-    /**
-     * @param auditSealer computes the seals (HMACs) of the rows. It is empty as long as an older release, which doesn't
-     *     seal rows, may still write to the audit log
-     */
-    HistoryWriter(Handle handle, int cluster, Optional<AuditSealer> auditSealer) {
+    HistoryWriter(Handle handle, int cluster, AuditSealer auditSealer) {
         this.handle = handle;
         this.cluster = cluster;
-        this.sealWriter = auditSealer.map(sealer -> new AuditSealWriter(handle, cluster, sealer));
+        this.sealWriter = new AuditSealWriter(handle, cluster, auditSealer);
     }
 
     /** @return the number of audit log rows for these entries */
@@ -82,26 +78,24 @@ final class HistoryWriter {
         if (userIds.isEmpty()) {
             return;
         }
-        List<Long> intactRowNumbers =
-                sealWriter.map(sealer -> sealer.findIntactRowsOfUsers(userIds)).orElse(List.of());
+        List<Long> intactRowNumbers = sealWriter.findIntactRowsOfUsers(userIds);
         for (String sql : List.of(ERASE_REASONS, ERASE_PERSONAL_FIELDS, ERASE_ACTOR)) {
             handle.createUpdate(sql)
                     .bind("cluster", cluster)
                     .bindArray("users", Integer.class, userIds)
                     .execute();
         }
-        sealWriter.ifPresent(sealer -> sealer.reseal(intactRowNumbers));
+        sealWriter.reseal(intactRowNumbers);
     }
 
     void writeAuditRows(List<AuditRow> rows) {
         if (rows.isEmpty()) {
             return;
         }
-        sealWriter.ifPresent(sealer -> sealer.prepare(rows));
+        sealWriter.prepare(rows);
         try (PreparedBatch batch = handle.prepareBatch(INSERT_AUDIT_ROW)) {
             for (AuditRow row : rows) {
-                Optional<AuditSealWriter.NumberedSeal> numberedSeal =
-                        sealWriter.flatMap(sealer -> sealer.sealNewRow(row));
+                Optional<AuditSealWriter.NumberedSeal> numberedSeal = sealWriter.sealNewRow(row);
                 batch.bind("number", numberedSeal.map(AuditSealWriter.NumberedSeal::number))
                         .bind(
                                 "seal",

@@ -16,8 +16,7 @@ import java.util.function.Supplier;
  *     compare-and-set on the {@link ProjectionPosition} row
  * @param appliedIndex the index of the last applied entry
  * @param snapshots opens a consistent snapshot of the state
- * @param auditSecret the secret for the HMACs of audit log rows; empty while an older release may still write rows
- *     without an HMAC
+ * @param auditSecret the secret for the HMACs of audit log rows; empty before the cluster is initialized
  */
 public record ProjectionSource(
         String nodeName,
@@ -28,7 +27,8 @@ public record ProjectionSource(
         Supplier<ConsistentView> snapshots,
         Supplier<Optional<byte[]>> auditSecret) {
 
-    Optional<AuditSealer> createSealer() {
-        return auditSecret.get().map(AuditSealer::new);
+    AuditSealer createSealer() {
+        return new AuditSealer(
+                auditSecret.get().orElseThrow(() -> new IllegalStateException("the cluster is not founded yet")));
     }
 }

@@ -319,7 +319,7 @@ final class Projector implements AutoCloseable {
 
     private boolean cleanUp(ProjectionPosition position) {
         if (!isCleanupDone) {
-            Optional<AuditSealer> sealer = context.source().createSealer();
+            AuditSealer sealer = context.source().createSealer();
             int rowsMax = context.limits().rowsMax();
             isCleanupDone = !context.database()
                     .inTransaction(handle -> EpochCleanup.deleteBatch(handle, 0, position.epoch(), rowsMax)

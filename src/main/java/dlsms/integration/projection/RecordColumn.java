@@ -28,8 +28,7 @@ record RecordColumn<R>(String name, boolean isTimestamp, Function<R, Optional<?>
 
     /**
      * Returns a copy of this column that is included in the audit log only for records that meet the condition. A
-     * column can thus be added without changing the audit rows of other records, whose HMACs stay the same as in
-     * earlier releases.
+     * column can thus be added without changing the audit rows of other records or their HMACs.
      */
     RecordColumn<R> auditedOnlyIf(Predicate<R> condition) {
         return new RecordColumn<>(name, isTimestamp, value, condition);

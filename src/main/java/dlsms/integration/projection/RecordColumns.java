@@ -74,8 +74,8 @@ final class RecordColumns {
                             .collect(Collectors.joining(", "))),
             optionalTime("ends_at", user -> user.lifecycle().expiresAt()),
             text("staff_branches", user -> String.join("\n", user.assignment().branches())),
-            // The column stays empty for a manager who is restricted to certain branches. Older releases write such
-            // accounts without a role, and the rows must not depend on which release wrote them.
+            // The column stays empty for a manager who is restricted to certain branches. Existing rows have no role
+            // for such an account, and must still pass the verification.
             text(
                     "staff_role",
                     user -> user.assignment().hasExplicitRole()
@@ -374,8 +374,8 @@ final class RecordColumns {
     }
 
     /**
-     * Returns the column for a booking rule. Rules that older releases don't know are left out of an audit row unless
-     * they are set. The row then has the same content and HMAC as in those releases.
+     * Returns the column for a booking rule. The rules from {@code limits_for_desk_staff} on are left out of an audit
+     * row unless they are set, so that existing rows still pass the verification.
      */
     private static RecordColumn<BookingRules> ruleColumn(BookingRule rule) {
         var column = new RecordColumn<BookingRules>(rule.field(), rules -> ruleValue(rules, rule));

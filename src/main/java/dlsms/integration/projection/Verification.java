@@ -87,9 +87,8 @@ final class Verification {
         compareAreas(handle, position.epoch(), expected.areas());
         var historyCheck = new HistoryCheck(handle, position, this::addDifference);
         rowsChecked += historyCheck.run(source.outbox());
-        source.createSealer()
-                .map(sealer -> new SealCheck(handle, position.clusterNumber(), sealer, this::addDifference))
-                .ifPresent(check -> rowsChecked += check.run(checkWholeHistory));
+        var sealCheck = new SealCheck(handle, position.clusterNumber(), source.createSealer(), this::addDifference);
+        rowsChecked += sealCheck.run(checkWholeHistory);
         return new VerificationReport(
                 position.appliedIndex(), rowsChecked, List.copyOf(differences), omittedDifferenceCount);
     }

@@ -16,8 +16,8 @@ import org.flywaydb.core.api.callback.Event;
  * Creates or replaces the SQL views, in the same transaction as this release's newest migration. If a later release has
  * already migrated the database, that migration doesn't run again, so an older node never overwrites the newer views.
  *
- * <p>Flyway's repeatable migrations can't be used for this. An older node would reapply its own version of the views,
- * and release 0.1 refuses a database that has an unknown repeatable migration.
+ * <p>Flyway's repeatable migrations can't be used for this. During an upgrade, a node of the previous release would
+ * reapply its own version of the views.
  */
 final class ViewUpdateCallback implements Callback {
 

@@ -101,7 +101,7 @@ class AuditLogTest {
                 UPDATE projection.audit_log SET after = after || '{"user_group":"access needs"}'
                 WHERE event = 'UserRegistered' AND (after->>'id')::integer = %d RETURNING number""";
         int cluster = (int) site.number("SELECT max(cluster) FROM projection.audit_log");
-        AuditSealer seal = site.library.source("n1").createSealer().orElseThrow();
+        AuditSealer seal = site.library.source("n1").createSealer();
         long sealed = site.number(addGroup.formatted(1));
         Jdbi.create(site.database::connect)
                 .useHandle(handle -> new AuditSealWriter(handle, cluster, seal).reseal(List.of(sealed)));
