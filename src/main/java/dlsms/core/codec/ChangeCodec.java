@@ -21,8 +21,8 @@ import java.util.Optional;
  * Encodes record changes for the outbox. Thread-safe.
  *
  * <p>Each {@link Cause} that existed at level 0 has its own protobuf field, which holds only the new record. This
- * encoding must not change, because nodes of different releases compare the bytes during an upgrade. All causes that
- * were added later share one field, which holds both the old and the new record.
+ * encoding must not change, because the events hash covers the bytes. All causes that were added later share one field,
+ * which holds both the old and the new record.
  */
 public final class ChangeCodec {
 

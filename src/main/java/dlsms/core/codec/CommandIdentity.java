@@ -45,7 +45,7 @@ public final class CommandIdentity {
             case PresenceCommand.Arrive _, PresenceCommand.PassGate _ -> true;
             case LibraryCommand.SetTimeBack _ -> true; // each attempt carries the current time
             case AllocationCommand.Apply _ -> true; // each attempt has a new random code
-            case LibraryCommand.Reserve reserve -> reserve.late(); // only set from level 2 on
+            case LibraryCommand.Reserve reserve -> reserve.late();
             // A phone may change its network, and so its proof of presence, between retries.
             case LibraryCommand.CheckIn checkIn -> checkIn.proof().isPresent();
             case LibraryCommand.SitDown sitDown -> sitDown.proof().isPresent();

@@ -124,7 +124,7 @@ public final class OutcomeCodec {
     }
 
     // Returns the name of the limit that caused the refusal. If the record has no name, returns the default for this
-    // kind of refusal, because the level 0 format omits a name that equals the default.
+    // kind of refusal, because a record omits a name that equals the default.
     private static String limitName(Rejection rejection, Refusal refusal) {
         return rejection.getLimitName().isEmpty() ? refusal.limitName() : rejection.getLimitName();
     }

@@ -59,7 +59,7 @@ public final class SeatCodec {
 
     private static dlsms.wire.command.SeatDetails encode(SeatDetails details) {
         var encoded = dlsms.wire.command.SeatDetails.newBuilder()
-                .setPeople(details.people()) // level 1 also stores the default value
+                .setPeople(details.people()) // stored even if it is the default value
                 .setRetired(details.retired());
         details.features().forEach(feature -> encoded.addFeatures(feature.storedName()));
         details.closings().stream().findFirst().map(SeatCodec::encode).ifPresent(encoded::setClosing);

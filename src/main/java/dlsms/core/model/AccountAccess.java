@@ -10,14 +10,13 @@ import java.util.function.Consumer;
 /**
  * The access-control state of an account, other than its {@code Role}.
  *
- * @param rightsBlocked true if the account is blocked and the block also disables its staff rights. Blocks that were
- *     set before level 3 leave the staff rights in force
- * @param calendarRenewals a number that increases whenever the user's calendar gets a new URL; needs level 3
- * @param idChanges the number of times that the student ID was replaced, counted from level 3 on; see
- *     {@link Guest#revision}
- * @param emailChanges the number of times that the email address was replaced or removed, counted from level 3 on
- * @param endedSessions the sessions that were ended individually; empty below level 3
- * @param terms the user's acceptance of the terms of use; empty if there is none, and always empty below level 3
+ * @param rightsBlocked true if the account is blocked and the block also disables its staff rights. A stored block
+ *     without this flag leaves the staff rights in force
+ * @param calendarRenewals a number that increases whenever the user's calendar gets a new URL
+ * @param idChanges the number of times that the student ID was replaced; see {@link Guest#revision}
+ * @param emailChanges the number of times that the email address was replaced or removed
+ * @param endedSessions the sessions that were ended individually
+ * @param terms the user's acceptance of the terms of use; empty if there is none
  * @param emailUntrusted whether the user set the email address without entering the password. Such an address can't be
  *     used for a password reset
  */
@@ -140,10 +139,7 @@ public record AccountAccess(
         AccountSecurity security = security();
     }
 
-    /**
-     * Adds this record to the hash. Unset fields are skipped, so that older releases, which lack these fields, compute
-     * the same hash.
-     */
+    /** Adds this record to the hash. Unset fields are skipped. */
     public void hashInto(StableHash hash) {
         assignment.branches().forEach(hash::add);
         if (assignment.hasExplicitRole()) {

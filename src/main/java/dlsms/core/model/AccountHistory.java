@@ -24,8 +24,8 @@ import java.util.stream.Stream;
  * @param passage the most recent relevant passage through a gate
  * @param localPenalties the penalties that apply only to a branch or area, ordered by place
  * @param charges the no-shows and meetings that count towards the user's quotas, oldest first
- * @param problemReportTimes when the user last reported seats as occupied or broken, oldest first; needs level 4
- * @param missedMeetings the latest missed room reservations that the user had confirmed as a guest; needs level 4
+ * @param problemReportTimes when the user last reported seats as occupied or broken, oldest first
+ * @param missedMeetings the latest missed room reservations that the user had confirmed as a guest
  */
 public record AccountHistory(
         List<PeriodUsage> uses,
@@ -76,7 +76,7 @@ public record AccountHistory(
         missedMeetings = List.copyOf(missedMeetings);
     }
 
-    /** Creates a history without the fields that need level 4. */
+    /** Creates a history without spent priority, problem reports or missed meetings. */
     public AccountHistory(
             List<PeriodUsage> uses,
             List<Slot> pauses,
@@ -236,10 +236,7 @@ public record AccountHistory(
         List<MissedMeeting> missedMeetings = missedMeetings();
     }
 
-    /**
-     * Adds the history to the hash. The kind of period is omitted for weekly usage, so that older releases, which count
-     * usage only by week, compute the same hash.
-     */
+    /** Adds the history to the hash. The kind of period is omitted for weekly usage. */
     public void hashInto(StableHash hash) {
         drawPriority.hashInto(hash);
         problemReportTimes.forEach(time -> hash.add("problem").add(Micros.of(time)));

@@ -29,10 +29,7 @@ public record AccountLifecycle(Optional<Instant> lastUsed, Optional<Instant> exp
         return new AccountLifecycle(lastUsed, Optional.empty(), false);
     }
 
-    /**
-     * Adds this record to the hash. Unset fields are skipped, so that older releases, which lack these fields, compute
-     * the same hash.
-     */
+    /** Adds this record to the hash. Unset fields are skipped. */
     void hashInto(StableHash hash) {
         lastUsed.ifPresent(moment -> hash.add("used").add(Micros.of(moment)));
         expiresAt.ifPresent(moment -> hash.add("ends").add(Micros.of(moment)).add(endedByStaff));

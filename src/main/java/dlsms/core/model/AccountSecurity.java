@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The security state of an account's credentials. Stored from level 4 on.
+ * The security state of an account's credentials.
  *
  * @param knownToAdministrator whether an administrator may know the account's password or hold one of its keys
  * @param renamedByAdministrator whether an administrator chose the account's student ID. If so, the university identity
@@ -59,10 +59,7 @@ public record AccountSecurity(
         return keys.stream().filter(key -> now.isBefore(key.expiresAt())).toList();
     }
 
-    /**
-     * Adds this record to the hash. Adds nothing if no field is set, so that older releases, which lack this record,
-     * compute the same hash.
-     */
+    /** Adds this record to the hash. Adds nothing if no field is set. */
     void hashInto(StableHash hash) {
         if (equals(NONE)) {
             return;

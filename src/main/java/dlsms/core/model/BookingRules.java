@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * The booking rules that staff have set for one scope. Rules that are not set are inherited from the enclosing scope.
  *
- * @param since when each rule got its value; unknown for values that were set below level 2
+ * @param since when each rule got its value; a value in a record before release 0.3 has no such time
  */
 public record BookingRules(
         int number,

@@ -2,7 +2,7 @@ package dlsms.core.model;
 
 import dlsms.core.model.value.StableHash;
 
-/** A record of the daily draw, held by {@code DrawBook}. All such records need level 3. */
+/** A record of the daily draw, held by {@code DrawBook}. */
 public sealed interface DailyDrawRecord extends StateRecord permits DrawEntry, DrawResult {
 
     void hashInto(StableHash hash);

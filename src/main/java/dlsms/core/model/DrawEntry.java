@@ -24,7 +24,7 @@ import java.util.Optional;
  * @param stoppedBy the no-show that has stopped a repeating entry. A stopped entry is kept until its draw, so that it
  *     can resume if the no-show is withdrawn
  * @param requested the period that the user originally asked for. Present only if a closure or a daylight saving change
- *     has altered the period in {@code criteria}; needs level 4
+ *     has altered the period in {@code criteria}
  */
 public record DrawEntry(
         int number,

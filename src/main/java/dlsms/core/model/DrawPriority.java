@@ -11,8 +11,8 @@ import java.util.stream.Stream;
  *
  * @param losses the number of draws lost since the last win
  * @param accessibleLosses the number of draws lost by entries that accepted only accessible desks. These losses count
- *     only for accessible desks, so that nobody can gain priority for other desks by losing on purpose. Needs level 4
- * @param spent the priority that recent wins have used up, oldest first. Needs level 4
+ *     only for accessible desks, so that nobody can gain priority for other desks by losing on purpose
+ * @param spent the priority that recent wins have used up, oldest first
  */
 public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) {
 
@@ -117,10 +117,7 @@ public record DrawPriority(int losses, int accessibleLosses, List<Spent> spent) 
                 Stream.concat(earlier, Stream.of(newest)).toList());
     }
 
-    /**
-     * Adds this record to the hash. Unset fields are skipped, so that older releases, which lack these fields, compute
-     * the same hash.
-     */
+    /** Adds this record to the hash. Unset fields are skipped. */
     void hashInto(StableHash hash) {
         if (losses > 0) {
             hash.add("losses").add(losses);

@@ -53,7 +53,7 @@ public final class FrozenTicketList {
         text.append(ticket.anyOther() ? " any\n" : "\n");
     }
 
-    // Appends one line. Line breaks become spaces, because the oldest release allowed them in branch and area names.
+    // Appends one line. Line breaks become spaces, because stored branch and area names may contain them.
     private void appendLine(String keyword, Object... values) {
         text.append(keyword);
         for (Object value : values) {

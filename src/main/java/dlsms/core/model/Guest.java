@@ -9,8 +9,8 @@ import java.util.Optional;
  * <p>The host invites a guest by an identifier: an email address or a student ID. The identifier is not stored here,
  * because it would remain in past reservations after the guest's account is erased.
  *
- * <p>From level 3 on, a user who is invited by both identifiers has two entries, at most one of which has an answer.
- * Merging the entries would reveal to the host that both identifiers belong to one person.
+ * <p>A user who is invited by both identifiers has two entries, at most one of which has an answer. Merging the entries
+ * would reveal to the host that both identifiers belong to one person.
  *
  * @param byEmail true if the host entered the guest's email address, false for the student ID. The host sees only the
  *     identifier that they entered

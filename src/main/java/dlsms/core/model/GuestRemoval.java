@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Records that confirmed guests were removed from a party while the room was in use. Stored from level 4 on.
+ * Records that confirmed guests were removed from a party while the room was in use.
  *
  * <p>A host who leaves is not penalized if a guest is still present. However, a gate's report may arrive late, when
  * that guest is no longer on the guest list. This record keeps the times that show whether the guest was present when

@@ -7,7 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * The origin of an imported reservation, which lets a later import match and update it. Needs level 3.
+ * The origin of an imported reservation, which lets a later import match and update it.
  *
  * @param id the booking's id in the other system, or an empty string. Several reservations may share it
  * @param originalEnd the reservation's original end, if it was still open when it was imported
@@ -26,8 +26,8 @@ public record ImportSource(String id, Optional<Instant> originalEnd) {
     public static boolean isReplaceable(Reservation reservation) {
         ReservationDetails details = reservation.details();
         if (details.source().isEmpty()) {
-            // A reservation that was imported at level 2 has no source and can be recognized only by its `uncounted`
-            // flag. Walk-ins can have this flag too, so exclude them.
+            // An imported reservation without a source can be recognized only by its `uncounted` flag. Walk-ins can
+            // have this flag too, so exclude them.
             return details.equals(ReservationDetails.DEFAULT.withUncounted(true))
                     && !reservation.status().isOpen()
                     && !mayBeWalkIn(reservation);
@@ -44,7 +44,7 @@ public record ImportSource(String id, Optional<Instant> originalEnd) {
     /**
      * Returns whether the reservation may be a walk-in rather than an import. Two conditions must hold. First, it was
      * checked in at the moment of its creation. Second, that moment either equals its start time or is not a whole
-     * minute. (Times that were imported at level 2 are always whole minutes.)
+     * minute. (The times of an imported reservation without a source are always whole minutes.)
      */
     private static boolean mayBeWalkIn(Reservation reservation) {
         Instant created = reservation.created();

@@ -44,19 +44,19 @@ public enum LibraryDetail implements NamedField {
             LibraryDetail.LINK_PATTERN,
             "an address such as https://library.example.org/terms"),
     /**
-     * A marker that makes the audit log include the library-wide details; set from level 4 on. Older records lack the
-     * marker, so the text of their audit rows stays unchanged and still passes the integrity check.
+     * A marker that makes the audit log include the library-wide details. The audit rows of a stored record without the
+     * marker keep their text, and so still pass the integrity check.
      */
     AUDITED(Visibility.INTERNAL, 1, "1", "1"),
-    /** The language to use if a user's own language is unknown or unavailable. Needs level 4. */
+    /** The language to use if a user's own language is unknown or unavailable. */
     DEFAULT_LANGUAGE(Visibility.PUBLIC, 35, "[A-Za-z0-9-]+", "a language tag, such as de"),
-    /** The translations of {@link #TERMS_TEXT}, in the storage format of {@link TermsOfUse}. Needs level 4. */
+    /** The translations of {@link #TERMS_TEXT}, in the storage format of {@link TermsOfUse}. */
     TERMS_TRANSLATIONS(Visibility.INTERNAL, 100_000, "(?s).*", "text"),
-    /** Set on a branch that shows the free times of its rooms without sign-in. Needs level 5. */
+    /** Set on a branch that shows the free times of its rooms without sign-in. */
     PUBLIC_ROOM_TIMES(Visibility.INTERNAL, 1, "1", "1"),
     /**
-     * The default channels of messages. Together with {@link #EARLY_REMINDER_HOURS}, it stores the {@link
-     * MessageDefaults}. Both need level 5.
+     * The default channels of messages. Together with {@link #EARLY_REMINDER_HOURS}, it stores the
+     * {@link MessageDefaults}.
      */
     MESSAGE_CHANNELS(
             Visibility.INTERNAL,
@@ -64,9 +64,9 @@ public enum LibraryDetail implements NamedField {
             MessagePreferences.PATTERN,
             "choices such as 'reminders:mail+phone reservations:mail'"),
     EARLY_REMINDER_HOURS(Visibility.INTERNAL, 3, "[0-9]+", "a number of hours"),
-    /** The library's own seat features, in the storage format of {@link OwnFeatures}. Needs level 5. */
+    /** The library's own seat features, in the storage format of {@link OwnFeatures}. */
     SEAT_FEATURES(Visibility.INTERNAL, 300_000, "(?s).*", "text"),
-    /** Together with {@link #NOTICE_END_TIME}, it stores a {@link PublicNotice}. Both need level 6. */
+    /** Together with {@link #NOTICE_END_TIME}, it stores a {@link PublicNotice}. */
     NOTICE_TEXT(Visibility.INTERNAL, 2 * TextRule.PUBLIC_NOTICE.maxLength(), ".*", "one line of text"),
     NOTICE_END_TIME(Visibility.INTERNAL, 19, "[0-9]+", "microseconds since 1970");
 

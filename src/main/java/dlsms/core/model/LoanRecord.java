@@ -3,7 +3,7 @@ package dlsms.core.model;
 import dlsms.core.model.value.UserId;
 import java.util.Optional;
 
-/** A record about long-term loans, held by {@code LoanBook}. All such records need level 2. */
+/** A record about long-term loans, held by {@code LoanBook}. */
 public sealed interface LoanRecord extends StateRecord permits LoanPlace, Loan, Allocation, Application {
 
     /** The placeholder for the user of an anonymized record. */

@@ -18,7 +18,7 @@ public record Offer(SeatId seat, Slot slot, Instant until, Kind kind) {
         EXPIRING,
         /** Like {@link #EXPIRING}, but nobody else can reserve the seat. */
         HELD,
-        /** Stands while the seat is free. Nobody else has been notified yet. Needs level 5. */
+        /** Stands while the seat is free. Nobody else has been notified yet. */
         STANDING,
         /** A standing offer whose seat is now also offered to others. */
         PASSED_ON

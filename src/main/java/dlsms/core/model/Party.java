@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  * @param confirmBy the deadline for guests to confirm; empty once enough have confirmed
  * @param approveBy the deadline for staff to approve; empty if approval was given or is not needed
  * @param confirmedLate whether the last required confirmation came so late that the host had less than the usual time
- *     to check in. Needs level 4
+ *     to check in
  * @param present the party members who have checked in and are not known to have left. Recorded only while the room is
- *     in use and has confirmed guests. Needs level 4
- * @param guestLeftLast whether the current break began when a guest, rather than the host, left. Needs level 4
+ *     in use and has confirmed guests
+ * @param guestLeftLast whether the current break began when a guest, rather than the host, left
  * @param guestRemoval set once a confirmed guest has been removed from the party while the room was in use
  */
 public record Party(

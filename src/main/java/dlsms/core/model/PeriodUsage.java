@@ -12,9 +12,8 @@ import java.util.TreeMap;
  * One user's use of seats in a week, a month or a term. Only finished reservations are included.
  *
  * @param firstDay the first day of the period, in the time zone of the seats
- * @param unattributed the usage that was recorded before level 2, when usage was stored without an area. It counts
- *     towards every area's quota until the week ends
- * @param buckets the usage recorded from level 2 on
+ * @param unattributed stored usage without an area. It counts towards every area's quota until the week ends
+ * @param buckets the usage with an area
  */
 public record PeriodUsage(
         QuotaPeriod period, LocalDate firstDay, Amount unattributed, SortedMap<Bucket, Amount> buckets) {
@@ -26,7 +25,7 @@ public record PeriodUsage(
     /**
      * Where and on which weekday reservations began.
      *
-     * @param weekday empty for usage that was recorded before level 5, which counts on every weekday
+     * @param weekday empty for stored usage without a weekday, which counts on every weekday
      */
     public record Bucket(Scope area, Optional<DayOfWeek> weekday) implements Comparable<Bucket> {
 

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 /**
  * The picture and the text descriptions of an area or a seat. There can be a picture without descriptions, or
- * descriptions without a picture. Needs level 4.
+ * descriptions without a picture.
  *
  * @param descriptions the descriptions by language tag
  */
@@ -99,10 +99,7 @@ public record Picture(File file, SortedMap<String, String> descriptions) {
         return !file.exists() && descriptions.isEmpty();
     }
 
-    /**
-     * Adds the picture to the hash. Adds nothing if it is empty, so that older releases, which have no pictures,
-     * compute the same hash.
-     */
+    /** Adds the picture to the hash. Adds nothing if it is empty. */
     public void hashInto(StableHash hash) {
         if (!isEmpty()) {
             hash.add(file.hash()).add(file.bytes()).add(file.width()).add(file.height());

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The languages whose place names have a field of their own, such as {@code name_de}. Level 2 supports only these
- * languages, so their encoding must not change. Never add a constant: all other languages are stored by tag.
+ * The languages whose place names have a field of their own, such as {@code name_de}. Stored records use these fields,
+ * so their encoding must not change. Never add a constant: all other languages are stored by tag.
  */
 public enum PlaceNameField implements NamedField {
     EN,
@@ -27,7 +27,7 @@ public enum PlaceNameField implements NamedField {
         return fields;
     }
 
-    /** Returns the names whose language has no dedicated field. These names need level 3. */
+    /** Returns the names whose language has no dedicated field. */
     public static SortedMap<String, String> namesInOtherLanguages(Map<String, String> names) {
         var others = new TreeMap<>(names);
         Stream.of(values()).map(PlaceNameField::language).forEach(others::remove);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *
  * @param texts the values in the order of {@link ProfileField}, without trailing empty ones
  * @param bouncedAt when a mail server reported that the email address doesn't exist; empty if email is still sent
- * @param pageLanguage the language in which the user last saw the pages, or an empty string; needs level 4
+ * @param pageLanguage the language in which the user last saw the pages, or an empty string
  */
 public record Profile(List<String> texts, Optional<Instant> bouncedAt, String pageLanguage) {
 

@@ -9,7 +9,7 @@ import java.time.Instant;
 
 /**
  * Time that counts towards a user's quotas although the user didn't occupy a seat of their own: a missed reservation,
- * or a meeting as a guest. Needs level 3.
+ * or a meeting as a guest.
  *
  * @param asGuest true for a meeting, false for a missed reservation
  * @param interrupted see {@link ReservationDetails#interrupted}

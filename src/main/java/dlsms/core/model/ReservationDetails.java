@@ -9,24 +9,24 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Optional reservation properties; all need at least level 2. Add new fields here rather than to {@link Reservation}:
- * they are then preserved automatically when a reservation is copied or converted to its compact in-memory form.
+ * Optional reservation properties. Add new fields here rather than to {@link Reservation}: they are then preserved
+ * automatically when a reservation is copied or converted to its compact in-memory form.
  *
  * @param origin present if the reservation continues another one, after a move or a late proof of presence
  * @param proof the proof of presence given at check-in
  * @param uncounted true if usage limits ignore the reservation, because it was imported or the user sat down without
  *     reserving
- * @param source present if the reservation was imported at level 3 or later
+ * @param source present if the reservation was imported, except in records before release 0.4
  * @param emptyReport the latest report that the seat is empty
- * @param series the id of the first of several reservations that were made in one step; needs level 3
+ * @param series the id of the first of several reservations that were made in one step
  * @param interrupted true if the library or a fault changed or ended the stay. Such a stay doesn't count towards limits
- *     on the number of reservations; needs level 3
- * @param extensions how often the user has extended the stay after its start; needs level 3
- * @param noCheckIn true if the reservation is checked in automatically at its start; needs level 3
+ *     on the number of reservations
+ * @param extensions how often the user has extended the stay after its start
+ * @param noCheckIn true if the reservation is checked in automatically at its start
  * @param problem the user's latest report of a problem with this reservation's seat
- * @param roomAnswer the user's answer to {@link BookingRule#ROOM_QUESTION}, or an empty string; needs level 3
+ * @param roomAnswer the user's answer to {@link BookingRule#ROOM_QUESTION}, or an empty string
  * @param countedFrom the time from which quotas count the reservation. When a user extends an uncounted reservation,
- *     this is set to the previous end, so that only the extension counts; needs level 4
+ *     this is set to the previous end, so that only the extension counts
  */
 public record ReservationDetails(
         Optional<Origin> origin,
@@ -219,10 +219,7 @@ public record ReservationDetails(
         Optional<Instant> countedFrom = countedFrom();
     }
 
-    /**
-     * Adds this record to the hash. Unset fields are skipped, so that older releases, which lack these fields, compute
-     * the same hash.
-     */
+    /** Adds this record to the hash. Unset fields are skipped. */
     public void hashInto(StableHash hash) {
         origin.ifPresent(first -> hash.add("origin").add(first.id().value()).add(Micros.of(first.created())));
         proof.ifPresent(kind -> hash.add(kind.name()));

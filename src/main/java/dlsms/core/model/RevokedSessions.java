@@ -11,8 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The sessions of one user that are permanently revoked, from level 4 on. A session is identified by the microsecond of
- * its sign-in.
+ * The sessions of one user that are permanently revoked. A session is identified by the microsecond of its sign-in.
  *
  * @param sessions the sessions that were ended individually, in the order of their sign-in
  * @param allUntil all sessions started up to this time are revoked

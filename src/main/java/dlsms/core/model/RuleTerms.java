@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The non-numeric parts of a scope's booking rules. All of them need level 2, and weekdays need level 4.
+ * The non-numeric parts of a scope's booking rules.
  *
  * @param texts the string-valued rules
  * @param days the days on which the rules apply; empty means all days

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
  *
  * @param features the features, in their natural order
  * @param quantities the quantities that differ from their default
- * @param closings the closures, ordered by start; below level 3 there is at most one
+ * @param closings the closures, ordered by start
  * @param position the position on the area's floor plan, if set
  * @param retired true if the seat is permanently gone and appears only in the history
  * @param texts the text fields that are not empty
  * @param lent the periods of loans and allocations in order, including past ones; derived by the rules
- * @param report the open report of a problem; needs level 4
+ * @param report the open report of a problem
  */
 public record SeatDetails(
         List<SeatFeature> features,
@@ -147,17 +147,14 @@ public record SeatDetails(
             return !slot.start().isBefore(slot.end());
         }
 
-        /**
-         * Returns the same text as in released versions. The text must not change, because imports derive their request
-         * ids from a hash that includes it.
-         */
+        /** The text must not change, because imports derive their request ids from a hash that includes it. */
         @Override
         public String toString() {
             return "Closing[slot=" + slot + ", reason=" + reason + "]";
         }
     }
 
-    /** Hashes only non-default details, because older releases lack these fields and must compute the same hash. */
+    /** Adds these details to the hash, unless they are the default. */
     public void hashInto(StableHash hash) {
         if (equals(DEFAULT)) {
             return;

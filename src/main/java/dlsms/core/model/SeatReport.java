@@ -5,12 +5,12 @@ import dlsms.core.model.value.UserId;
 import java.util.Optional;
 
 /**
- * An open report that a seat is occupied or broken. Needs level 4.
+ * An open report that a seat is occupied or broken.
  *
  * @param period from the time of the report until it expires
- * @param description what is wrong, for staff and its author only; may be empty. Needs level 5
- * @param author who wrote the description, which need not be the latest reporter. Empty if there is no description, or
- *     if it was written below level 6
+ * @param description what is wrong, for staff and its author only; may be empty
+ * @param author who wrote the description, which need not be the latest reporter. Empty if there is no description, and
+ *     in records before release 1.2
  */
 public record SeatReport(SeatProblem.Kind kind, Slot period, String description, Optional<UserId> author) {
     public SeatReport(SeatProblem.Kind kind, Slot period) {

@@ -8,20 +8,19 @@ import java.util.Optional;
 /**
  * Describes how a reservation relates to its stay. A reservation is replaced by a new one when it is moved, when its
  * cancellation or check-out is undone, or when its released seat is restored. These reservations share one
- * {@link ReservationDetails.Origin} and form one stay, which limits and reports count only once. Needs level 3.
+ * {@link ReservationDetails.Origin} and form one stay, which limits and reports count only once.
  *
  * @param start when the stay began; present only if it began before this reservation's start
  * @param relinquishedAt when the reservation was cancelled or its user checked out
  * @param resumableUntil the originally planned end; present if the user may undo a cancellation or check-out
  * @param continued true if a later reservation continues the stay
- * @param lastArrival the user's latest known arrival, used to recognize outdated gate reports; needs level 4. It is set
- *     when the user returns from a break, and when the user first checks in after an automatic check-in. There is one
- *     special case: a delayed gate report may check in a user who has already left again. The field then holds the time
- *     of the exit, so that any later entry counts as a return
- * @param releasedUntil the originally planned end; present if the seat was released because its user was away. Needs
- *     level 4
+ * @param lastArrival the user's latest known arrival, used to recognize outdated gate reports. It is set when the user
+ *     returns from a break, and when the user first checks in after an automatic check-in. There is one special case: a
+ *     delayed gate report may check in a user who has already left again. The field then holds the time of the exit, so
+ *     that any later entry counts as a return
+ * @param releasedUntil the originally planned end; present if the seat was released because its user was away
  * @param lostUntil the originally planned end; present if the stay is interrupted only because the library has
- *     shortened it. Needs level 6
+ *     shortened it
  */
 public record Stay(
         Optional<Instant> start,

@@ -58,7 +58,7 @@ public record TermsOfUse(int version, String text, String url, String storedTran
                 .collect(Collectors.joining(SEPARATOR));
     }
 
-    /** Returns the text in other languages, by language tag. There are none below level 4. */
+    /** Returns the text in other languages, by language tag. */
     public SortedMap<String, String> translations() {
         String[] parts = storedTranslations.split(SEPARATOR, -1);
         var translations = new TreeMap<String, String>();

@@ -6,9 +6,8 @@ import java.util.Optional;
  * Records whether an operator has pinned the cluster to its current level, to allow a rollback to the previous software
  * version.
  *
- * <p>The hold is set and released by a {@code LibraryCommand.Operation} with a special string, because every version
- * accepts that command. However, a node that supports only level 0 doesn't store the hold, and so doesn't know about it
- * after being upgraded. Nodes therefore send this record to each other, and keep the record with the highest log index.
+ * <p>The hold is set and released by a {@code LibraryCommand.Operation} with a special string. Nodes also send this
+ * record to each other, and keep the record with the highest log index.
  *
  * @param index the index of the log entry that set or released the hold, or 0 if there is none
  */

@@ -35,7 +35,7 @@ public record WaitlistEntry(
         Kind kind)
         implements StateRecord {
 
-    /** How the entry came about. Below level 5, all entries are plain. */
+    /** How the entry came about. */
     public enum Kind {
         PLAIN,
         /** Known not to come from the original system's API; see {@link #getsStandingOffers}. */

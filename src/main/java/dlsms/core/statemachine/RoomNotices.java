@@ -46,8 +46,7 @@ final class RoomNotices {
             }
         }
         // The order matters, because notices are numbered as they are added, and a notice must have the same id in
-        // every release and under all user settings. Add the notices that older releases also create first, and the
-        // notices that depend on user settings last.
+        // every release and under all user settings. So the notices that depend on user settings come last.
         var collector = new RoomNotices(entry);
         roomChanges.forEach(collector::addInvitations);
         roomChanges.forEach(collector::addChanges);

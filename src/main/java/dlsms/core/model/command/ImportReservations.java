@@ -56,7 +56,7 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
 
     /**
      * The optional fields of a row. Exports include these fields, so that exporting and re-importing reservations
-     * doesn't change the usage reports. Needs level 3.
+     * doesn't change the usage reports.
      *
      * @param people the number of people, including the host
      * @param continued see {@link Stay#continued}
@@ -92,8 +92,7 @@ public record ImportReservations(List<Row> rows, int comparedUpTo, List<Reservat
      * A reservation to import, which has no number yet.
      *
      * @param checkedIn the time of the check-in; empty if there was none or the spreadsheet doesn't give it
-     * @param sourceId see {@link ImportSource#id}. Absent at level 2, which can import only reservations that have
-     *     ended and belong to an account
+     * @param sourceId see {@link ImportSource#id}. Absent in commands before release 0.4
      */
     public record Row(
             UserId user,

@@ -15,8 +15,7 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
     /**
      * Revokes the session that began at {@code signIn}. The user's other sessions stay valid.
      *
-     * @param until when the session's last token expires. Empty below level 4, where only one-day sessions can be
-     *     revoked
+     * @param until when the session's last token expires. If it is empty, only a one-day session can be revoked
      */
     record EndSession(UserId user, Instant signIn, Optional<Instant> until) implements PrivacyCommand {
 
@@ -48,9 +47,8 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
      * Replaces the terms of use, or removes them if both the text and the URL are empty.
      *
      * @param correction whether existing terms keep their version, so that nobody has to accept them again
-     * @param translations the text in other languages, by language tag; needs level 4. If the map is empty, the
-     *     existing translations are kept, unless the command makes them outdated by creating a new version with a
-     *     different text
+     * @param translations the text in other languages, by language tag. If the map is empty, the existing translations
+     *     are kept, unless the command makes them outdated by creating a new version with a different text
      */
     record SetTerms(String text, String url, boolean correction, SortedMap<String, String> translations)
             implements PrivacyCommand, LibraryCommand.StaffOnly, LibraryCommand.SettingsChange {
@@ -63,7 +61,7 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
     /**
      * Records that the actor accepts this version of the terms of use.
      *
-     * @param language the tag of the translation that the actor read, which needs level 4; empty for the main text
+     * @param language the tag of the translation that the actor read; empty for the main text
      */
     record AcceptTerms(int version, String language) implements PrivacyCommand {
 

@@ -21,8 +21,7 @@ import java.util.stream.Stream;
  * An update to a seat. Absent fields stay unchanged.
  *
  * @param features the features to add (true) or remove (false)
- * @param closing a closure to add, or a {@linkplain SeatDetails.Closure#isRemoval removal}. Below level 3 it replaces
- *     the seat's only closure
+ * @param closing a closure to add, or a {@linkplain SeatDetails.Closure#isRemoval removal}
  * @param position the position on the floor plan; {@link SeatDetails.Position#NONE} removes the seat from the plan
  * @param retired true closes the seat and hides it from lists; false shows it in lists again
  * @param area the new area, in the same branch
@@ -69,10 +68,7 @@ public record SeatChange(
                 texts);
     }
 
-    /**
-     * Returns the changed seat. Used from level 3 on, where a seat can have several closures. A change to the closures
-     * also removes the seat's past closures.
-     */
+    /** Returns the changed seat. A change to the closures also removes the seat's past closures. */
     public Seat applyTo(Seat seat, Instant now) {
         return closing.filter(closure -> !closure.removesAll())
                 .map(closure -> applyTo(seat).withClosures(mergeClosures(seat, closure, now)))
@@ -88,9 +84,8 @@ public record SeatChange(
     }
 
     /**
-     * Returns the changed seat, in which a new closure replaces all existing closures. This is correct below level 3,
-     * where a seat has at most one closure. From level 3 on, use {@link #applyTo(Seat, Instant)}, which keeps the other
-     * closures.
+     * Returns the changed seat, in which a new closure replaces all existing closures. To keep the other closures, use
+     * {@link #applyTo(Seat, Instant)}.
      */
     public Seat applyTo(Seat seat) {
         return new Seat(

@@ -207,8 +207,6 @@ public final class LiveReservation {
                 .add(createdMicros)
                 .add(checkedInMicros);
         hash.add(status().name());
-        // Hash the check-in deadline only if it is set, so that the hash matches that of the oldest release, which
-        // lacks this field.
         if (checkInDeadline != NO_TIME) {
             hash.add(checkInDeadline);
         }

@@ -18,7 +18,7 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Hashes the fields of loan places, loans, allocations and applications, from level 3 on. */
+/** Hashes the fields of loan places, loans, allocations and applications. */
 final class LoanHash {
 
     private final StableHash hash;

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Maps the branch and area names that users enter to their stored spelling, so that variants such as "main" and "Main"
- * refer to the same place. The oldest release created a separate place for each variant, and those places stay
- * separate.
+ * refer to the same place. If stored data has a separate place for each variant, those places stay separate.
  */
 public final class PlaceNames {
 

@@ -12,7 +12,7 @@ public enum Role {
     /** May act for anyone, and has all permissions of an operator. */
     STAFF;
 
-    /** Returns the role for the staff flag in a token or a level 0 record. */
+    /** Returns the role for the staff flag in a token or record. */
     public static Role of(boolean staff) {
         return of(staff, false);
     }

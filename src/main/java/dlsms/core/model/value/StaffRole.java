@@ -9,10 +9,7 @@ import java.util.stream.Stream;
 public enum StaffRole {
     ANALYST(Permission.REPORTS),
     DESK(Permission.DESK),
-    /**
-     * Serves users at the desk, reads reports, and manages seats and rules. Below cluster level 3, this is the only
-     * staff role and is called "staff of a branch".
-     */
+    /** Serves users at the desk, reads reports, and manages seats and rules. */
     MANAGER(Permission.DESK, Permission.REPORTS, Permission.MANAGE),
     /** Always applies to all branches. */
     ADMINISTRATOR(Permission.DESK, Permission.REPORTS, Permission.MANAGE, Permission.ADMINISTER);
