@@ -124,7 +124,7 @@ final class SeatImport {
     }
 
     private int capacityUsedBy(Seat seat) {
-        return Capacity.isCounted(context.state(), seat) ? 1 : 0;
+        return Capacity.isCounted(seat) ? 1 : 0;
     }
 
     private Optional<Seat> findOldestByKey(String key) {
