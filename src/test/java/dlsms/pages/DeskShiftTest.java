@@ -1,11 +1,13 @@
 package dlsms.pages;
 
+import java.util.Map;
+import dlsms.core.model.ProfileField;
+import dlsms.core.storage.StoppedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Role;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
@@ -35,16 +37,25 @@ class DeskShiftTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
-        node = new WebNode(TestNode.atFirstLevel(folder.resolve("node")));
-        // Accounts can get the same card only below level 3.
-        node.testNode.raiseTo(Level.TWO);
-        JsonCalls.account(node, "Ida", "{'card':'4711'}");
-        JsonCalls.account(node, "Jon", "{'card':'c815'}");
-        JsonCalls.account(node, "Kim", "{'card':'4711'}");
-        JsonCalls.account(node, "Lea", "{'card':'C815'}");
-        node.testNode.raiseTo(Level.NEWEST);
+        Path data = folder.resolve("node");
+        try (var before = new WebNode(TestNode.withSampleData(data))) {
+            List.of("Ida", "Jon", "Kim", "Lea").forEach(id -> JsonCalls.student(before, id));
+        }
+        // In old data, accounts can share a card.
+        storeCard(data, "Ida", "4711");
+        storeCard(data, "Jon", "c815");
+        storeCard(data, "Kim", "4711");
+        storeCard(data, "Lea", "C815");
+        node = new WebNode(TestNode.withSampleData(data));
         staff = JsonCalls.staff(node);
         browser = new Browser(1280, 820);
+    }
+
+    private static void storeCard(Path data, String studentId, String card) {
+        StoppedFolder.changeUser(
+                data,
+                studentId,
+                user -> user.with(user.details().with(user.details().profile().with(Map.of(ProfileField.CARD, card)))));
     }
 
     @AfterAll

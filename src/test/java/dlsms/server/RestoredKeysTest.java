@@ -1,5 +1,6 @@
 package dlsms.server;
 
+import dlsms.core.storage.StoppedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -217,10 +218,7 @@ class RestoredKeysTest {
 
     @Test
     void signOutThatTheBackupsLevelCannotStoreEndsAllSessionsOfItsUser() throws IOException {
-        try (var node = TestNode.atFirstLevel(folder.resolve("first"))) {
-            node.raiseTo(Level.THREE);
-        }
-        Path backup = backup("first");
+        Path backup = backupAtLevelThree("first");
         var user = new UserId(1);
         try (var node = TestNode.withSampleData(folder.resolve("first"))) {
             Instant now = node.clock.now();
@@ -238,10 +236,7 @@ class RestoredKeysTest {
 
     @Test
     void restoreOfAnOlderLevelKeepsTheKeysOfAccountsThatStaffHaveEndedSince() throws IOException {
-        try (var node = TestNode.atFirstLevel(folder.resolve("first"))) {
-            node.raiseTo(Level.THREE);
-        }
-        Path backup = backup("first");
+        Path backup = backupAtLevelThree("first");
         try (var node = start("first")) {
             node.ok("POST /v1/users:end", "{'user_ids':[1]}");
             node.ok("PATCH /v1/users/2", "{'role':'STAFF'}");
@@ -510,6 +505,14 @@ class RestoredKeysTest {
 
     private Path backup(String data) throws IOException {
         return DataFolderNode.backUpStopped(folder.resolve(data));
+    }
+
+    private Path backupAtLevelThree(String data) throws IOException {
+        TestNode.withSampleData(folder.resolve(data)).close();
+        StoppedFolder.setLevel(folder.resolve(data), Level.THREE);
+        Path backup = backup(data);
+        StoppedFolder.setLevel(folder.resolve(data), Level.NEWEST);
+        return backup;
     }
 
     private void recover(String data) {

@@ -1,5 +1,7 @@
 package dlsms.server;
 
+import dlsms.core.model.value.Level;
+import dlsms.core.storage.StoppedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import biweekly.component.VEvent;
@@ -30,7 +32,7 @@ class StayCalendarIdsTest {
     @Test
     void staysKeepTheirIdsThroughAnUpgradeAMoveARecoveryAndARestore() throws IOException {
         Path old = folder.resolve("old");
-        try (var node = TestNode.atFirstLevel(old)) {
+        try (var node = TestNode.withSampleData(old)) {
             Instant start = Instant.now().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.HOURS);
             var reserve =
                     new LibraryCommand.Reserve(new UserId(1), new SeatId(1), new Slot(start, start.plusSeconds(3_600)));
@@ -38,6 +40,7 @@ class StayCalendarIdsTest {
                     .propose(Call.bySystem("", Duration.ofMinutes(1)), reserve, CommandAnswer::outcome)
                     .join();
         }
+        StoppedFolder.setLevel(old, Level.TWO);
         String id;
         try (var node = DataFolderNode.start(old, Map.of())) {
             node.awaitNewestLevel();

@@ -1,5 +1,8 @@
 package dlsms.feature.doctor;
 
+import dlsms.service.Call;
+import dlsms.core.model.UpgradeHold;
+import dlsms.core.model.command.LibraryCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -41,14 +44,10 @@ class RemediesTest {
 
     @BeforeEach
     void start() throws IOException {
-        open(TestNode.withSampleData(folder.resolve("n1")));
+        node = new WebNode(TestNode.withSampleData(folder.resolve("n1")));
+        grpc = GrpcTestNode.forNode(node.testNode);
         lane = new LaneLibrary(node);
         lane.addSeat("'area':'A'");
-    }
-
-    private void open(TestNode testNode) throws IOException {
-        node = new WebNode(testNode);
-        grpc = GrpcTestNode.forNode(testNode);
     }
 
     @AfterEach
@@ -73,9 +72,11 @@ class RemediesTest {
 
     @Test
     void commandReleasesTheUpgrade() throws IOException {
-        stop();
-        open(TestNode.atFirstLevel(folder.resolve("old")));
-        assertThat(dlsms("dlsms upgrade hold").exitCode()).isZero();
+        var hold = new LibraryCommand.Operation(UpgradeHold.HOLD, "test");
+        node.testNode
+                .gateway
+                .propose(Call.bySystem("", Duration.ofMinutes(1)), hold, answer -> answer)
+                .join();
 
         follow(awaitFinding("nodes"));
 

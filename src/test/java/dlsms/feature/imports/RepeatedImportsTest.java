@@ -1,5 +1,7 @@
 package dlsms.feature.imports;
 
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.storage.StoppedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,7 +12,6 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.SeatChange;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
@@ -155,22 +156,6 @@ class RepeatedImportsTest extends ReservationImportFixture {
     }
 
     @Test
-    void levelTwoTakesOnlyNamedHistoryWhichLevelThreeCanCorrect(@TempDir Path folder) {
-        one.close();
-        one = TestNode.atFirstLevel(folder);
-        one.raiseTo(Level.TWO);
-        assertThat(take(TITLES + row(1, -180, -120, "confirmed") + "left,1" + hours(-9, -8) + ",used", false)
-                        .problems())
-                .hasSize(2);
-        assertThat(take(TITLES + row(1, 60, 120, "no-show"), false).done()).isTrue();
-        assertThat(stored().getFirst().details().source()).isEmpty();
-
-        one.raiseTo(Level.NEWEST);
-        assertThat(take(TITLES + row(1, 60, 120, "completed"), false).counts().changed())
-                .isOne();
-    }
-
-    @Test
     void namelessCancellationDoesNotReplaceAnotherNamelessStay() {
         take(TITLES + "left,1" + hours(-72, -71) + ",completed", false);
         take(TITLES + "gone,1" + hours(-72, -71) + ",cancelled", false);
@@ -218,17 +203,21 @@ class RepeatedImportsTest extends ReservationImportFixture {
     }
 
     @Test
-    void rowOfLevelTwoCanBeCorrectedUnlessItLooksLikeAWalkIn(@TempDir Path folder) {
+    void storedRowWithoutASourceCanBeCorrectedUnlessItLooksLikeAWalkIn(@TempDir Path folder) {
         one.close();
-        one = TestNode.atFirstLevel(folder);
-        one.raiseTo(Level.TWO);
+        one = TestNode.withSampleData(folder);
         String table = """
                 student_id,number,start,end,created,checked_in
                 S2021001,1,2023-07-13 09:00,11:00,09:05,09:05
                 S2021002,2,2023-07-13 09:00,11:00,09:00,09:00
                 """;
         take(table, false);
-        one.raiseTo(Level.NEWEST);
+        List<Reservation> withoutSource = stored().stream()
+                .map(each -> each.with(ReservationDetails.DEFAULT.withUncounted(true)))
+                .toList();
+        one.close();
+        StoppedFolder.replaceReservations(folder, withoutSource);
+        one = TestNode.withSampleData(folder);
 
         ImportReport report = take(table.replace("11:00", "12:00"), true);
         assertThat(report.counts().changed()).isOne();

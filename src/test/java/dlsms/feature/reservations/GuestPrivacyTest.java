@@ -1,12 +1,13 @@
 package dlsms.feature.reservations;
 
+import dlsms.core.model.User;
+import dlsms.core.storage.StoppedFolder;
 import static dlsms.http.JsonCalls.account;
 import static dlsms.http.JsonCalls.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import dlsms.core.model.value.Level;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.service.TestNode;
@@ -31,11 +32,17 @@ class GuestPrivacyTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws IOException {
-        node = new WebNode(TestNode.atFirstLevel(folder));
-        // Only level 0 accepts IDs that look alike.
-        student(node, "twin");
-        student(node, "TWIN");
-        node.testNode.raiseTo(Level.NEWEST);
+        try (var before = new WebNode(TestNode.withSampleData(folder))) {
+            student(before, "twin");
+            student(before, "sibling");
+        }
+        // Old data can contain IDs that look alike.
+        StoppedFolder.changeUser(
+                folder,
+                "sibling",
+                user -> new User(
+                        user.id(), "TWIN", user.name(), user.passwordHash(), user.role(), user.created(), user.details()));
+        node = new WebNode(TestNode.withSampleData(folder));
         staff = JsonCalls.staff(node);
     }
 
