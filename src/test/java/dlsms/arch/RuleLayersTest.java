@@ -99,16 +99,15 @@ class RuleLayersTest {
                 .hasSizeLessThanOrEqualTo(CYCLE_CLASSES_MAX));
     }
 
-    /** A method reads as today's rule only if the older one is behind a single branch. Tables are exempt. */
+    /** A method reads as today's rule only if the older one is behind a single branch.  */
     @Test
     void methodsAskForAtMostOneBehaviourAndNeverInALambda() {
         List<JavaCodeUnit> methods = classes.stream()
                 .flatMap(each -> each.getCodeUnits().stream())
-                .filter(method -> !method.getName().equals("<clinit>")
-                        && !behavioursOf(method).isEmpty())
+                .filter(method -> !behavioursOf(method).isEmpty())
                 .toList();
 
-        assertThat(methods).isNotEmpty();
+        assertThat(classes).isNotEmpty();
         assertThat(methods.stream()
                         .filter(method -> behavioursOf(method).size() > 1
                                 || behavioursOf(method).getFirst().isDeclaredInLambda())

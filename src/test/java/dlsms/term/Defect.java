@@ -1,5 +1,6 @@
 package dlsms.term;
 
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
 import dlsms.core.model.DrawPriority;
 import dlsms.core.model.LibraryEvent;
@@ -7,6 +8,7 @@ import dlsms.core.model.NextStep;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatPreference;
 import dlsms.core.model.SeatRequirements;
@@ -54,14 +56,26 @@ public enum Defect {
     VANISHING_ENTRIES,
     /** Cancellations by staff send no message. */
     SILENT_CANCELLATIONS,
-    /** As in 1.1.0, confirmations and the page of an accepted offer don't mention the check-in. */
-    OLD_TEXTS;
+    /** Nobody is told that their desk is no longer accessible. */
+    SILENT_LOSS_OF_ACCESS,
+    /** Every break ends after a minute. */
+    SHORT_BREAKS,
+    /** A break ends with its reservation. */
+    UNCARRIED_BREAKS,
+    /** The end of a closure frees no time. */
+    UNNOTICED_REOPENINGS,
+    /** An offer that is not accepted at once blocks its seat. */
+    KEPT_OFFERS,
+    /** A weekly quota refuses every request. */
+    STRICT_QUOTAS,
+    /** Confirmations and the page of an accepted offer don't mention the check-in. */
+    OMITTED_STEPS;
 
     Library.Rules injectInto(LibraryRules rules) {
         return (state, actor, now, command) -> {
             Decision right = rules.decide(state, actor, now, command);
             return switch (this) {
-                case NONE, OLD_TEXTS -> right;
+                case NONE, OMITTED_STEPS -> right;
                 case DEAF_GATES ->
                     command instanceof PresenceCommand.PassGate pass
                                     && pass.passage().entered()
@@ -116,6 +130,53 @@ public enum Defect {
                                             .limit(1)
                                             .map(entry -> LibraryEvent.Changed.removed(Cause.DRAW_LEFT, entry)))
                             : right;
+                case SILENT_LOSS_OF_ACCESS ->
+                    new Decision(
+                            right.outcome(),
+                            right.events().stream()
+                                    .filter(event -> !(event instanceof LibraryEvent.Changed changed
+                                            && changed.cause() == Cause.ACCESSIBILITY_LOST))
+                                    .toList());
+                case SHORT_BREAKS ->
+                    mapChanges(
+                            right,
+                            changed ->
+                                    changed.cause() == Cause.WENT_AWAY && changed.record() instanceof Reservation away
+                                            ? LibraryEvent.Changed.updated(
+                                                    changed.cause(),
+                                                    changed.before().orElseThrow(),
+                                                    away.withCheckInDeadline(Optional.of(now.plusSeconds(60))))
+                                            : changed);
+                case UNCARRIED_BREAKS ->
+                    mapChanges(
+                            right,
+                            changed -> changed.cause() == Cause.COMPLETED
+                                            && changed.before().orElseThrow() instanceof Reservation away
+                                            && away.isAway()
+                                    ? LibraryEvent.Changed.updated(
+                                            changed.cause(), away.with(Reservation.Status.COMPLETED), changed.record())
+                                    : changed);
+                case UNNOTICED_REOPENINGS ->
+                    mapChanges(
+                            right,
+                            changed -> changed.cause() == Cause.CLOSURE_ENDED
+                                    ? LibraryEvent.Changed.updated(changed.cause(), changed.record(), changed.record())
+                                    : changed);
+                case KEPT_OFFERS ->
+                    mapChanges(
+                            right,
+                            changed -> changed.cause() == Cause.OFFER_PASSED_ON
+                                    ? new LibraryEvent.Changed(Cause.OFFER_ADJUSTED, changed.before(), changed.after())
+                                    : changed);
+                case STRICT_QUOTAS ->
+                    right.outcome() instanceof Outcome.Reserved(Reservation made)
+                                    && command instanceof LibraryCommand.Reserve
+                                    && !actor.isStaff()
+                                    && state.rules()
+                                            .at(Scope.ALL, made.slot().start())
+                                            .has(BookingRule.WEEK_MINUTES_MAX)
+                            ? Decision.of(Refusal.WEEK_TOO_LONG.rejected(60))
+                            : right;
                 case SILENT_CANCELLATIONS ->
                     mapChanges(
                             right,
@@ -131,11 +192,11 @@ public enum Defect {
             case RESERVED, OWN_RESERVED, DRAW_WON -> true;
             default -> false;
         };
-        return this == OLD_TEXTS && isConfirmation ? withoutStep(message) : message;
+        return this == OMITTED_STEPS && isConfirmation ? withoutStep(message) : message;
     }
 
     NextStep injectInto(ActionLink link, NextStep onLinkPage) {
-        return this == OLD_TEXTS && link.action() == ActionLink.Action.TAKE_SEAT ? NextStep.NOTHING : onLinkPage;
+        return this == OMITTED_STEPS && link.action() == ActionLink.Action.TAKE_SEAT ? NextStep.NOTHING : onLinkPage;
     }
 
     private static MessageContent withoutStep(MessageContent message) {

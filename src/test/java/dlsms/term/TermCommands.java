@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Replays the commands of a short term, as a workload of the simulated cluster. */
 public final class TermCommands implements CommandGenerator {
@@ -21,6 +22,9 @@ public final class TermCommands implements CommandGenerator {
     private final List<LibraryCommand> setup = new ArrayList<>(List.of(new LibraryCommand.RaiseLevel(Level.NEWEST, 0)));
     private final Deque<Step> steps = new ArrayDeque<>();
 
+    /** A command as it would stand in the log. */
+    public record Logged(Instant time, Actor actor, LibraryCommand command, boolean endsOutage) {}
+
     public TermCommands(long seed) {
         SimulatedTerm term = new SimulatedTerm(TermSpec.of(seed, Level.NEWEST, DAYS), steps::add).run();
         while (steps.element().time().isBefore(term.layout.start)) {
@@ -28,6 +32,22 @@ public final class TermCommands implements CommandGenerator {
         }
         // A simulated cluster gets through only a few hundred commands, which should not be spent on refusals.
         steps.removeIf(step -> step.events().isEmpty() || step.command() instanceof LibraryCommand.Tick);
+    }
+
+    /** Runs a term, and returns all its commands, including ticks and refused ones. */
+    public static List<Logged> logOf(TermSpec spec) {
+        List<Logged> log = new ArrayList<>();
+        var state = new AtomicReference<LibraryState>();
+        var term = new SimulatedTerm(
+                spec,
+                step -> log.add(new Logged(
+                        step.time(),
+                        step.actor(),
+                        step.command(),
+                        step.time().equals(state.get().outageEnd()))));
+        state.set(term.service.state());
+        term.run();
+        return log;
     }
 
     @Override

@@ -9,10 +9,11 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Assignment;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import java.util.List;
@@ -78,12 +79,10 @@ class BranchStaffTest {
 
     @Test
     void staffCannotBeAssignedToABlankBranchName() {
-        var first = Library.openAt(Level.ZERO);
-        // the first release allowed an empty branch name
-        first.does(new LibraryCommand.AddSeat("", "Silent", true, false, false));
-        first.upgrade();
+        var stored = Library.open();
+        stored.state.restore(new Seat(new SeatId(3), "", "Silent", true, false, false, "", SeatDetails.DEFAULT));
         for (String typed : List.of("", " ")) {
-            assertThat(first.does(new LibraryCommand.ChangeUser(
+            assertThat(stored.does(new LibraryCommand.ChangeUser(
                             BEN, UserChange.NONE.withAssignment(Optional.of(Assignment.managerOf(List.of(typed)))))))
                     .isEqualTo(Refusal.BRANCH_UNKNOWN.rejected());
         }

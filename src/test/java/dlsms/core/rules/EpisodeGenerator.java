@@ -124,7 +124,7 @@ public final class EpisodeGenerator {
             var all = new ArrayList<Step>();
             all.add(new Step(Kind.TICK, pause, 0, 1, 1, 0, 0));
             int variant = first.length() + 300 * more.getFirst().length();
-            Kind setting = first.from() % 3 == 0 ? Kind.SET_LATEST_RULES : Kind.SET_NEWER_RULES;
+            Kind setting = first.from() % 3 == 0 ? Kind.SET_STRICT_RULES : Kind.SET_TOPIC_RULES;
             all.add(new Step(setting, 0, 0, first.user(), first.seat(), topic.ordinal(), variant));
             all.add(first);
             all.add(new Step(Kind.TICK, delayAfter(topic, first), 0, 1, 1, 0, 0));

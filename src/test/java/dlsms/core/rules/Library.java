@@ -137,12 +137,12 @@ public final class Library {
         return openAt(Level.NEWEST, policy);
     }
 
-    /** Returns a library like {@link #open()} that follows the rules of an older level. */
+    /** Returns a library like {@link #open()} at the given level, such as that of an upgrade in progress. */
     public static Library openAt(Level level) {
         return openAt(level, Policy.DEFAULT);
     }
 
-    public static Library openAt(Level level, Policy policy) {
+    private static Library openAt(Level level, Policy policy) {
         var library = new Library(policy, level);
         SETUP.forEach(library::does);
         return library;
@@ -286,14 +286,6 @@ public final class Library {
 
     public Outcome cancel(Reservation reservation) {
         return does(new LibraryCommand.Cancel(reservation.id()));
-    }
-
-    /** Raises an older level to the newest, as at the end of an upgrade. */
-    public void upgrade() {
-        if (state.level() == Level.NEWEST) {
-            throw new IllegalStateException("the library already has the newest level");
-        }
-        does(Actor.SYSTEM, new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
     }
 
     /** Returns the reservation as it is stored after staff have cancelled it now. */

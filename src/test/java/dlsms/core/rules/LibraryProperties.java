@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Offer;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.rules.administration.ReimportProperties;
 import dlsms.core.rules.administration.ReportErasureProperties;
@@ -41,7 +42,9 @@ class LibraryProperties {
     private static final int SAMPLES = 1_000;
     private static final int RARE_SAMPLES_MAX = 50 * SAMPLES;
 
-    /** Most lists begin by raising the level to the newest. A quarter start at level 0 and are upgraded at random. */
+    /**
+     * Most lists begin by raising the level to the newest. A quarter start at the oldest and are upgraded at random.
+     */
     @Provide
     Arbitrary<List<Step>> steps() {
         return Arbitraries.oneOf(
@@ -86,12 +89,25 @@ class LibraryProperties {
 
     @Property(tries = 200)
     void offeredSeatCanBeTaken(@ForAll("steps") List<Step> steps) {
-        RuleInvariants.offeredSeatCanBeTaken(steps, Level.NEWEST);
+        RuleInvariants.offeredSeatCanBeTaken(steps, rules -> rules::decide);
     }
 
+    /** Injected fault: a seat is held at once for whoever waits for it, regardless of their limits. */
     @Example
-    void rulesOfLevelTwoHoldSeatsThatCannotBeTaken() {
-        assertFound(steps -> RuleInvariants.offeredSeatCanBeTaken(steps, Level.TWO));
+    void propertyDetectsAnOfferThatCannotBeTaken() {
+        assertFound(steps -> RuleInvariants.offeredSeatCanBeTaken(steps, rules -> (state, actor, now, command) -> {
+            Decision right = rules.decide(state, actor, now, command);
+            if (right.outcome() instanceof Outcome.WaitlistJoined(WaitlistEntry entry)
+                    && !right.events().isEmpty()
+                    && entry.seat().isPresent()
+                    && entry.requestedPeriod().isPresent()) {
+                var offer =
+                        new Offer(entry.seat().get(), entry.requestedPeriod().get(), now.plusSeconds(900), true);
+                WaitlistEntry notified = entry.withNotifiedAt(now).with(Optional.of(offer));
+                return right.with(LibraryEvent.WaiterNotified.of(entry, notified, offer.seat(), ""));
+            }
+            return right;
+        }));
     }
 
     /** The freed slot is further ahead than the waiting user may reserve, so a notice would be useless. */
@@ -112,24 +128,14 @@ class LibraryProperties {
         RuleInvariants.freedSeatIsOfferedToAWaitingUser(steps, rules -> rules::decide);
     }
 
-    /** Injected fault: a no-show does not notify the waitlist. */
+    /** Injected fault: the event of a no-show says that the reservation had already ended, so it frees no time. */
     @Example
     void propertyDetectsAMissingWaitlistNotice() {
-        assertFound(steps ->
-                RuleInvariants.freedSeatIsOfferedToAWaitingUser(steps, rules -> (state, actor, now, command) -> {
-                    Decision right = rules.decide(state, actor, now, command);
-                    boolean missed = right.events().stream()
-                            .anyMatch(event -> event.recordChange()
-                                    .filter(changed -> changed.cause() == Cause.NO_SHOW)
-                                    .isPresent());
-                    return missed
-                            ? new Decision(
-                                    right.outcome(),
-                                    right.events().stream()
-                                            .filter(event -> !(event instanceof LibraryEvent.WaiterNotified))
-                                            .toList())
-                            : right;
-                }));
+        assertFound(steps -> RuleInvariants.freedSeatIsOfferedToAWaitingUser(
+                steps,
+                RuleInvariants.changing(changed -> changed.cause() == Cause.NO_SHOW
+                        ? LibraryEvent.Changed.updated(Cause.NO_SHOW, changed.record(), changed.record())
+                        : changed)));
     }
 
     /** A regression case that occurred about once in 100,000 random samples. */
@@ -162,7 +168,7 @@ class LibraryProperties {
                 .limit(RARE_SAMPLES_MAX)
                 .takeWhile(next -> !seen.containsAll(wanted) || causes.size() < Cause.values().length)
                 .forEach(steps -> {
-                    Library library = RuleInvariants.libraryAt(Level.ZERO); // the steps raise the level
+                    Library library = RuleInvariants.libraryWith(Limits.forProperties(), rules -> rules::decide);
                     steps.forEach(step -> seen.add(name(RuleInvariants.run(library, step))));
                     library.events.forEach(event -> seen.add(name(event)));
                     library.events.forEach(

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Generates imports of level 3, which add past or future rows, replace a recent reservation, or only withdraw one. */
+/** Generates imports, which add past or future rows, replace a recent reservation, or only withdraw one. */
 public final class RandomImports {
 
     private RandomImports() {}

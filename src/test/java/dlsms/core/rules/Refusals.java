@@ -46,12 +46,6 @@ public final class Refusals {
             case DAY_HAS_ENOUGH -> refusal.rejected(2).retryableFrom(Instant.EPOCH);
             case WEEK_TOO_LONG -> refusal.rejected(1_200).retryableFrom(Instant.EPOCH);
             case WEEK_HAS_ENOUGH -> refusal.rejected(5).retryableFrom(Instant.EPOCH);
-            default -> ofLevelTwo(refusal);
-        };
-    }
-
-    private static Outcome.Rejected ofLevelTwo(Refusal refusal) {
-        return switch (refusal) {
             case NOT_A_SLOT -> refusal.rejected("slots", "08:00-13:00").retryableFrom(Instant.EPOCH);
             case LENGTH_BETWEEN_STEPS, TOO_LATE_TO_CANCEL -> refusal.rejected(30);
             case EXTENDED_ENOUGH -> refusal.rejected(5);

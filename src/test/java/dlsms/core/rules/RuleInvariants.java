@@ -27,6 +27,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.accounts.UserRules;
+import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.waitlist.OfferChecks;
 import dlsms.core.rules.waitlist.OfferRules;
@@ -111,6 +112,7 @@ public final class RuleInvariants {
 
     /** Checks that a library that evicts old reservations from memory answers like one that keeps them all. */
     static void evictionFromMemoryChangesNoAnswer(List<Step> steps, LibraryState forgetful) {
+        forgetful.restore(Level.OLDEST);
         var forgets = new Library(forgetful, Limits.evicting(0));
         var remembers = libraryWith(Limits.evicting(0), rules -> rules::decide);
         applySetup(forgets::does);
@@ -120,7 +122,7 @@ public final class RuleInvariants {
 
     /** Checks that commands, outcomes and changed records are unchanged by encoding and decoding. */
     static void commandsAndResultsSurviveAnEncodingRoundTrip(List<Step> steps) {
-        Library library = libraryAt(Level.OLDEST);
+        Library library = libraryWith(Limits.forProperties(), rules -> rules::decide);
         for (Step step : steps) {
             step.waitIn(library);
             var request = new Request("", step.toActor(), step.command(library.now(), library.state.lastIds()));
@@ -283,8 +285,8 @@ public final class RuleInvariants {
     }
 
     /** Checks that a user who is offered a seat for a period can reserve it without being refused by a limit. */
-    static void offeredSeatCanBeTaken(List<Step> steps, Level level) {
-        Library library = libraryAt(level);
+    static void offeredSeatCanBeTaken(List<Step> steps, Function<LibraryRules, Library.Rules> defect) {
+        Library library = library(defect);
         library.does(new LibraryCommand.SetBookingRules(
                 Scope.ALL,
                 new TreeMap<>(Map.of(
@@ -297,9 +299,7 @@ public final class RuleInvariants {
         var rules = new LibraryRules(Limits.forProperties());
         for (Step step : steps) {
             int before = library.events.size();
-            if (step.kind() != Step.Kind.RAISE_LEVEL) {
-                run(library, step);
-            }
+            run(library, step);
             for (LibraryEvent event : library.events.subList(before, library.events.size())) {
                 if (event instanceof LibraryEvent.WaiterNotified told
                         && told.entry().requestedPeriod().isPresent()
@@ -320,13 +320,25 @@ public final class RuleInvariants {
 
     /** Returns a library with the correct rules, after the {@link #setup} commands. */
     public static Library library() {
-        return libraryAt(Level.NEWEST);
+        return library(rules -> rules::decide);
     }
 
-    public static Library libraryAt(Level level) {
-        var library = new Library(Limits.forProperties(), level);
+    public static Library library(Function<LibraryRules, Library.Rules> defect) {
+        var library = new Library(Limits.forProperties(), Level.NEWEST, defect);
         applySetup(library::does);
         return library;
+    }
+
+    /** Returns a fault that replaces the record changes of each decision. */
+    public static Function<LibraryRules, Library.Rules> changing(UnaryOperator<LibraryEvent.Changed> change) {
+        return rules -> (state, actor, now, command) -> {
+            Decision right = rules.decide(state, actor, now, command);
+            return new Decision(
+                    right.outcome(),
+                    right.events().stream()
+                            .map(event -> event instanceof LibraryEvent.Changed changed ? change.apply(changed) : event)
+                            .toList());
+        };
     }
 
     public static Outcome run(Library library, Step step) {
@@ -334,8 +346,8 @@ public final class RuleInvariants {
         return library.does(step.toActor(), step.command(library.now(), library.state.lastIds()));
     }
 
-    /** Returns a library at the oldest level, so that the steps decide when it is raised, and how far. */
-    private static Library libraryWith(Policy policy, Function<LibraryRules, Library.Rules> defect) {
+    /** Returns a library at the oldest level, so that the steps decide when it is raised. */
+    static Library libraryWith(Policy policy, Function<LibraryRules, Library.Rules> defect) {
         var library = new Library(policy, Level.OLDEST, defect);
         applySetup(library::does);
         return library;

@@ -26,7 +26,7 @@ final class RuleSteps {
             .mapToObj(hour -> LocalTime.of(hour, 0) + "-" + LocalTime.of(hour + 1, 0))
             .collect(Collectors.joining(", "));
 
-    /** Groups of related level 2 rules. A step's {@code from} value selects one. */
+    /** Groups of related rules. A step's {@code from} value selects one. */
     enum Topic {
         TIMES,
         DEADLINES,
@@ -40,7 +40,7 @@ final class RuleSteps {
 
     private RuleSteps() {}
 
-    /** Returns a few related level 1 rules, or none. */
+    /** Returns a few related basic rules, or none. */
     static SortedMap<BookingRule, Integer> of(int which, int length) {
         var rules = new TreeMap<BookingRule, Integer>();
         int value = Math.floorMod(length, 24) + 1;
@@ -78,13 +78,13 @@ final class RuleSteps {
         return rules;
     }
 
-    /** Returns a command that sets a mix of level 2 and older rules, sometimes only for certain dates. */
-    static LibraryCommand.SetBookingRules levelTwo(Step step, Instant now) {
+    /** Returns a command that sets a topic's rules and some others, sometimes only for certain dates. */
+    static LibraryCommand.SetBookingRules forTopic(Step step, Instant now) {
         var random =
                 new SplittableRandom(List.of(step.delayUnits(), step.user(), step.seat(), step.from(), step.length())
                         .hashCode());
         var drawn = new RandomRules(random, LocalDate.ofInstant(now, ZoneOffset.UTC), new TreeMap<>(), new TreeMap<>());
-        for (int older = random.nextInt(-1, 3); older > 0; older--) {
+        for (int left = random.nextInt(-1, 3); left > 0; left--) {
             drawn.values.putAll(of(random.nextInt(), random.nextInt()));
         }
         Topic main = Topic.values()[Math.floorMod(step.from(), Topic.values().length)];
@@ -95,22 +95,22 @@ final class RuleSteps {
         var period = new RuleTerms.Days(first, first.plusDays(random.nextInt(3)));
         Optional<RuleTerms.Days> days = random.nextInt(7) == 0 ? Optional.of(period) : Optional.empty();
         var scope = new Scope(
-                random.nextInt(8) == 0 ? "" : LevelTwoCommands.branch(step),
+                random.nextInt(8) == 0 ? "" : EpisodeCommands.branch(step),
                 "",
                 random.nextInt(12) == 0 ? "doctoral" : "");
         return new LibraryCommand.SetBookingRules(
                 scope, drawn.values, new RuleTerms(drawn.texts, days, drawn.oneOf("", "Exams")));
     }
 
-    /** Returns a command like {@link #levelTwo} that also sets some level 3 rules. */
-    static LibraryCommand.SetBookingRules levelThree(Step step, Instant now) {
-        LibraryCommand.SetBookingRules older = levelTwo(step, now);
+    /** Returns a command like {@link #forTopic} that also sets gaps, penalties and quotas. */
+    static LibraryCommand.SetBookingRules strict(Step step, Instant now) {
+        LibraryCommand.SetBookingRules base = forTopic(step, now);
         var random = new SplittableRandom(step.length() * 31L + step.user());
         var drawn = new RandomRules(
                 random,
                 LocalDate.EPOCH,
-                new TreeMap<>(older.values()),
-                new TreeMap<>(older.terms().texts()));
+                new TreeMap<>(base.values()),
+                new TreeMap<>(base.terms().texts()));
         drawn.set(BookingRule.GAP_MINUTES, 0, 0, 10, 120);
         drawn.set(BookingRule.RESERVE_BEFORE_DAYS, 0, 0, 0, 0, 0, 0, 0, 1);
         drawn.set(BookingRule.WEEK_START, 1, 2, 3, 7);
@@ -127,9 +127,9 @@ final class RuleSteps {
         drawn.values.putIfAbsent(BookingRule.NO_SHOWS_MAX, 4);
         drawn.set(BookingRule.ROOM_QUESTION, "", "Purpose?", "Course?");
         return new LibraryCommand.SetBookingRules(
-                older.scope(),
+                base.scope(),
                 drawn.values,
-                new RuleTerms(drawn.texts, older.terms().days(), older.terms().explanation()));
+                new RuleTerms(drawn.texts, base.terms().days(), base.terms().explanation()));
     }
 
     /** The random rules chosen so far. All times are multiples of five minutes. */

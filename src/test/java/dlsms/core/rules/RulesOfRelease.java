@@ -6,11 +6,14 @@ import dlsms.core.codec.OutcomeCodec;
 import dlsms.core.model.Actor;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Level;
 import dlsms.engine.raft.LogPosition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -33,57 +36,37 @@ final class RulesOfRelease {
     private final Method does;
     private final Method decodeCommand;
     private final Method encodeOutcome;
-    private final Method parse;
-    private final Method read;
+    private final Method encodeEvents;
+    private final Method isInOutbox;
 
     /**
-     * The result of a command.
+     * What a command gave.
      *
-     * @param outcome the encoded outcome, as nodes store it
+     * @param outcome the outcome in the encoding that nodes store
+     * @param events each event in the encoding of the outbox, or only its type if it is not stored there
      * @param stateHash the state hash after the command
      */
-    record Answer(byte[] outcome, long stateHash) {}
+    record Answer(String outcome, List<String> events, long stateHash) {}
 
-    /**
-     * Wraps a version's library.
-     *
-     * @param library an instance of that version's class {@code Library}
-     */
+    /** @param library an instance of a version's class {@code Library} */
     RulesOfRelease(Object library) {
         this.library = library;
         try {
-            ClassLoader loader = library.getClass().getClassLoader();
             later = method(library.getClass(), "later", Duration.class);
-            does = method(
-                    library.getClass(),
-                    "does",
-                    loadClass(loader, Actor.class, "seat.Actor", "core.seat.Actor"),
-                    loadClass(loader, LibraryCommand.class, "seat.SeatCommand", "core.seat.command.SeatCommand"));
-            decodeCommand = method(
-                    loadClass(loader, CommandCodec.class, "codec.CommandCodec", "statemachine.Commands"),
-                    "decode",
-                    byte[].class);
-            Class<?> outcomes =
-                    loadClass(loader, OutcomeCodec.class, "codec.OutcomeCodec", "statemachine.OutcomeProtos");
-            encodeOutcome =
-                    method(outcomes, "encode", loadClass(loader, Outcome.class, "seat.Outcome", "core.seat.Outcome"));
-            Class<?> message = encodeOutcome.getReturnType().getDeclaringClass();
-            parse = method(message, "parseFrom", byte[].class);
-            read = method(outcomes, "decode", message);
+            does = method(library.getClass(), "does", classOf(Actor.class), classOf(LibraryCommand.class));
+            decodeCommand = method(classOf(CommandCodec.class), "decode", byte[].class);
+            encodeOutcome = method(classOf(OutcomeCodec.class), "encode", classOf(Outcome.class));
+            encodeEvents = method(
+                    classOf(EventCodec.class),
+                    "encode",
+                    classOf(LogPosition.class),
+                    long.class,
+                    classOf(Actor.class),
+                    List.class);
+            isInOutbox = method(classOf(LibraryEvent.class), "isInOutbox");
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
-    }
-
-    /** Loads a version's counterpart of a class, under its current name or a name that it had in a release. */
-    private static Class<?> loadClass(ClassLoader loader, Class<?> current, String... formerNames)
-            throws ClassNotFoundException {
-        for (String name : formerNames) {
-            if (loader.getResource("dlsms/" + name.replace('.', '/') + ".class") != null) {
-                return loader.loadClass("dlsms." + name);
-            }
-        }
-        return loader.loadClass(current.getName());
     }
 
     /**
@@ -97,24 +80,12 @@ final class RulesOfRelease {
             libraries.forEach(entries::add);
             // The version's Library is a test class, which its build does not compile. Other JVMs share the checkout.
             Path compiled = Files.createTempDirectory(Path.of("target"), "released-rules-");
-            Path tests = Stream.of("core/rules", "rules", "seat")
-                    .map(home.resolve("src/test/java/dlsms")::resolve)
-                    .filter(folder -> Files.exists(folder.resolve("Library.java")))
-                    .findFirst()
-                    .orElseThrow();
+            String classPath =
+                    String.join(":", entries.stream().map(Path::toString).toList());
+            String source =
+                    home.resolve("src/test/java/dlsms/core/rules/Library.java").toString();
             int failed = ToolProvider.getSystemJavaCompiler()
-                    .run(
-                            null,
-                            null,
-                            null,
-                            "-proc:none",
-                            "-d",
-                            compiled.toString(),
-                            "-cp",
-                            String.join(
-                                    ":", entries.stream().map(Path::toString).toList()),
-                            tests.resolve("Library.java").toString(),
-                            tests.resolve("Limits.java").toString());
+                    .run(null, null, null, "-proc:none", "-d", compiled.toString(), "-cp", classPath, source);
             if (failed != 0) {
                 throw new IllegalStateException("can't compile the Library of " + home);
             }
@@ -129,37 +100,29 @@ final class RulesOfRelease {
         }
     }
 
-    /** Returns an empty library of the given version, with the limits of the property tests. */
-    static RulesOfRelease in(ClassLoader version) {
-        return in(version, "forProperties", new Class<?>[0]);
-    }
-
-    /** Returns an empty library of the given version, with the limits of {@link LendingSimulation}. */
-    static RulesOfRelease forLendingIn(ClassLoader version) {
-        return in(version, "duePerTick", new Class<?>[] {int.class}, LendingSimulation.POLICY.duePerTickMax());
-    }
-
-    private static RulesOfRelease in(ClassLoader version, String limits, Class<?>[] types, Object... arguments) {
+    /** Returns an empty library of the given version. */
+    static RulesOfRelease in(ClassLoader version, Policy policy, Level level) {
         try {
-            Object policy = method(loadClass(version, Limits.class, "rules.Limits", "seat.Limits"), limits, types)
-                    .invoke(null, arguments);
-            Class<?> library = loadClass(version, Library.class, "rules.Library", "seat.Library");
-            for (var constructor : library.getConstructors()) { // from 1.0.0, the default is the newest level
-                Class<?>[] parameters = constructor.getParameterTypes();
-                if (parameters.length == 2 && parameters[1].isEnum()) {
-                    Object levelZero = parameters[1].getEnumConstants()[0];
-                    return new RulesOfRelease(constructor.newInstance(policy, levelZero));
-                }
+            Class<?> policyClass = version.loadClass(Policy.class.getName());
+            Class<?> levelClass = version.loadClass(Level.class.getName());
+            var types = new ArrayList<Class<?>>();
+            var values = new ArrayList<Object>();
+            for (RecordComponent component : policyClass.getRecordComponents()) {
+                types.add(component.getType());
+                values.add(call(policy, component.getName()));
             }
-            var constructor = library.getDeclaredConstructor(policy.getClass());
-            constructor.setAccessible(true);
-            return new RulesOfRelease(constructor.newInstance(policy));
+            Object releasedPolicy =
+                    policyClass.getConstructor(types.toArray(Class<?>[]::new)).newInstance(values.toArray());
+            return new RulesOfRelease(version.loadClass(Library.class.getName())
+                    .getConstructor(policyClass, levelClass)
+                    .newInstance(
+                            releasedPolicy, levelClass.getField(level.name()).get(null)));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /** Lets time pass while the cluster is down. Requires a version of level 3 or later. */
+    /** Lets time pass while the cluster is down. */
     void outage(Duration duration) {
         try {
             method(library.getClass(), "outage", Duration.class).invoke(library, duration);
@@ -172,62 +135,42 @@ final class RulesOfRelease {
         try {
             later.invoke(library, pause);
             Object request = decodeCommand.invoke(null, command);
-            Object outcome = does.invoke(library, invokeGetter(request, "actor"), invokeGetter(request, "command"));
-            Object answer = encodeOutcome.invoke(null, outcome);
-            Object message = method(answer.getClass(), "build").invoke(answer);
-            byte[] bytes = (byte[]) message.getClass().getMethod("toByteArray").invoke(message);
-            var state = library.getClass().getDeclaredField("state");
-            state.setAccessible(true);
-            return new Answer(bytes, (long) invokeGetter(state.get(library), "hash"));
+            Object outcome = does.invoke(library, call(request, "actor"), call(request, "command"));
+            Object state = library.getClass().getField("state").get(library);
+            return new Answer(toHex(call(encodeOutcome.invoke(null, outcome), "build")), takeEvents(), (long)
+                    call(state, "hash"));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /**
-     * Returns all events so far, encoded as for the hash that nodes compare. Requires a version of level 2 or later.
-     */
-    List<String> encodedEvents() {
-        try {
-            ClassLoader loader = library.getClass().getClassLoader();
-            Class<?> position = loadClass(loader, LogPosition.class, "raft.LogPosition");
-            Class<?> actor = loadClass(loader, Actor.class, "seat.Actor", "core.seat.Actor");
-            Method isInOutbox = method(
-                    loadClass(loader, LibraryEvent.class, "seat.SeatEvent", "core.seat.SeatEvent"), "isInOutbox");
-            Method encoder = method(
-                    loadClass(loader, EventCodec.class, "codec.EventCodec"),
-                    "encode",
-                    position,
-                    long.class,
-                    actor,
-                    List.class);
-            Method toBytes = encoder.getReturnType().getMethod("toByteArray");
-            Object none = position.getField("NONE").get(null);
-            Object system = actor.getField("SYSTEM").get(null);
-            var encoded = new ArrayList<String>();
-            for (Object event : (List<?>) library.getClass().getField("events").get(library)) {
-                if ((boolean) isInOutbox.invoke(event)) {
-                    Object message = encoder.invoke(null, none, 0L, system, List.of(event));
-                    encoded.add(HexFormat.of().formatHex((byte[]) toBytes.invoke(message)));
-                }
-            }
-            return encoded;
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
+    private List<String> takeEvents() throws ReflectiveOperationException {
+        Object position = classOf(LogPosition.class).getField("NONE").get(null);
+        Object actor = classOf(Actor.class).getField("SYSTEM").get(null);
+        List<?> events = (List<?>) library.getClass().getField("events").get(library);
+        var encoded = new ArrayList<String>();
+        for (Object event : events) {
+            encoded.add(
+                    (boolean) isInOutbox.invoke(event)
+                            ? toHex(encodeEvents.invoke(null, position, 0L, actor, List.of(event)))
+                            : event.getClass().getSimpleName());
         }
+        events.clear();
+        return encoded;
     }
 
-    /** Decodes an outcome with this version's codec and returns it as text. Another version may have encoded it. */
-    String read(byte[] outcome) {
-        try {
-            return read.invoke(null, parse.invoke(null, outcome)).toString();
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
+    /** Returns this version's counterpart of a class. */
+    private Class<?> classOf(Class<?> current) throws ClassNotFoundException {
+        return library.getClass().getClassLoader().loadClass(current.getName());
     }
 
-    private static Object invokeGetter(Object whole, String name) throws ReflectiveOperationException {
-        return method(whole.getClass(), name).invoke(whole);
+    private static String toHex(Object message) throws ReflectiveOperationException {
+        return HexFormat.of()
+                .formatHex((byte[]) message.getClass().getMethod("toByteArray").invoke(message));
+    }
+
+    private static Object call(Object target, String name) throws ReflectiveOperationException {
+        return method(target.getClass(), name).invoke(target);
     }
 
     private static Method method(Class<?> type, String name, Class<?>... parameters)

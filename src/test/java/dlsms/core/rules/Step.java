@@ -101,9 +101,9 @@ public record Step(Kind kind, int delayUnits, int actor, int user, int seat, int
         SET_WEBHOOK(1),
         REMOVE_WEBHOOK(1),
 
-        // Only EpisodeGenerator generates the following kinds, after raising the level.
-        SET_NEWER_RULES(0),
-        SET_LATEST_RULES(0),
+        // Only EpisodeGenerator generates the following kinds.
+        SET_TOPIC_RULES(0),
+        SET_STRICT_RULES(0),
         OUTAGE(0),
         UNDO(0),
         REPORT_PROBLEM(0),
@@ -237,7 +237,7 @@ public record Step(Kind kind, int delayUnits, int actor, int user, int seat, int
                         newest,
                         SeatProblem.Kind.values()[user & 1],
                         from % 2 == 0 ? Optional.of(Proof.CODE) : Optional.empty());
-            default -> kind.weight == 0 ? LevelTwoCommands.of(this, now, newest) : staffCommand(now);
+            default -> kind.weight == 0 ? EpisodeCommands.of(this, now, newest) : staffCommand(now);
         };
     }
 
@@ -246,7 +246,7 @@ public record Step(Kind kind, int delayUnits, int actor, int user, int seat, int
         return switch (kind) {
             case SET_RETENTION -> new LibraryCommand.SetRetention(length % 12 - 1);
             case DROP_HISTORY -> new LibraryCommand.DropHistory();
-            case RAISE_LEVEL -> new LibraryCommand.RaiseLevel(level(), 0);
+            case RAISE_LEVEL -> new LibraryCommand.RaiseLevel(length % 2 == 0 ? Level.OLDEST : Level.NEWEST, 0);
             case CHANGE_SEAT ->
                 new LibraryCommand.ChangeSeat(
                         new SeatId(seat),
@@ -284,13 +284,6 @@ public record Step(Kind kind, int delayUnits, int actor, int user, int seat, int
                         new Scope(branch(), ""), length % 5 == 1 ? noticeChange(now) : placeChange());
             default -> MessageSteps.of(kind, now, from, user);
         };
-    }
-
-    private Level level() {
-        if (length % 2 == 0) {
-            return Level.ONE;
-        }
-        return length % 4 == 1 ? Level.NEWEST : length % 8 == 7 ? Level.THREE : Level.TWO;
     }
 
     /** Returns the steps after a first one that raises the level to the newest. */

@@ -36,7 +36,7 @@ public final class StepGenerator implements CommandGenerator {
     public StepGenerator(long seed) {
         random = new Random(seed);
         importRandom = new Random(~seed);
-        firstLevel = random.nextBoolean() ? Level.NEWEST : Level.values()[random.nextInt(1, Level.values().length)];
+        firstLevel = random.nextBoolean() ? Level.NEWEST : Level.OLDEST;
     }
 
     @Override

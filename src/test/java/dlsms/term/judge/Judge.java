@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  * and the {@link GroundTruth}, but knows nothing of how the rules decide.
  *
  * <p>It counts each user's usage itself, and objects both when a quota is exceeded and when it refuses what that count
- * allows. {@code JudgeTest} checks that it finds the known faults of levels 4 and 5.
+ * allows. {@code JudgeTest} checks that it finds planted faults.
  *
  * <p>A term does not check the following:
  *

@@ -2,13 +2,14 @@ package dlsms.core.rules.accounts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.Role;
@@ -19,13 +20,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a card identifies one account, and what a block of staff means at each level. */
+/** Tests that a card identifies one account, and what a block of staff means. */
 class CardsAndBlocksTest {
 
     private static final UserId ANN = new UserId(1);
     private static final UserId BEN = new UserId(2);
 
-    private Library library = Library.open();
+    private final Library library = Library.open();
 
     private static UserChange card(String number) {
         return UserChange.NONE.with(ProfileField.CARD, Optional.of(number));
@@ -33,6 +34,11 @@ class CardsAndBlocksTest {
 
     private Outcome change(UserId user, UserChange change) {
         return library.does(new LibraryCommand.ChangeUser(user, change));
+    }
+
+    /** Stores an account that no command can produce, but that existing libraries may have. */
+    private void storeUnchecked(UserId id, UserChange change) {
+        library.state.apply(LibraryEvent.Changed.updated(Cause.USER_CHANGED, user(id), change.applyTo(user(id))));
     }
 
     private User user(UserId id) {
@@ -44,11 +50,9 @@ class CardsAndBlocksTest {
     }
 
     @Test
-    void cardOfAnotherAccountIsRefusedButOldDuplicatesRemain() {
-        library = Library.openAt(Level.TWO);
-        change(ANN, card("4711"));
-        change(BEN, card("4711"));
-        library.upgrade();
+    void cardOfAnotherAccountIsRefusedButStoredDuplicatesRemain() {
+        storeUnchecked(ANN, card("4711"));
+        storeUnchecked(BEN, card("4711"));
 
         assertThat(change(BEN, card("4711"))).isInstanceOf(Outcome.Changed.class);
         change(BEN, card("4712"));
@@ -84,11 +88,9 @@ class CardsAndBlocksTest {
     }
 
     @Test
-    void blockFromBeforeLevelThreeLeavesTheRights() {
+    void storedBlockThatLeftTheRightsKeepsThem() {
         UserChange block = UserChange.NONE.withBlocked(Optional.of(true));
-        library = Library.openAt(Level.TWO);
-        change(ANN, block.role(Optional.of(Role.STAFF)));
-        library.upgrade();
+        storeUnchecked(ANN, block.role(Optional.of(Role.STAFF)));
         change(ANN, block.with(ProfileField.CARD, Optional.of("1")));
         change(BEN, block.role(Optional.of(Role.STAFF)));
 

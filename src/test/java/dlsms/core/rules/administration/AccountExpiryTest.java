@@ -13,7 +13,6 @@ import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.state.Capacity;
 import dlsms.core.model.value.Assignment;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -160,15 +159,11 @@ class AccountExpiryTest {
         assertThat(register("N0")).isEqualTo(Refusal.limitReached("usersMax", 100));
     }
 
-    /** Released versions keep erased accounts, so neither raising the level nor restarting may remove them. */
     @Test
-    void accountErasedAtLevelOneIsRemovedOnlyByAReview() {
-        library = Library.openAt(Level.ONE, Limits.users(2));
+    void erasedAccountFreesItsCapacityButIsRemovedOnlyByAReview() {
+        library = Library.open(Limits.users(2));
         library.does(new LibraryCommand.EraseUser(ANN));
         library.later(Duration.ofDays(9));
-        assertThat(register("S3")).isEqualTo(Refusal.limitReached("usersMax", 2));
-        assertThat(new AccountCommand.ReviewAccounts(all()).requiredLevel()).isEqualTo(Level.TWO);
-        library.upgrade();
         assertThat(library.restarted(Limits.users(2)).state.user(ANN)).isPresent();
         assertThat(register("S3")).isInstanceOf(Outcome.Registered.class);
         reviewAfter(0);
@@ -176,12 +171,11 @@ class AccountExpiryTest {
     }
 
     @Test
-    void retiredSeatsCountTowardsTheLimitOnlyBelowLevelTwo() {
-        library = Library.openAt(Level.ONE, Limits.seats(2));
+    void retiredSeatsDoNotCountTowardsTheLimit() {
+        library = Library.open(Limits.seats(2));
         var add = new LibraryCommand.AddSeat("Main", "Silent", false, false, false);
-        retire(true);
         assertThat(library.does(add)).isEqualTo(Refusal.limitReached("seatsMax", 2));
-        library.upgrade();
+        retire(true);
         assertThat(library.does(add)).isInstanceOf(Outcome.SeatAdded.class);
         assertThat(retire(false)).isEqualTo(Refusal.limitReached("seatsMax", 2));
     }

@@ -24,7 +24,6 @@ import dlsms.core.model.SeatFeature;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
@@ -53,7 +52,7 @@ class ChangeNoticesTest {
     private final Campus campus = new Campus();
     private final Student ann = campus.ann;
     private final Slot tuesday = campus.from("2026-03-03 09:00", "18:00");
-    private Library library = campus.library;
+    private final Library library = campus.library;
 
     @ParameterizedTest
     @ValueSource(strings = {"minutes_max: 60", "day_minutes_max: 60", "groups_only: 'law'", "slots: '10:00-12:00'"})
@@ -171,16 +170,6 @@ class ChangeNoticesTest {
                 .extracting(PersonalNotice::kind)
                 .containsExactly(Kind.CHANGED, Kind.CANCELLED, Kind.ACCESSIBILITY_LOST);
         assertThat(campus.open(ann).getFirst().slot()).isEqualTo(campus.from("2026-03-03 09:00", "12:00"));
-    }
-
-    @Test
-    void levelFourAnnouncesNeither() {
-        library = Library.openAt(Level.FOUR);
-        reservesAccessibleDesk();
-        entersDraw();
-
-        assertThat(setInMain("minutes_max: 60")).isEmpty();
-        assertThat(change(DESK, accessible(false))).isEmpty();
     }
 
     private void entersDraw() {

@@ -9,16 +9,18 @@ import static dlsms.core.rules.Campus.anyIn;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.SeatReport;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Assignment;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.StaffRole;
 import dlsms.core.rules.Campus;
@@ -232,11 +234,11 @@ class SeatReportTest {
     }
 
     @Test
-    void descriptionFromLevelFiveGetsNoAuthorAndIsRemovedByAnyErasureAtLevelSix() {
-        library.state.restore(Level.FIVE);
+    void storedDescriptionWithoutAnAuthorIsRemovedByAnyErasure() {
         describes(ann, "Loose socket");
-        library.does(new LibraryCommand.EraseUser(ann.id()));
-        library.upgrade();
+        Seat seat = library.state.seat(DOCTORAL_DESK).orElseThrow();
+        Seat withoutAuthor = seat.with(Optional.of(report().withDescription("Loose socket", Optional.empty())));
+        library.state.apply(LibraryEvent.Changed.updated(Cause.SEAT_REPORTED, seat, withoutAuthor));
         describes(ben, "");
         assertThat(report().description()).isEqualTo("Loose socket");
         assertThat(report().author()).isEmpty();

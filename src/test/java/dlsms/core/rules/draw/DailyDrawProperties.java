@@ -18,7 +18,6 @@ import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -152,12 +151,6 @@ public class DailyDrawProperties {
     }
 
     @Example
-    void levelFiveDecidesFewerEntriesPerCommand() {
-        assertThat(entriesDecidedByOneCommand(Level.FOUR)).isEqualTo(200);
-        assertThat(entriesDecidedByOneCommand(Level.FIVE)).isEqualTo(100);
-    }
-
-    @Example
     void partyAtTheEndOfABatchWinsOnlyOneRoom() {
         int partySize = 6;
         int parties = 20;
@@ -186,16 +179,16 @@ public class DailyDrawProperties {
         assertThat(campus.library.reservations()).hasSize(parties);
     }
 
-    private static int entriesDecidedByOneCommand(Level level) {
+    @Example
+    void oneCommandDecidesAHundredEntries() {
         int users = 250;
         Library library = library(DailyDrawGenerator.setup(users, 20));
-        library.state.restore(level);
         for (int user = 1; user <= users; user++) {
             new Student(library, new UserId(user)).entersDraw(onDay(1), Campus.anyIn(""));
         }
         library.waitUntil(library.state.draws().nextDueTime().orElseThrow());
         library.does(new DrawCommand.ServeDraw(1));
-        return users - library.state.draws().size();
+        assertThat(users - library.state.draws().size()).isEqualTo(100);
     }
 
     private static Library drawnAfterShuffling(List<SeatCriteria> wishes, long seed, Random dice) {

@@ -24,7 +24,6 @@ import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.state.DrawBook;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Passage;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
@@ -179,19 +178,6 @@ class DailyDrawTest {
         assertThat(library.state.offersOf(OTHER_DESK))
                 .extracting(WaitlistEntry::id)
                 .containsExactly(other.id());
-    }
-
-    @Test
-    void loserWhoseRemainingTimeIsTooShortBlocksNoOffer() {
-        library.state.restore(Level.FOUR); // from level 5 on, the loser is offered the remainder
-        campus.sets("{branch: 'Main', hold_minutes: 10, minutes_min: 240}");
-        Stream.of(ann, ben).forEach(each -> each.entersDraw(tuesday, SeatPreference.of(DESK)));
-        WaitlistEntry other = campus.dana.waitsFor(DESK);
-        drawAt("18:00");
-
-        campus.waitsUntil("2026-03-03 09:16"); // the winner is a no-show
-
-        assertThat(library.state.offersOf(DESK)).extracting(WaitlistEntry::id).containsExactly(other.id());
     }
 
     @Test

@@ -13,7 +13,6 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
 import dlsms.core.model.state.RuleBook;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
@@ -23,12 +22,11 @@ import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests rules that apply on certain days, the timestamps of rule changes, and the level that newer rules need. */
+/** Tests rules that apply on certain days, and the timestamps of rule changes. */
 class DatedRulesTest {
 
     private static final Scope SILENT = new Scope("Main", "Silent");
@@ -91,7 +89,6 @@ class DatedRulesTest {
         campus.sets("{weekdays: " + List.of(DayOfWeek.values()) + ", minutes_max: 120}");
         assertThat(campus.library.state.rules().all()).hasSize(1);
         assertThat(minutesMax(SILENT, "2026-03-07")).isEqualTo(120);
-        assertThat(levelOf("{weekdays: ['SUNDAY'], minutes_max: 60}")).isEqualTo(Level.FOUR);
     }
 
     @Test
@@ -109,16 +106,14 @@ class DatedRulesTest {
         refused(Refusal.LONGER_THAN_ALLOWED, ann.changesEnd(saturday, campus.at("2026-03-07 11:00")));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"FOUR", "FIVE"})
-    void branchQuotaAfterMidnightIgnoresOtherBranchesFromLevelFive(Level level) {
-        campus.library.state.restore(level);
+    @Test
+    void branchQuotaAfterMidnightIgnoresOtherBranches() {
         campus.sets("[{day_minutes_max: 240}, {branch: 'Main', " + WEEK + ", day_minutes_max: 120}]");
         accepted(ann.reserves(Campus.ANNEX_DESK, campus.from("2026-03-09 14:00", "15:00")));
 
         Outcome night = ann.reserves(DESK, new Slot(campus.at("2026-03-08 23:00"), campus.at("2026-03-09 01:30")));
 
-        assertThat(night).isInstanceOf(level.supports(Level.FIVE) ? Outcome.Reserved.class : Outcome.Rejected.class);
+        assertThat(night).isInstanceOf(Outcome.Reserved.class);
     }
 
     @Test
@@ -180,10 +175,10 @@ class DatedRulesTest {
     }
 
     @Test
-    void ruleSetBeforeTheUpgradeHasNoTimestamp() {
-        var old = Library.openAt(Level.ONE);
-        old.does(RuleFiles.commands("{minutes_max: 240}").getFirst());
-        old.upgrade();
+    void storedRuleWithoutATimestampGetsNoneWhileItIsUnchanged() {
+        var old = Library.open();
+        var values = new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 240));
+        old.state.restore(new BookingRules(1, Scope.ALL, values, RuleTerms.NONE, new TreeMap<>()));
         old.does(RuleFiles.commands("{minutes_max: 240, minutes_min: 30}").getFirst());
         assertThat(old.state
                         .rules()
@@ -191,35 +186,5 @@ class DatedRulesTest {
                         .orElseThrow()
                         .since())
                 .containsOnlyKeys(BookingRule.MINUTES_MIN);
-    }
-
-    @ParameterizedTest
-    @EnumSource(BookingRule.class)
-    void rulesFromFilesNeedTheLevelThatIntroducedThem(BookingRule rule) {
-        String value = switch (rule.kind()) {
-            case NUMBER -> Integer.toString(Math.max(1, rule.min()));
-            case TIME_OF_DAY -> "'08:00'";
-            case FLAG -> "false";
-            case TEXT -> rule == BookingRule.PRESENCE ? "'none'" : "''";
-        };
-        Level newer = rule.compareTo(BookingRule.GAP_MINUTES) < 0
-                ? Level.TWO
-                : rule.compareTo(BookingRule.LIMITS_FOR_DESK_STAFF) < 0
-                        ? Level.THREE
-                        : rule == BookingRule.LIMITS_FOR_DESK_STAFF ? Level.FOUR : Level.FIVE;
-        assertThat(levelOf("{" + rule.field() + ": " + value + "}"))
-                .isEqualTo(rule.compareTo(BookingRule.HOLD_MINUTES) > 0 ? newer : Level.ONE);
-    }
-
-    @Test
-    void datesExplanationsAndStepsOverAnHourNeedLevelTwo() {
-        assertThat(levelOf("{start_step_minutes: 60}")).isEqualTo(Level.ONE);
-        assertThat(levelOf("{start_step_minutes: 61}")).isEqualTo(Level.TWO);
-        assertThat(levelOf("{minutes_max: 60, " + WEEK + "}")).isEqualTo(Level.TWO);
-        assertThat(levelOf("{minutes_max: 60, explanation: 'Many wait.'}")).isEqualTo(Level.TWO);
-    }
-
-    private static Level levelOf(String json) {
-        return RuleFiles.commands(json).getFirst().requiredLevel();
     }
 }

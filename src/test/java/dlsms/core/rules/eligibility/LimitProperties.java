@@ -9,7 +9,6 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -58,21 +57,22 @@ class LimitProperties {
         check(steps);
     }
 
-    /** At level 2, moving to another seat restarted the maximum length. Random steps find that only rarely. */
+    /** Staff may exceed the limits. Here they extend a stay whose parts are each within the maximum length. */
     @Example
-    void propertyFailsForTheRulesOfLevelTwo() {
-        Library library = limited(Level.TWO);
+    void checkDetectsAStayThatIsTooLongAfterAMove() {
+        Library library = limited();
         var student = new Student(library, new UserId(1));
         Instant end = library.now().plus(Duration.ofMinutes(STAY_MINUTES));
         Reservation first = Campus.accepted(student.sitsDown(new SeatId(1), end));
         library.later(Duration.ofMinutes(30));
-        student.changesEnd(Campus.accepted(student.moves(first, new SeatId(2))), end.plusSeconds(600));
+        Reservation moved = Campus.accepted(student.moves(first, new SeatId(2)));
+        library.does(new LibraryCommand.ChangeEnd(moved.id(), end.plusSeconds(600)));
         assertThatThrownBy(() -> assertWithinLimits(library.reservations(), library.now()))
                 .hasMessageContaining("stays in");
     }
 
-    private static Library limited(Level level) {
-        Library library = RuleInvariants.libraryAt(level);
+    private static Library limited() {
+        Library library = RuleInvariants.library();
         var limits = new TreeMap<>(Map.of(
                 BookingRule.MINUTES_MAX,
                 STAY_MINUTES,
@@ -91,7 +91,7 @@ class LimitProperties {
     }
 
     private static void check(List<Step> steps) {
-        Library library = limited(Level.NEWEST);
+        Library library = limited();
         var exempt = new TreeSet<ReservationId>();
         for (Step step : steps) {
             step.waitIn(library);
@@ -120,7 +120,6 @@ class LimitProperties {
     /** Returns whether the command changes the limits, or the calendar by which they are measured. */
     private static boolean changesTheLimits(LibraryCommand command) {
         return command instanceof LibraryCommand.SetBookingRules
-                || command instanceof LibraryCommand.RaiseLevel
                 || command instanceof LibraryCommand.SetTimeBack
                 || command instanceof LibraryCommand.RenewTimeZone
                 || command instanceof LibraryCommand.SetOpeningHours hours

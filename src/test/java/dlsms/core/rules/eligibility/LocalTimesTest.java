@@ -13,7 +13,6 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -100,16 +99,6 @@ class LocalTimesTest {
         assertThat(begins(ten)).isInstanceOf(Outcome.Reserved.class);
     }
 
-    @Test
-    void startTimeGridFollowsUtcBelowLevelTwo() {
-        library = Library.openAt(Level.ONE);
-        setZone("Asia/Kolkata");
-        rule(BookingRule.START_STEP_MINUTES, 60);
-        Instant ten = at("Asia/Kolkata", "2026-03-04T10:00:00");
-        assertThat(begins(ten))
-                .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(60).retryableFrom(ten.plusSeconds(1_800)));
-    }
-
     /** A day is not a multiple of 50 minutes, so the steps must restart at midnight. */
     @Test
     void startTimeGridRestartsAtMidnight() {
@@ -151,19 +140,17 @@ class LocalTimesTest {
     void onlyFixedSlotsMayUseTheirWallClockLength(String evening, String morning, String rule, Refusal refusal) {
         Instant start = at("Europe/Berlin", evening + "T22:00");
         Instant end = at("Europe/Berlin", morning + "T06:00");
-        openInBerlin(Level.FOUR, "{%s: 480}".formatted(rule));
+        openInBerlin("{%s: 480}".formatted(rule));
         refused(refusal, reserve(start, end));
 
         String withSlots = "{slots: '22:00-06:00', %s: 480}".formatted(rule);
-        openInBerlin(Level.THREE, withSlots);
-        refused(refusal, reserve(start, end));
-        openInBerlin(Level.FOUR, withSlots);
+        openInBerlin(withSlots);
         accepted(reserve(start, end));
     }
 
     @Test
     void nightSlotsCanBeExtendedAndMovedWhenClocksGoBack() {
-        Student ann = openInBerlin(Level.FOUR, "{slots: '06:00-07:00, 22:00-23:00, 23:00-06:00', minutes_max: 480}");
+        Student ann = openInBerlin("{slots: '06:00-07:00, 22:00-23:00, 23:00-06:00', minutes_max: 480}");
         Instant start = at("Europe/Berlin", "2026-10-24T22:00");
         Reservation night = accepted(reserve(start, start.plusSeconds(3_600)));
 
@@ -176,15 +163,15 @@ class LocalTimesTest {
 
     @Test
     void reservationCanBeShortenedToTheNightSlotWhenClocksGoForward() {
-        Student ann = openInBerlin(Level.FOUR, "{slots: '06:00-07:00, 22:00-06:00', minutes_min: 480}");
+        Student ann = openInBerlin("{slots: '06:00-07:00, 22:00-06:00', minutes_min: 480}");
         Instant end = at("Europe/Berlin", "2026-03-29T06:00");
         Reservation night = accepted(reserve(at("Europe/Berlin", "2026-03-28T22:00"), end.plusSeconds(3_600)));
 
         accepted(ann.changesEnd(night, end));
     }
 
-    private Student openInBerlin(Level level, String rules) {
-        library = Library.openAt(level);
+    private Student openInBerlin(String rules) {
+        library = Library.open();
         setZone("Europe/Berlin");
         RuleFiles.commands(rules).forEach(library::does);
         return new Student(library, ANN);
@@ -203,15 +190,6 @@ class LocalTimesTest {
         assertThat(library.does(student(1), new LibraryCommand.ChangeEnd(evening.id(), midnight.plusSeconds(60))))
                 .as("by staying longer")
                 .isEqualTo(notYet);
-    }
-
-    @Test
-    void advanceLimitChecksOnlyTheStartDayBelowLevelTwo() {
-        library = Library.openAt(Level.ONE);
-        rule(BookingRule.AHEAD_DAYS_MAX, 0);
-        Instant midnight = at("UTC", "2026-03-03T00:00:00");
-        assertThat(reserve(midnight.minusSeconds(60), midnight.plusSeconds(82_800)))
-                .isInstanceOf(Outcome.Reserved.class);
     }
 
     @Test

@@ -5,16 +5,20 @@ import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.BookingRule;
+import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.PeriodUsage;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
+import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Library;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,7 +35,7 @@ class PerPlaceLimitsTest {
     private static final int ROOM = 3;
     private static final int ELSEWHERE = 4;
 
-    private Library library = Library.open();
+    private final Library library = Library.open();
 
     @BeforeEach
     void addRooms() {
@@ -90,15 +94,6 @@ class PerPlaceLimitsTest {
     }
 
     @Test
-    void roomLimitAlsoCountsDesksBelowLevelTwo() {
-        library = Library.openAt(Level.ONE);
-        addRooms();
-        rule("Main", "Rooms", BookingRule.DAY_MINUTES_MAX, 120);
-        assertReserves(DESK, hours(1, 4));
-        refused(Refusal.DAY_TOO_LONG, ROOM, hours(6, 8));
-    }
-
-    @Test
     void branchLimitCountsOnlyAreasInThatBranch() {
         rule("Main", "", BookingRule.DAY_RESERVATIONS_MAX, 2);
         assertReserves(ELSEWHERE, hours(1, 2));
@@ -153,17 +148,17 @@ class PerPlaceLimitsTest {
         refused(Refusal.WEEK_HAS_ENOUGH, DESK, hours(75, 76));
     }
 
-    /** Usage from below level 2 has no recorded area, so it counts towards every limit until the week is over. */
+    /** Stored usage without an area counts towards every limit until the week is over. */
     @Test
-    void usageRecordedBelowLevelTwoStillCounts() {
-        library = Library.openAt(Level.ONE);
-        addRooms();
+    void usageWithoutAnAreaStillCounts() {
         rule("Main", "Rooms", BookingRule.WEEK_MINUTES_MAX, 180);
-        use(ROOM, hours(0, 2));
-        assertReserves(ROOM, hours(100, 101));
-        cancelAll();
-        assertReserves(DESK, hours(48, 50));
-        library.upgrade();
+        User ann = library.state.user(ANN).orElseThrow();
+        var usage = PeriodUsage.unattributed(LocalDate.parse("2026-03-02"), new PeriodUsage.Amount(120, 1));
+        library.state.apply(LibraryEvent.Changed.updated(
+                Cause.USE_COUNTED,
+                ann,
+                ann.with(ann.details().with(ann.details().history().with(usage)))));
+
         refused(Refusal.WEEK_TOO_LONG, ROOM, hours(72, 74));
         assertReserves(ROOM, hours(72, 73));
         refused(Refusal.WEEK_TOO_LONG, ROOM, hours(73, 74));

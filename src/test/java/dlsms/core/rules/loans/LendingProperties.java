@@ -18,11 +18,9 @@ import dlsms.core.model.command.AllocationCommand;
 import dlsms.core.model.command.AllocationCommand.Apply;
 import dlsms.core.model.command.AllocationCommand.EnterNumber;
 import dlsms.core.model.command.AllocationCommand.Withdraw;
-import dlsms.core.model.command.ImportLoans;
 import dlsms.core.model.command.LendingCommand;
 import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.state.LoanBook;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.LendingFixture;
 import dlsms.core.rules.LendingSimulation;
@@ -215,15 +213,13 @@ public class LendingProperties {
     }
 
     @Example
-    void randomWalksCoverEveryCauseAndEveryCommandNeedsItsLevel() {
+    void randomWalksCoverEveryCauseAndEveryCommand() {
         var causes = EnumSet.noneOf(Cause.class);
         var commands = new HashSet<Class<?>>();
         for (int seed = 0; seed < 60; seed++) {
             var walk = new LendingSimulation(seed);
             for (int step = 0; step < STEPS; step++) {
                 if (walk.step().command() instanceof LendingCommand command) {
-                    assertThat(command.requiredLevel())
-                            .isEqualTo(command instanceof ImportLoans ? Level.THREE : Level.TWO);
                     commands.add(command.getClass());
                 }
             }

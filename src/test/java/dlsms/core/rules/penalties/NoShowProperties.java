@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.model.Cause;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.rules.EpisodeGenerator;
 import dlsms.core.rules.Library;
+import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.RuleInvariants;
 import dlsms.core.rules.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
+import java.util.function.Function;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -37,17 +38,23 @@ class NoShowProperties {
 
     @Property(tries = 200)
     void everyNoShowCouldHaveCheckedIn(@ForAll("steps") List<Step> steps) {
-        check(steps, Level.NEWEST);
+        check(steps, rules -> rules::decide);
     }
 
+    /** Injected fault: outages are forgotten, so no deadline is postponed. */
     @Example
-    void propertyFailsForTheRulesOfLevelTwo() {
-        assertThatThrownBy(() -> steps().sampleStream().limit(SAMPLES_MAX).forEach(steps -> check(steps, Level.TWO)))
+    void propertyDetectsANoShowDuringAnOutage() {
+        Function<LibraryRules, Library.Rules> defect = rules -> (state, actor, now, command) -> {
+            state.recordOutageEnd(Instant.EPOCH);
+            return rules.decide(state, actor, now, command);
+        };
+
+        assertThatThrownBy(() -> steps().sampleStream().limit(SAMPLES_MAX).forEach(steps -> check(steps, defect)))
                 .isInstanceOf(AssertionError.class);
     }
 
-    private static void check(List<Step> steps, Level level) {
-        Library library = RuleInvariants.libraryAt(level);
+    private static void check(List<Step> steps, Function<LibraryRules, Library.Rules> defect) {
+        Library library = RuleInvariants.library(defect);
         var possibleSince = new HashMap<ReservationId, Instant>();
         library.setListener(event -> event.recordChange().ifPresent(changed -> {
             if (changed.before().orElse(null) instanceof Reservation before) {
@@ -66,7 +73,7 @@ class NoShowProperties {
                         .filter(each -> each.slot().start().isBefore(end))
                         .forEach(each -> possibleSince.put(each.id(), end));
             }
-            if (step.kind() != Step.Kind.RAISE_LEVEL && step.kind() != Step.Kind.SET_TIME_BACK) {
+            if (step.kind() != Step.Kind.SET_TIME_BACK) {
                 RuleInvariants.run(library, step);
             }
         }

@@ -15,7 +15,6 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
@@ -29,12 +28,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that a shortened stay counts again once it has its time back. The clock starts at 08:00. */
 class RegainedTimeTest {
 
-    private Campus campus = new Campus();
+    private final Campus campus = new Campus();
 
     @ParameterizedTest
-    @CsvSource({"FIVE, 14:00, true", "SIX, 13:00, true", "SIX, 14:00, false", "SIX, 15:00, false"})
-    void stayIsWaivedUntilItReachesItsOldEnd(Level level, String newEnd, boolean isWaived) {
-        campus = new Campus(level);
+    @CsvSource({"13:00, true", "14:00, false", "15:00, false"})
+    void stayIsWaivedUntilItReachesItsOldEnd(String newEnd, boolean isWaived) {
         campus.sets("{day_reservations_max: 1, no_shows_max: 1}");
         Reservation stay = reservesAndLosesTheEnd(DESK);
         accepted(campus.ann.changesEnd(stay, campus.at(newEnd)));

@@ -10,33 +10,28 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.rules.Campus;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that giving up a reported desk costs no more than staying away. The clock starts at 08:00. */
 class ReportedSeatTest {
 
-    @ParameterizedTest
-    @CsvSource({"FOUR, false", "FIVE, true"})
-    void lateCancellationIsNeitherCountedNorCharged(Level level, boolean isFree) {
-        var campus = new Campus(level);
+    @Test
+    void lateCancellationIsNeitherCountedNorCharged() {
+        var campus = new Campus();
         campus.sets("{late_cancel_counts: true, no_shows_max: 1, no_shows_use_quota: true, day_reservations_max: 1}");
         Reservation next = reserveDeskThatBreaks(campus);
         campus.waitsUntil("10:05");
         accepted(campus.ann.cancels(next));
 
-        assertThat(campus.ann.details().pausedUntil().isEmpty()).isEqualTo(isFree);
-        assertThat(campus.ann.details().history().charges().isEmpty()).isEqualTo(isFree);
+        assertThat(campus.ann.details().pausedUntil()).isEmpty();
+        assertThat(campus.ann.details().history().charges()).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"FOUR, false", "FIVE, true"})
-    void undoneCheckOutFromAReportedRoomCountsForItsGuests(Level level, boolean counts) {
-        var campus = new Campus(level);
+    @Test
+    void undoneCheckOutFromAReportedRoomCountsForItsGuests() {
+        var campus = new Campus();
         campus.sets("{day_reservations_max: 1, limits_for_guests: true}");
         accepted(campus.cem.reserves(Campus.OTHER_ROOM, campus.from("08:00", "10:00")));
         Reservation room = accepted(campus.ann.reserves(Campus.ROOM, campus.from("08:00", "10:00"), campus.ben));
@@ -47,31 +42,29 @@ class ReportedSeatTest {
 
         accepted(campus.ann.undoes(room));
 
-        assertThat(campus.ben.reserves(Campus.DESK, campus.from("14:00", "15:00")) instanceof Outcome.Rejected)
-                .isEqualTo(counts);
+        assertThat(campus.ben.reserves(Campus.DESK, campus.from("14:00", "15:00")))
+                .isInstanceOf(Outcome.Rejected.class);
     }
 
-    @ParameterizedTest
-    @CsvSource({"FOUR, false", "FIVE, true"})
-    void cancellationDeadlineIsWaived(Level level, boolean isAccepted) {
-        var campus = new Campus(level);
+    @Test
+    void cancellationDeadlineIsWaived() {
+        var campus = new Campus();
         campus.sets("{cancel_before_minutes: 60}");
         Reservation next = reserveDeskThatBreaks(campus);
         campus.waitsUntil("09:30");
 
-        assertThat(campus.ann.cancels(next) instanceof Outcome.Cancelled).isEqualTo(isAccepted);
+        accepted(campus.ann.cancels(next));
     }
 
-    @ParameterizedTest
-    @CsvSource({"FOUR, false", "FIVE, true"})
-    void cancellationAfterAGatesCheckInCostsNoReservationUnlessItIsUndone(Level level, boolean isFree) {
-        var campus = new Campus(level);
+    @Test
+    void cancellationAfterAGatesCheckInCostsNoReservationUnlessItIsUndone() {
+        var campus = new Campus();
         campus.sets("{day_reservations_max: 1}");
         Reservation next = reserveDeskThatBreaks(campus);
         campus.waitsUntil("10:05");
         campus.passes(campus.ann, true, "10:01");
 
-        assertThat(accepted(campus.ann.cancels(next)).details().interrupted()).isEqualTo(isFree);
+        assertThat(accepted(campus.ann.cancels(next)).details().interrupted()).isTrue();
 
         accepted(campus.ann.undoes(next));
         refused(Refusal.DAY_HAS_ENOUGH, campus.ann.reserves(DESK, campus.from("14:00", "15:00")));
@@ -88,10 +81,9 @@ class ReportedSeatTest {
         refused(Refusal.TOO_LATE_TO_CANCEL, campus.ann.cancels(next));
     }
 
-    @ParameterizedTest
-    @CsvSource({"FOUR, false", "FIVE, true"})
-    void leavingAfterAGatesCheckInHasNoPenalty(Level level, boolean isFree) {
-        var campus = new Campus(level);
+    @Test
+    void leavingAfterAGatesCheckInHasNoPenalty() {
+        var campus = new Campus();
         campus.sets("{away_minutes: 20, late_return_counts: true, no_shows_max: 1}");
         reserveDeskThatBreaks(campus);
         campus.waitsUntil("10:05");
@@ -99,7 +91,7 @@ class ReportedSeatTest {
         campus.passes(campus.ann, false, "10:05");
         campus.waitsUntil("10:30");
 
-        assertThat(campus.ann.details().pausedUntil().isEmpty()).isEqualTo(isFree);
+        assertThat(campus.ann.details().pausedUntil()).isEmpty();
     }
 
     private static Reservation reserveDeskThatBreaks(Campus campus) {

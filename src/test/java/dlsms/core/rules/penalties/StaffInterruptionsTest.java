@@ -13,7 +13,6 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
@@ -29,18 +28,15 @@ class StaffInterruptionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "FOUR, cancel, Exam, false",
-        "FIVE, cancel, Exam, true",
-        "FIVE, cancel, ' ', false",
-        "FOUR, end, Exam, false",
-        "FIVE, end, Exam, true",
-        "FIVE, end, ' ', false",
-        "FOUR, shorten, Exam, false",
-        "FIVE, shorten, Exam, true",
-        "FIVE, shorten, ' ', false"
+        "cancel, Exam, true",
+        "cancel, ' ', false",
+        "end, Exam, true",
+        "end, ' ', false",
+        "shorten, Exam, true",
+        "shorten, ' ', false"
     })
-    void onlyACutWithAReasonCostsNoReservationAndNoGap(Level level, String action, String reason, boolean isAccepted) {
-        var campus = new Campus(level);
+    void onlyACutWithAReasonCostsNoReservationAndNoGap(String action, String reason, boolean isAccepted) {
+        var campus = new Campus();
         campus.sets("{day_reservations_max: 1, week_reservations_max: 1, gap_minutes: 120}");
         Reservation first = accepted(campus.ann.sitsDown(TABLE, campus.at("12:00")));
         campus.waitsUntil("08:30");

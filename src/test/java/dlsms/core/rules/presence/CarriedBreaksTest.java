@@ -15,7 +15,6 @@ import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PresenceCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Proof;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.LibraryRules;
@@ -33,20 +32,18 @@ class CarriedBreaksTest {
 
     private static final String RULES = "{away_minutes: 30, check_in_late_minutes: 5, no_shows_max: 1}";
 
-    private Campus campus = new Campus();
+    private final Campus campus = new Campus();
     private Reservation first;
     private Reservation next;
 
-    @ParameterizedTest
-    @CsvSource({"FIVE, false", "SIX, true"})
-    void userKeepsTheDeskUntilTheBreakEnds(Level level, boolean keepsDesk) {
-        campus = new Campus(level);
+    @Test
+    void userKeepsTheDeskUntilTheBreakEnds() {
         stepsAwayAt("09:55", RULES);
         campus.waitsUntil("10:00");
         campus.waitsUntil("10:24");
 
-        assertThat(campus.ann.checksIn(next) instanceof Outcome.CheckedIn).isEqualTo(keepsDesk);
-        assertThat(isSuspended()).isEqualTo(!keepsDesk);
+        assertThat(campus.ann.checksIn(next)).isInstanceOf(Outcome.CheckedIn.class);
+        assertThat(isSuspended()).isFalse();
     }
 
     @Test

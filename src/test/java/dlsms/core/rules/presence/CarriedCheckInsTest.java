@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Reservation;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.rules.Campus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,19 +15,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Checks when a check-in carries over to the next reservation of a desk. The clock starts at 08:00. */
 class CarriedCheckInsTest {
 
-    @ParameterizedTest
-    @CsvSource({"FOUR, NO_SHOW", "FIVE, CHECKED_IN"})
-    void checkInCarriesOverAlongAChainEvenIfATickIsLate(Level level, Reservation.Status status) {
-        var campus = new Campus(level);
+    @Test
+    void checkInCarriesOverAlongAChainEvenIfATickIsLate() {
+        var campus = new Campus();
         accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
         Reservation next = accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));
         Reservation last = accepted(campus.ann.reserves(DESK, campus.from("12:00", "14:00")));
 
         campus.waitsUntil("10:00");
         campus.waitsUntil("10:30");
-        assertThat(campus.status(next)).isEqualTo(status);
+        assertThat(campus.status(next)).isEqualTo(Reservation.Status.CHECKED_IN);
         campus.waitsUntil("12:30");
-        assertThat(campus.status(last)).isEqualTo(status);
+        assertThat(campus.status(last)).isEqualTo(Reservation.Status.CHECKED_IN);
     }
 
     @Test
@@ -59,19 +57,6 @@ class CarriedCheckInsTest {
         accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
         Reservation next = accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));
         campus.sets("{presence: 'code'}");
-        campus.waitsUntil("10:01");
-
-        assertThat(campus.status(next)).isEqualTo(Reservation.Status.CONFIRMED);
-    }
-
-    @Test
-    void userOnABreakMustCheckInAtLevelFive() {
-        var campus = new Campus(Level.FIVE);
-        campus.sets("{away_minutes: 20, late_return_counts: true, no_shows_max: 1}");
-        Reservation first = accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
-        Reservation next = accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));
-        campus.waitsUntil("09:50");
-        accepted(campus.ann.stepsAway(first));
         campus.waitsUntil("10:01");
 
         assertThat(campus.status(next)).isEqualTo(Reservation.Status.CONFIRMED);

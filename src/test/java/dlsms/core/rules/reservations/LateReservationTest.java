@@ -12,7 +12,6 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -30,7 +29,7 @@ class LateReservationTest {
     private static final UserId ANN = new UserId(1);
     private static final SeatId SEAT = new SeatId(1);
 
-    private Library library = Library.open();
+    private final Library library = Library.open();
     private final Outcome refused = Refusal.STARTED_TOO_LONG_AGO.rejected(15).retryableFrom(library.now());
 
     private void rules(Map<BookingRule, Integer> values) {
@@ -107,14 +106,5 @@ class LateReservationTest {
         library.tick();
         assertThat(library.state.reservationsOf(ANN)).isEmpty();
         assertThat(standing().flatMap(AccountDetails::pausedUntil)).isEmpty();
-    }
-
-    @Test
-    void lateReservationBecomesANoShowBelowLevelTwo() {
-        library = Library.openAt(Level.ONE);
-        rules(Map.of(BookingRule.NO_SHOWS_MAX, 1));
-        assertThat(reserve(minutes(-20, 60))).isInstanceOf(Outcome.Reserved.class);
-        library.tick();
-        assertThat(standing().flatMap(AccountDetails::pausedUntil)).isPresent();
     }
 }

@@ -15,7 +15,6 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PresenceCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
@@ -65,16 +64,11 @@ class RoomRulesTest {
     }
 
     @Test
-    void rulesThatNeedSeveralPeopleSpareASeatForOneFromLevelSixOn() {
-        String rules = "{people_min: 3, confirmations_min: 1}";
-        campus.sets(rules);
+    void rulesThatNeedSeveralPeopleSpareASeatForOne() {
+        campus.sets("{people_min: 3, confirmations_min: 1}");
         assertThat(accepted(ann.reserves(Campus.DESK, afternoon)).isPending()).isFalse();
         refused(Refusal.TOO_FEW_GUESTS, ben.reserves(ROOM, afternoon));
         refused(Refusal.TOO_FEW_PEOPLE, ben.reserves(ROOM, afternoon, cem));
-
-        var before = new Campus(Level.FIVE);
-        before.sets(rules);
-        refused(Refusal.TOO_FEW_GUESTS, before.ann.reserves(Campus.DESK, afternoon));
     }
 
     @Test

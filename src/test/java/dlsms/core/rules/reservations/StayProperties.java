@@ -5,17 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.hours.Calendar;
+import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationFigures;
 import dlsms.core.model.User;
 import dlsms.core.model.value.Figure;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.EpisodeGenerator;
 import dlsms.core.rules.Library;
+import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.RuleInvariants;
 import dlsms.core.rules.Step;
 import dlsms.core.statemachine.PersonalNotices;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
@@ -48,21 +50,28 @@ class StayProperties {
 
     @Property(tries = 200)
     void reportsFeedsAndMessagesAgreeWithTheStays(@ForAll("steps") List<Step> steps) {
-        check(steps, Level.NEWEST);
+        check(steps, rules -> rules::decide);
     }
 
+    /** Injected fault: a reservation that was moved doesn't record that its stay goes on. */
     @Example
-    void propertyFailsForTheRulesOfLevelTwo() {
-        assertThatThrownBy(() -> steps().sampleStream().limit(SAMPLES_MAX).forEach(steps -> check(steps, Level.TWO)))
+    void propertyDetectsAStayThatIsSplitByAMove() {
+        Function<LibraryRules, Library.Rules> defect = RuleInvariants.changing(changed -> changed.cause() == Cause.MOVED
+                        && changed.before().orElse(null) instanceof Reservation before
+                        && changed.record() instanceof Reservation after
+                ? LibraryEvent.Changed.updated(Cause.MOVED, before, after.with(before.details()))
+                : changed);
+
+        assertThatThrownBy(() -> steps().sampleStream().limit(SAMPLES_MAX).forEach(steps -> check(steps, defect)))
                 .isInstanceOf(AssertionError.class);
     }
 
-    private static void check(List<Step> steps, Level level) {
-        Library library = RuleInvariants.libraryAt(level);
+    private static void check(List<Step> steps, Function<LibraryRules, Library.Rules> defect) {
+        Library library = RuleInvariants.library(defect);
         var told = new HashMap<Reader, Reservation>();
         var all = new TreeMap<ReservationId, Reservation>();
         for (Step step : steps) {
-            if (step.kind() == Step.Kind.RAISE_LEVEL || step.kind() == Step.Kind.SET_TIME_BACK) {
+            if (step.kind() == Step.Kind.SET_TIME_BACK) {
                 continue;
             }
             int before = library.events.size();

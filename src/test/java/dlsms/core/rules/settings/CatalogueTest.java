@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.Actor;
+import dlsms.core.model.Cause;
 import dlsms.core.model.Cluster;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
@@ -15,14 +16,11 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.command.UserChange;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.Limits;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CatalogueTest {
@@ -75,10 +73,9 @@ class CatalogueTest {
 
     @Test
     void ambiguousStudentIdRequiresAnExactMatch() {
-        library = new Library(Policy.DEFAULT, Level.ZERO);
-        library.does(new LibraryCommand.Register("S1a", "Ann", "hash", Role.STUDENT));
-        library.does(new LibraryCommand.Register("s1a", "Ben", "hash", Role.STUDENT)); // the first release allowed this
-        library.upgrade();
+        library = new Library(Policy.DEFAULT);
+        storeUnchecked(library, "S1a", "Ann");
+        storeUnchecked(library, "s1a", "Ben");
 
         assertThat(library.state.userByStudentId("S1a").map(User::name)).contains("Ann");
         assertThat(library.state.userByStudentId("s1a").map(User::name)).contains("Ben");
@@ -141,16 +138,22 @@ class CatalogueTest {
         assertThat(library.state.hash()).isEqualTo(before);
     }
 
-    /** Duplicate IDs arise only from level 1 commands in a level 0 log. A restarted node must pick the same account. */
+    /** A restarted node must pick the same account. */
     @Test
     void lookupOfADuplicateStudentIdReturnsTheOlderAccount() {
         Library two = Library.open();
-        two.does(new LibraryCommand.Register("s1", "Cem", "hash", Role.STUDENT));
-        two.does(new LibraryCommand.ImportUsers(List.of(new LibraryCommand.UserRow("S1 ", UserChange.NONE, "")), 1));
+        storeUnchecked(two, "S1", "Cem");
         two.does(new LibraryCommand.SetPassword(new UserId(1), "other hash"));
 
         assertThat(two.state.userByStudentId("S1").map(User::name)).contains("Ann");
         assertThat(two.restarted(Policy.DEFAULT).state.userByStudentId("S1").map(User::name))
                 .contains("Ann");
+    }
+
+    /** Adds an account even if its student ID is taken. Existing libraries may have such accounts. */
+    private static void storeUnchecked(Library library, String studentId, String name) {
+        var id = new UserId(library.state.lastIds().user() + 1);
+        var user = new User(id, studentId, name, "hash", Role.STUDENT, library.now(), AccountDetails.NEW);
+        library.state.apply(LibraryEvent.Changed.added(Cause.USER_REGISTERED, user));
     }
 }

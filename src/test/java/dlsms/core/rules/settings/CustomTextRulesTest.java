@@ -5,19 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.model.Actor;
 import dlsms.core.model.CustomTexts;
 import dlsms.core.model.Outcome;
-import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
-import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.rules.Library;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class CustomTextRulesTest {
 
@@ -48,14 +42,5 @@ class CustomTextRulesTest {
         assertThat(set("cy", Map.of("a", "x".repeat(CustomTexts.CHARS_MAX - 1)), false))
                 .isEqualTo(new Outcome.Done());
         assertThat(set("cy", Map.of("b", "1"), false)).isEqualTo(Refusal.limitReached("ownTextsCharsMax", 500_000));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"en, TWO", "de, TWO", "zh, TWO", "cy, THREE", "de-AT, THREE"})
-    void placeNamesInFurtherLanguagesNeedLevelThree(String tag, Level level) {
-        var change = new PlaceDetails.Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())
-                .with(new TreeMap<>(Map.of(tag, "Name")));
-        assertThat(new LibraryCommand.ChangePlace(new Scope("Main", ""), change).requiredLevel())
-                .isEqualTo(level);
     }
 }

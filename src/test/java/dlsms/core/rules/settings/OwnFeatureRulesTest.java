@@ -10,11 +10,9 @@ import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatFeature;
-import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.SeatChange;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
@@ -153,20 +151,5 @@ class OwnFeatureRulesTest {
         assertThat(set(new SeatFeature("own_30"), "Too many")).isEqualTo(Refusal.limitReached("ownFeaturesMax", 30));
         assertThat(set(DOCK, "Renamed")).isInstanceOf(Outcome.Changed.class);
         refused(Refusal.NOT_ALLOWED, ann.does(setCommand(DOCK, "Mine")));
-    }
-
-    @Test
-    void everyCommandThatNamesAnOwnFeatureNeedsLevelFive() {
-        var criteria = ann.criteria(morning, anyIn("Hall"), anyIn("", "power", "own_dock"));
-
-        assertThat(List.of(
-                        setCommand(DOCK, "Dock"),
-                        new OwnFeatureCommand.RemoveSeatFeature(DOCK),
-                        new LibraryCommand.ChangeSeat(FIRST, WITH_DOCK, LibraryCommand.WhenReserved.REFUSE),
-                        importOf(WITH_DOCK),
-                        new LibraryCommand.ReserveAny(criteria, 1, false),
-                        new DrawCommand.EnterDraw(criteria, List.of())))
-                .extracting(LibraryCommand::requiredLevel)
-                .containsOnly(Level.FIVE);
     }
 }

@@ -7,19 +7,16 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.SeatText;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
-import dlsms.core.model.value.Level;
 import dlsms.core.rules.Library;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 class TypedSpellingTest {
 
-    @ParameterizedTest
-    @CsvSource({"FIVE, 2a planta, 12 m2", "SIX, 2ª planta, 12 m²"})
-    void signsAreKeptFromLevelSixAndTheIdIsTheSame(Level level, String name, String note) {
-        Library library = Library.openAt(level);
+    @Test
+    void signsAreKeptInNamesAndNotesButNotInTheId() {
+        Library library = Library.open();
         SeatChange change =
                 SeatChange.builder().label("1").text(SeatText.NOTE, " 12  m²").build();
 
@@ -28,8 +25,8 @@ class TypedSpellingTest {
 
         Seat seat = List.copyOf(library.state.seats()).getLast();
         assertThat(seat.area()).isEqualTo("2a planta");
-        assertThat(seat.details().texts()).containsEntry(SeatText.NOTE, note);
+        assertThat(seat.details().texts()).containsEntry(SeatText.NOTE, "12 m²");
         assertThat(library.state.places().detailsOf(Scope.of(seat)).displayName())
-                .isEqualTo(name);
+                .isEqualTo("2ª planta");
     }
 }

@@ -9,7 +9,6 @@ import dlsms.core.model.Offer;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.SeatChanges;
@@ -100,18 +99,6 @@ class ClosureEndTest {
                 DESK, SeatChanges.closed(campus.from("11:00", "12:00"), ""), LibraryCommand.WhenReserved.CANCEL));
 
         assertThat(offeredSlot()).contains(campus.from("10:00", "11:00"));
-    }
-
-    @Test
-    void levelFourOffersNothing() {
-        campus.library.state.restore(Level.FOUR);
-        closeDesk("08:00", "10:00");
-        ann.waitsFor(DESK, campus.from("09:00", "12:00"));
-
-        campus.waitsUntil("10:00");
-        campus.library.tick();
-
-        assertThat(campus.causes()).doesNotContain(Cause.CLOSURE_ENDED, Cause.WAITER_NOTIFIED);
     }
 
     private void closeDesk(String from, String until) {

@@ -12,7 +12,6 @@ import dlsms.core.model.SeatFeature;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
@@ -60,10 +59,8 @@ class DisplacedWinnersTest {
     }
 
     /** The entries are too long for the new rules until 15:00, so the ordinary desk stays free until then. */
-    @ParameterizedTest
-    @CsvSource({"5, false", "6, true"})
-    void winnerWhoLeavesAnAccessibleDeskComesFirstForTheOrdinaryOne(int level, boolean comesFirst) {
-        library.state.restore(level == 5 ? Level.FIVE : Level.SIX);
+    @Test
+    void winnerWhoLeavesAnAccessibleDeskComesFirstForTheOrdinaryOne() {
         closeDesk(Library.maintenance(true));
         campus.sets("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', minutes_max: 120}");
         library.cancel(reservationAt(OTHER_DESK));
@@ -74,8 +71,8 @@ class DisplacedWinnersTest {
 
         campus.waitsUntil("15:00");
 
-        assertThat((comesFirst ? unlucky : loser).offeredSeats()).containsExactly(OTHER_DESK);
-        assertThat((comesFirst ? loser : unlucky).offeredSeats()).containsExactly(TABLE);
+        assertThat(unlucky.offeredSeats()).containsExactly(OTHER_DESK);
+        assertThat(loser.offeredSeats()).containsExactly(TABLE);
     }
 
     @Test
@@ -204,15 +201,6 @@ class DisplacedWinnersTest {
         closeDesk(Library.maintenance(true));
 
         assertThat(library.state.waitlistOf(campus.dana.id())).isEmpty();
-    }
-
-    @Test
-    void levelFourAddsNoEntry() {
-        library.state.restore(Level.FOUR);
-
-        closeDesk(Library.maintenance(true));
-
-        assertThat(library.state.waitlistOf(unlucky.id())).isEmpty();
     }
 
     private void closeDesk(SeatChange change) {

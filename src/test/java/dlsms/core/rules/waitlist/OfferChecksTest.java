@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Reservation;
 import dlsms.core.model.WaitlistEntry;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.LibraryRules;
@@ -57,18 +56,6 @@ class OfferChecksTest {
         waitsForTable(campus.from("08:00", "12:00"));
 
         assertThat(entry().notified()).isEmpty();
-    }
-
-    @Test
-    void runningReservationKeepsItsEndAtLevelFour() {
-        campus.library.state.restore(Level.FOUR);
-        accepted(ann.sitsDown(DESK, campus.at("09:00")));
-        waitsForTable(campus.from("08:00", "12:00"));
-        campus.waitsUntil("08:05");
-
-        assertThat(offeredPeriod()).contains(campus.from("08:00", "09:00"));
-        assertThat(accepted(ann.reserves(TABLE, campus.from("08:05", "12:00"))).slot())
-                .isEqualTo(campus.from("08:05", "09:00"));
     }
 
     @Test

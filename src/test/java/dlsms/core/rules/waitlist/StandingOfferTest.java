@@ -15,7 +15,6 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.SeatChanges;
@@ -330,14 +329,6 @@ class StandingOfferTest {
         ann.waitsFor(DESK);
         ben.waitsFor(DESK);
         campus.dana.cancels(atDesk);
-
-        assertThatOnlyAnnIsToldAndLosesHerPosition();
-    }
-
-    @Test
-    void levelFourUsesUpEveryEntry() {
-        campus.library.state.restore(Level.FOUR);
-        bothWaitAndDeskBecomesFree(true);
 
         assertThatOnlyAnnIsToldAndLosesHerPosition();
     }

@@ -35,12 +35,12 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Builds level 2 commands from the numbers of a {@link Step}. */
-final class LevelTwoCommands {
+/** Builds the commands for the kinds of {@link Step} that only {@link EpisodeGenerator} generates. */
+final class EpisodeCommands {
 
     private static final int RECENT_RESERVATIONS = 4;
 
-    private LevelTwoCommands() {}
+    private EpisodeCommands() {}
 
     /**
      * Returns the command for a step.
@@ -51,8 +51,8 @@ final class LevelTwoCommands {
         var user = new UserId(step.user());
         var seat = new SeatId(step.seat());
         return switch (step.kind()) {
-            case SET_NEWER_RULES -> RuleSteps.levelTwo(step, now);
-            case SET_LATEST_RULES -> RuleSteps.levelThree(step, now);
+            case SET_TOPIC_RULES -> RuleSteps.forTopic(step, now);
+            case SET_STRICT_RULES -> RuleSteps.strict(step, now);
             case MAKE_ROOM -> new LibraryCommand.ChangeSeat(seat, room(step), LibraryCommand.WhenReserved.REFUSE);
             case RESERVE_HOURS -> new LibraryCommand.Reserve(user, seat, hourlySlot(step, now));
             case RESERVE_ROOM ->
@@ -110,7 +110,7 @@ final class LevelTwoCommands {
         };
     }
 
-    /** Returns a role that needs level 3. Half are analysts, because other staff are exempt from the rules. */
+    /** Returns a staff role. Half are analysts, because other staff are exempt from the rules. */
     private static Assignment assignment(Step step) {
         StaffRole role = StaffRole.values()[Math.max(0, step.length() % 7 - 3)];
         return new Assignment(role, List.of(branch(step)), role == StaffRole.MANAGER);
