@@ -29,7 +29,7 @@ class AccountHistoryCodecTest {
     }
 
     @Test
-    void accountHistoryFromEarlierReleasesIsDecoded() {
+    void usageWithoutAnAreaKeepsItsEncoding() {
         var released = Standing.newBuilder()
                 .setWeek(WeekUse.newBuilder()
                         .setMonday(MONDAY.toEpochDay())
@@ -39,7 +39,7 @@ class AccountHistoryCodecTest {
         AccountHistory known = AccountHistory.NONE.with(PeriodUsage.unattributed(MONDAY, AMOUNT));
 
         assertThat(AccountHistoryCodec.read(released)).isEqualTo(known);
-        assertThat(written(known)).as("and written so below level 2").isEqualTo(released);
+        assertThat(written(known)).isEqualTo(released);
     }
 
     @Test

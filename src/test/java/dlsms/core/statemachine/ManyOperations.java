@@ -11,6 +11,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.storage.LibraryStore;
+import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
 import dlsms.engine.raft.HardState;
@@ -45,7 +46,7 @@ final class ManyOperations {
 
     private ManyOperations(RocksDatabase database) {
         store = new RocksLogStore(database);
-        machine = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
+        machine = new LibraryMachine(NewestLevel.in(new LibraryStore(database)), Policy.DEFAULT);
     }
 
     /** The arguments are {@code write FOLDER COUNT} or {@code open FOLDER}. */

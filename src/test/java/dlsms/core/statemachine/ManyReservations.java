@@ -9,6 +9,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.storage.LibraryStore;
+import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
 import dlsms.engine.raft.HardState;
@@ -48,7 +49,7 @@ final class ManyReservations {
         var log = new CommittedLog();
         try (var database = new RocksDatabase(folder, SELF)) {
             var store = new RocksLogStore(database);
-            var machine = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
+            var machine = new LibraryMachine(NewestLevel.in(new LibraryStore(database)), Policy.DEFAULT);
             store.append(Optional.of(new HardState(1, Optional.of(SELF))), List.of());
             for (int i = 0; i < USERS; i++) {
                 log.add(new LibraryCommand.Register("S" + i, "Name " + i, "$2b$12$" + "x".repeat(53), Role.STUDENT));

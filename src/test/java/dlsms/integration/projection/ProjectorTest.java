@@ -21,7 +21,6 @@ import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Assignment;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
@@ -325,7 +324,6 @@ class ProjectorTest {
     @Test
     void auditLogShowsEachPublicNoticeAndItsRemoval() {
         site.library.furnished(1, 1);
-        site.library.apply(new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
         var notice = new PublicNotice("", "No lift", Instant.parse("2040-01-02T03:04:00Z"));
         site.library.apply(new LibraryCommand.ChangePlace(Scope.ALL, notice.toChange()));
         site.library.apply(new LibraryCommand.ChangePlace(Scope.ALL, PublicNotice.removal()));
@@ -341,7 +339,6 @@ class ProjectorTest {
     @Test
     void messageDefaultsAreCopiedAndAudited() {
         site.library.furnished(1, 1);
-        site.library.apply(new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
         var defaults = new MessageDefaults("reservations:mail", 24);
         site.library.apply(new LibraryCommand.ChangePlace(Scope.ALL, defaults.toChange()));
         site.start("n1");

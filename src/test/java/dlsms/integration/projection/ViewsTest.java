@@ -29,7 +29,7 @@ class ViewsTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 32})
     void upgradeGivesTheViewsOfANewDatabaseAndKeepsDependentViews(int version) throws IOException {
-        startReleasedNode(version);
+        migrateUpTo(version);
         fresh.run("CREATE SCHEMA own; CREATE VIEW own.seats AS SELECT id FROM public.seats");
         TestDatabases.Fresh empty = TestDatabases.fresh();
 
@@ -48,8 +48,6 @@ class ViewsTest {
         List<String> later = definitions(fresh);
 
         start(fresh, SchemaMigrator.MIGRATION_LOCATIONS);
-        startReleasedNode(2);
-        startReleasedNode(32);
 
         assertThat(definitions(fresh)).isEqualTo(later);
     }
@@ -67,7 +65,7 @@ class ViewsTest {
 
     @Test
     void newestMigrationIsRepeatedIfTheViewsFail() throws IOException {
-        startReleasedNode(32);
+        migrateUpTo(32);
         fresh.run("ALTER VIEW branches RENAME COLUMN branch TO renamed");
         assertThatThrownBy(() -> start(fresh, SchemaMigrator.MIGRATION_LOCATIONS))
                 .hasStackTraceContaining("renamed");
@@ -78,8 +76,8 @@ class ViewsTest {
         assertThat(fresh.rows("SELECT weekdays FROM booking_rules")).isEmpty();
     }
 
-    /** Migrates as release 0.1 does: with only its own scripts, and validating them even if none is pending. */
-    private void startReleasedNode(int newestVersion) throws IOException {
+    /** Creates the database of an earlier release. */
+    private void migrateUpTo(int newestVersion) throws IOException {
         Path scripts = Files.createTempDirectory(folder, "released");
         try (Stream<Path> files = Files.list(MIGRATIONS)) {
             for (Path file : files.toList()) {

@@ -13,6 +13,7 @@ import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatDetails;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
@@ -21,6 +22,8 @@ import dlsms.core.rules.Limits;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LibraryStateTest {
 
@@ -35,6 +38,21 @@ class LibraryStateTest {
         assertThat(library.state.findOverlapping(new SeatId(1), hours(0, 9))).contains(first);
         assertThat(library.state.findOverlapping(new SeatId(1), hours(3, 4))).isEmpty();
         assertThat(library.state.findOverlapping(new SeatId(3), hours(0, 9))).isEmpty();
+    }
+
+    /** The calendar UIDs of these reservations depend on the value. */
+    @ParameterizedTest
+    @CsvSource({"ZERO, 7", "TWO, 7", "THREE, 0", "FIVE, 0"})
+    void raiseRecordsTheLastReservationMadeBelowLevelThree(Level stored, int expected) {
+        var state = new LibraryState(Policy.DEFAULT);
+        state.restore(stored);
+        state.restore(new LastIds(1, 1, 7, 0));
+
+        state.apply(new LibraryEvent.LevelRaised(stored, Level.SIX));
+        state.restore(new LastIds(1, 1, 8, 0));
+        state.apply(new LibraryEvent.LevelRaised(Level.SIX, Level.NEWEST));
+
+        assertThat(state.lastReservationBelowLevelThree()).isEqualTo(expected);
     }
 
     @Test
