@@ -1,10 +1,5 @@
 package dlsms.server;
 
-import dlsms.core.storage.StoppedFolder;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
-
 import dlsms.core.model.Policy;
 import dlsms.core.model.PushSubscription;
 import dlsms.core.model.User;
@@ -16,6 +11,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.CommandAnswer;
 import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.RocksDatabase;
+import dlsms.core.storage.StoppedFolder;
 import dlsms.engine.raft.NodeId;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
@@ -41,6 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 /** Checks which keys a node accepts after a restore. */
 @Tier.All
@@ -199,7 +198,7 @@ class RestoredKeysTest {
             node.gateway
                     .change(
                             Call.bySystem("", Duration.ofMinutes(1)),
-                            new PrivacyCommand.EndSession(user, signIn),
+                            new PrivacyCommand.EndSession(user, signIn, Optional.empty()),
                             User.class)
                     .join();
         }

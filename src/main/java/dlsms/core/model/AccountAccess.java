@@ -41,28 +41,6 @@ public record AccountAccess(
         endedSessions = Defaults.shared(endedSessions, EndedSessions.NONE);
     }
 
-    /** Creates an instance whose security state is {@link AccountSecurity#NONE}. */
-    public AccountAccess(
-            Assignment assignment,
-            boolean rightsBlocked,
-            int calendarRenewals,
-            int idChanges,
-            int emailChanges,
-            EndedSessions endedSessions,
-            Optional<TermsOfUse.Acceptance> terms,
-            boolean emailUntrusted) {
-        this(
-                assignment,
-                rightsBlocked,
-                calendarRenewals,
-                idChanges,
-                emailChanges,
-                endedSessions,
-                terms,
-                emailUntrusted,
-                AccountSecurity.NONE);
-    }
-
     public AccountAccess with(Assignment value) {
         return copyWith(copy -> copy.assignment = value);
     }

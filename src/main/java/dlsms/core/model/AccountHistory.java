@@ -76,29 +76,6 @@ public record AccountHistory(
         missedMeetings = List.copyOf(missedMeetings);
     }
 
-    /** Creates a history without spent priority, problem reports or missed meetings. */
-    public AccountHistory(
-            List<PeriodUsage> uses,
-            List<Slot> pauses,
-            List<Instant> suspensionCauses,
-            Optional<Passage> passage,
-            AccountLifecycle lifecycle,
-            List<Penalties> localPenalties,
-            List<QuotaCharge> charges,
-            int drawLosses) {
-        this(
-                uses,
-                pauses,
-                suspensionCauses,
-                passage,
-                lifecycle,
-                localPenalties,
-                charges,
-                new DrawPriority(drawLosses, 0, List.of()),
-                List.of(),
-                List.of());
-    }
-
     /** Returns the usage in the period whose first day is {@code firstDay}. */
     public Optional<PeriodUsage> findUsage(QuotaPeriod period, LocalDate firstDay) {
         for (PeriodUsage each : uses) {
@@ -154,11 +131,6 @@ public record AccountHistory(
 
     public AccountHistory with(DrawPriority value) {
         return copyWith(copy -> copy.drawPriority = value);
-    }
-
-    /** Sets the value that {@link #drawLosses} returns. */
-    public AccountHistory withDrawLosses(int value) {
-        return with(new DrawPriority(value, 0, drawPriority.spent()));
     }
 
     public AccountHistory withProblemReportTimes(List<Instant> value) {

@@ -44,21 +44,6 @@ public record DrawEntry(
         weekdays = List.copyOf(weekdays);
     }
 
-    /**
-     * Creates an entry for the usual case, in which the period in {@code criteria} is exactly the period that the user
-     * asked for.
-     */
-    public DrawEntry(
-            int number,
-            SeatCriteria criteria,
-            Scope area,
-            LocalDate day,
-            List<DayOfWeek> weekdays,
-            LocalDate lastDay,
-            Optional<ReservationId> stoppedBy) {
-        this(number, criteria, area, day, weekdays, lastDay, stoppedBy, Optional.empty());
-    }
-
     public UserId user() {
         return criteria.user();
     }

@@ -43,20 +43,6 @@ public record PlaceDetails(
         translatedNames = Collections.unmodifiableSortedMap(new TreeMap<>(translatedNames));
     }
 
-    /** Creates details without a picture. */
-    public PlaceDetails(
-            int number,
-            Scope scope,
-            String name,
-            String floor,
-            String contact,
-            List<PlanShape> plan,
-            SortedMap<LibraryDetail, String> library,
-            Optional<ScreenOutage> screenOutage,
-            SortedMap<String, String> translatedNames) {
-        this(number, scope, name, floor, contact, plan, library, screenOutage, translatedNames, Picture.NONE);
-    }
-
     /** Returns empty details for the scope. */
     public static PlaceDetails empty(int number, Scope scope) {
         return new PlaceDetails(

@@ -65,38 +65,6 @@ public record ReservationDetails(
         stay = Defaults.shared(stay, Stay.SINGLE_RESERVATION);
     }
 
-    /** Creates details without {@code countedFrom}. */
-    public ReservationDetails(
-            Optional<Origin> origin,
-            Optional<Proof> proof,
-            boolean uncounted,
-            Optional<ImportSource> source,
-            Optional<EmptyReport> emptyReport,
-            Party party,
-            Stay stay,
-            Optional<ReservationId> series,
-            boolean interrupted,
-            int extensions,
-            boolean noCheckIn,
-            Optional<SeatProblem> problem,
-            String roomAnswer) {
-        this(
-                origin,
-                proof,
-                uncounted,
-                source,
-                emptyReport,
-                party,
-                stay,
-                series,
-                interrupted,
-                extensions,
-                noCheckIn,
-                problem,
-                roomAnswer,
-                Optional.empty());
-    }
-
     /** The original reservation, before any moves. Each move creates a reservation with a new number. */
     public record Origin(ReservationId id, Instant created) {
 

@@ -58,18 +58,6 @@ public record SeatDetails(
         lent = List.copyOf(lent);
     }
 
-    /** Creates details without a report and a picture. */
-    public SeatDetails(
-            List<SeatFeature> features,
-            SortedMap<SeatQuantity, Integer> quantities,
-            List<Closure> closings,
-            Optional<Position> position,
-            boolean retired,
-            SortedMap<SeatText, String> texts,
-            List<Slot> lent) {
-        this(features, quantities, closings, position, retired, texts, lent, Optional.empty(), Picture.NONE);
-    }
-
     /** Returns the times in which the seat is closed or lent. */
     public Stream<Slot> unavailablePeriods() {
         return Stream.concat(closings.stream().map(Closure::slot), lent.stream());
@@ -108,11 +96,6 @@ public record SeatDetails(
             double dx = (x - other.x) * picture.relativeWidth();
             double dy = (y - other.y) * picture.relativeHeight();
             return Math.sqrt(dx * dx + dy * dy);
-        }
-
-        /** Returns the distance to {@code other} on a floor plan that has no picture. */
-        public double distanceTo(Position other) {
-            return distanceTo(other, Picture.File.NONE);
         }
 
         /** Returns whether the position lies within the bounds of the plan. */

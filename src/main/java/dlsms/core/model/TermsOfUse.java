@@ -32,10 +32,6 @@ public record TermsOfUse(int version, String text, String url, String storedTran
      */
     public record Acceptance(int version, Instant time, String language) {
 
-        public Acceptance(int version, Instant time) {
-            this(version, time, "");
-        }
-
         public Optional<String> translationTag() {
             return language.isEmpty() ? Optional.empty() : Optional.of(language);
         }

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.util.Optional;
 
 /** Converts values to a form that PostgreSQL accepts, so that record contents can never stall the projector. */
 final class SqlValues {
@@ -42,9 +41,5 @@ final class SqlValues {
     /** Clamps the moment and converts it to the JDBC driver's type. */
     static OffsetDateTime toTimestamp(Instant moment) {
         return clamp(moment).atOffset(ZoneOffset.UTC);
-    }
-
-    static Optional<OffsetDateTime> toTimestamp(Optional<Instant> moment) {
-        return moment.map(SqlValues::toTimestamp);
     }
 }

@@ -2,7 +2,6 @@ package dlsms.core.model.command;
 
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -18,10 +17,6 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
      * @param until when the session's last token expires. If it is empty, only a one-day session can be revoked
      */
     record EndSession(UserId user, Instant signIn, Optional<Instant> until) implements PrivacyCommand {
-
-        public EndSession(UserId user, Instant signIn) {
-            this(user, signIn, Optional.empty());
-        }
     }
 
     /**
@@ -52,10 +47,6 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
      */
     record SetTerms(String text, String url, boolean correction, SortedMap<String, String> translations)
             implements PrivacyCommand, LibraryCommand.StaffOnly, LibraryCommand.SettingsChange {
-
-        public SetTerms(String text, String url, boolean correction) {
-            this(text, url, correction, Collections.emptySortedMap());
-        }
     }
 
     /**

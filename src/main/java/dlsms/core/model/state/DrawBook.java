@@ -169,10 +169,6 @@ public final class DrawBook {
         return Optional.ofNullable(entries.get(number));
     }
 
-    public Optional<DrawEntry> entry(UserId user, LocalDate day) {
-        return entriesOf(user).stream().filter(each -> each.day().equals(day)).findFirst();
-    }
-
     /** Returns the user's entries, including stopped ones, ordered by day. */
     public List<DrawEntry> entriesOf(UserId user) {
         return byUser.getOrDefault(user, List.of()).stream()

@@ -9,8 +9,4 @@ import java.time.Instant;
  * @param byFullStaff whether full staff issued it
  */
 public record OneTimeCode(String hash, Instant expiresAt, boolean byFullStaff) {
-
-    public OneTimeCode(String hash, Instant expiresAt) {
-        this(hash, expiresAt, false);
-    }
 }

@@ -131,7 +131,7 @@ public final class PinnedState {
                 .toList();
     }
 
-    /** Returns the records that are pinned at every level, ordered so that each refers only to earlier ones. */
+    /** Returns the first records, ordered so that each refers only to earlier ones. */
     public static List<StateRecord> records() {
         var ben = new User(BEN, "S2", "Ben", "hash", Role.STAFF, time(0), AccountDetails.NEW);
         Stream<StateRecord> others = Stream.of(ann(), ben, seat(), reservation(), waiting(), rules(), hours(), place());
@@ -140,7 +140,7 @@ public final class PinnedState {
                 .toList();
     }
 
-    /** Returns the records that exist from level 3 on. */
+    /** Returns the records of the kinds that level 3 added. */
     public static List<StateRecord> levelThreeRecords() {
         var preference = new SeatPreference(Optional.of(SEAT), AREA, List.of("power"), Optional.of(SEAT));
         var wish = new SeatCriteria(
@@ -183,7 +183,7 @@ public final class PinnedState {
                 List.of(AccountFlag.BLOCKED),
                 List.of(time(8)),
                 some(9),
-                Optional.of(new OneTimeCode("code", time(10))),
+                Optional.of(new OneTimeCode("code", time(10), false)),
                 some(11),
                 AccountAccess.NONE.with(Assignment.managerOf(List.of("Main"))),
                 history,

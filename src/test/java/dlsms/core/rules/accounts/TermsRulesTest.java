@@ -23,6 +23,7 @@ import dlsms.core.rules.Library;
 import dlsms.core.rules.Student;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class TermsRulesTest {
@@ -35,7 +36,7 @@ class TermsRulesTest {
     private final Slot afternoon = campus.from("14:00", "16:00");
 
     private void set(String text, boolean correction) {
-        assertThat(library.does(new PrivacyCommand.SetTerms(text, "", correction)))
+        assertThat(library.does(new PrivacyCommand.SetTerms(text, "", correction, new TreeMap<>())))
                 .isInstanceOf(Outcome.Changed.class);
     }
 
