@@ -18,10 +18,7 @@ public enum ProfileField implements TextField {
     GROUP(TextRule.GROUP),
     /** The number of the library card. */
     CARD(TextRule.CARD),
-    EMAIL(
-            TextRule.EMAIL,
-            "[^\\s@<>,;:\"()]+@[^\\s@<>,;:\"()]+",
-            "email must be one address, such as ann@uni.example"),
+    EMAIL(TextRule.EMAIL, "[^\\s@<>,;:\"()]+@[^\\s@<>,;:\"()]+", "email must be one address, such as ann@uni.example"),
     /** The user's preferred language for messages. */
     LANGUAGE(
             TextRule.LANGUAGE,

@@ -89,7 +89,8 @@ final class EpisodeCommands {
             case REVOKE_ACCESS ->
                 step.length() % 2 == 0
                         ? new PrivacyCommand.RenewCalendar(user)
-                        : new PrivacyCommand.EndSession(user, now.minus(Duration.ofHours(step.length() % 30)), Optional.empty());
+                        : new PrivacyCommand.EndSession(
+                                user, now.minus(Duration.ofHours(step.length() % 30)), Optional.empty());
             case NOTE_EXPORT ->
                 new PrivacyCommand.NoteExport(
                         step.length() % 3 > 0 ? Optional.of(user) : Optional.empty(),

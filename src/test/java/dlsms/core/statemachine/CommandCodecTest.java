@@ -97,7 +97,8 @@ class CommandCodecTest {
                             new LibraryCommand.ChooseMessages(USER, new TreeMap<>(), false, Optional.of("pt-BR")),
                             new PrivacyCommand.SetTerms("Quiet", "", false, new TreeMap<>(Map.of("de", "Ruhe"))),
                             new LibraryCommand.IfUnchanged(
-                                    "00112233aabbccdd", new PrivacyCommand.SetTerms("Quiet", "", true, new TreeMap<>())),
+                                    "00112233aabbccdd",
+                                    new PrivacyCommand.SetTerms("Quiet", "", true, new TreeMap<>())),
                             new PrivacyCommand.AcceptTerms(1, "de"),
                             new LibraryCommand.SetRetention(-1)))
             .toList();

@@ -16,8 +16,7 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
      *
      * @param until when the session's last token expires. If it is empty, only a one-day session can be revoked
      */
-    record EndSession(UserId user, Instant signIn, Optional<Instant> until) implements PrivacyCommand {
-    }
+    record EndSession(UserId user, Instant signIn, Optional<Instant> until) implements PrivacyCommand {}
 
     /**
      * Records in the audit log that the actor is exporting personal data.
@@ -46,8 +45,7 @@ public sealed interface PrivacyCommand extends LibraryCommand.FeatureCommand {
      *     are kept, unless the command makes them outdated by creating a new version with a different text
      */
     record SetTerms(String text, String url, boolean correction, SortedMap<String, String> translations)
-            implements PrivacyCommand, LibraryCommand.StaffOnly, LibraryCommand.SettingsChange {
-    }
+            implements PrivacyCommand, LibraryCommand.StaffOnly, LibraryCommand.SettingsChange {}
 
     /**
      * Records that the actor accepts this version of the terms of use.

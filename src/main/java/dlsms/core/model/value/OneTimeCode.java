@@ -8,5 +8,4 @@ import java.time.Instant;
  * @param hash the hash of the code, keyed with the cluster's secret
  * @param byFullStaff whether full staff issued it
  */
-public record OneTimeCode(String hash, Instant expiresAt, boolean byFullStaff) {
-}
+public record OneTimeCode(String hash, Instant expiresAt, boolean byFullStaff) {}
