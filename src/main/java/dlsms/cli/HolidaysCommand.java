@@ -82,7 +82,7 @@ final class HolidaysCommand implements Callable<Integer> {
         return response;
     }
 
-    /** Returns whether to prompt. Scripts get no prompt, for compatibility with earlier releases. */
+    /** Returns whether to prompt. Scripts get no prompt. */
     private boolean needsConfirmation() {
         return !skipConfirmation && dates.isEmpty() && !output.isJson() && Confirmation.hasTerminal();
     }

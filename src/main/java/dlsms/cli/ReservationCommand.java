@@ -276,7 +276,7 @@ final class ReservationCommand {
                 Optional.empty(),
                 TableFiles.newDryRunRequest()
                         .setSkipConflicts(skipConflicts)
-                        .setRemoveMissing(removeMissing || removeAllMissing) // an older node knows only this field
+                        .setRemoveMissing(removeMissing)
                         .setRemoveAllMissing(removeAllMissing));
     }
 

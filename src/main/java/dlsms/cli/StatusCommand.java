@@ -91,7 +91,7 @@ final class StatusCommand implements Callable<Integer> {
                             + first.getProblem());
             return Stream.concat(deliveryFailures, disabledWebhooks).toList();
         } catch (ClusterError e) {
-            return List.of(); // the node runs an older release, or no node is reachable
+            return List.of(); // the call was refused, or no node is reachable
         }
     }
 

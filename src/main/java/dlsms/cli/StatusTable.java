@@ -107,14 +107,8 @@ final class StatusTable {
                 formatPeers(status));
     }
 
-    /**
-     * Returns the clock offset in seconds, or the reason why the offset is unknown. Returns "-" for a node that runs
-     * the first release.
-     */
+    /** Returns the clock offset in seconds, or the reason why the offset is unknown. */
     private static String formatClock(GetStatusResponse status) {
-        if (status.getClocksAgree().isEmpty()) {
-            return "-";
-        }
         long offsetMillis = status.getClockOffsetMillis();
         String offset = Math.abs(offsetMillis) < CLOCK_OFFSET_WARNING_MILLIS
                 ? "good"

@@ -21,8 +21,8 @@ final class TrainingBrowser {
 
     private static final String BRANCH_PATH = "/v1/branches/Main%20Library";
 
-    /** The paths that apps and older pages request one by one, instead of calling the overview endpoint. */
-    private static final List<String> LEGACY_READ_PATHS = List.of(
+    /** The paths that apps request one by one, instead of calling the overview endpoint. */
+    private static final List<String> APP_READ_PATHS = List.of(
             "/",
             "/v1/library",
             "/v1/sessions/current",
@@ -78,8 +78,8 @@ final class TrainingBrowser {
         }
     }
 
-    void sendLegacyReads() throws IOException {
-        for (String path : LEGACY_READ_PATHS) {
+    void sendAppReads() throws IOException {
+        for (String path : APP_READ_PATHS) {
             send("GET", path, "");
         }
     }

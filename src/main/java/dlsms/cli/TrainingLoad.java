@@ -32,11 +32,8 @@ final class TrainingLoad {
 
     private static final int BROWSERS_PER_NODE = 3; // per node
 
-    /**
-     * One in this many visits behaves like an app or an older page: it fetches its data with separate requests and
-     * reserves a specific seat.
-     */
-    private static final int LEGACY_VISIT_INTERVAL = 8;
+    /** One in this many visits behaves like an app, which makes separate reads and reserves a specific seat. */
+    private static final int APP_VISIT_INTERVAL = 8;
 
     private final int attemptsMin;
     private final long deadlineNanos;
@@ -94,8 +91,8 @@ final class TrainingLoad {
             if (!browser.isSignedIn()) {
                 browser.signIn(student);
             }
-            if (number % LEGACY_VISIT_INTERVAL == 0) {
-                browser.sendLegacyReads();
+            if (number % APP_VISIT_INTERVAL == 0) {
+                browser.sendAppReads();
                 browser.reserveAndCancel(seat, start, end);
             } else {
                 browser.visit(start.plus(1, ChronoUnit.DAYS), end.plus(1, ChronoUnit.DAYS)); // ahead of the others

@@ -24,8 +24,7 @@ final class UpgradeCommand {
 
     /**
      * The prefix of the text that is submitted to the log to put an upgrade on hold or release the hold.
-     * {@code UpgradeHold} parses the text. Plain text is used instead of a dedicated command, so that nodes of the
-     * first release accept it.
+     * {@code UpgradeHold} parses the text.
      */
     private static final String OPERATION_PREFIX = "upgrade ";
 
@@ -41,7 +40,7 @@ final class UpgradeCommand {
 
         boolean reportsHold(boolean isHeld) {
             return statuses.stream()
-                    .anyMatch(status -> status.getLevelKnown() > 0 && status.getUpgradeHeld() == isHeld);
+                    .anyMatch(status -> status.getUpgradeHeld() == isHeld);
         }
     }
 
@@ -54,7 +53,7 @@ final class UpgradeCommand {
                 .mapToInt(GetStatusResponse::getLevelKnown)
                 .max()
                 .orElse(0);
-        return highestLevel > 0 && statuses.stream().anyMatch(status -> status.getLevel() == highestLevel);
+        return statuses.stream().anyMatch(status -> status.getLevel() == highestLevel);
     }
 
     @Command(name = "status", description = "Shows the cluster's level and the highest level that each node supports.")
@@ -81,12 +80,7 @@ final class UpgradeCommand {
 
     private int setHold(ClusterOptions cluster, Output output, boolean isHeld) {
         try (LibraryClient client = cluster.open()) {
-            NodeResponses before = queryAll(client);
-            if (before.statuses.stream().noneMatch(status -> status.getLevelKnown() > 0)) {
-                throw new FatalCondition(
-                        ExitCode.CLUSTER_REFUSED, "no node that was asked is upgraded yet: none would remember it");
-            }
-            if (isHeld && isAtHighestLevel(before.statuses)) {
+            if (isHeld && isAtHighestLevel(queryAll(client).statuses)) {
                 throw new FatalCondition(
                         ExitCode.CLUSTER_REFUSED, "too late: the cluster has the newest level of its nodes already");
             }

@@ -472,8 +472,7 @@ final class UserCommand {
                     ? staffRoleName
                     : user.getRole().name().toLowerCase(Locale.ROOT);
         }
-        // Show a manager as "staff of <branches>", because scripts expect that text. Do the same if the role is unknown
-        // because an older node didn't send it.
+        // Show a manager as "staff of <branches>", because scripts expect that text.
         boolean showsRoleName = user.getStaffRole() == StaffRole.DESK || user.getStaffRole() == StaffRole.ANALYST;
         return (showsRoleName ? staffRoleName : "staff") + " of " + String.join(", ", user.getStaffBranchesList());
     }

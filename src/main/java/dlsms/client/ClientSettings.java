@@ -21,12 +21,6 @@ public record ClientSettings(
         Duration tryTimeout,
         Optional<Path> authority) {
 
-    /** Creates settings without TLS. */
-    public ClientSettings(
-            List<NodeAddress> nodes, Supplier<Optional<String>> token, Duration timeout, Duration tryTimeout) {
-        this(nodes, token, timeout, tryTimeout, Optional.empty());
-    }
-
     public ClientSettings {
         nodes = List.copyOf(nodes);
         if (nodes.isEmpty()) {
@@ -35,7 +29,7 @@ public record ClientSettings(
     }
 
     public static ClientSettings of(List<NodeAddress> nodes) {
-        return new ClientSettings(nodes, Optional::empty, Duration.ofSeconds(10), Duration.ofSeconds(3));
+        return new ClientSettings(nodes, Optional::empty, Duration.ofSeconds(10), Duration.ofSeconds(3), Optional.empty());
     }
 
     public ClientSettings withToken(Supplier<Optional<String>> newToken) {

@@ -304,11 +304,6 @@ public final class LibraryClient implements AutoCloseable {
                 RebuildProjectionRequest.newBuilder().setAdopt(adopt).build());
     }
 
-    /** Compares PostgreSQL with one node's state, and checks the newest part of the audit log. */
-    public VerifyProjectionResponse verifyProjection(NodeAddress node) {
-        return verifyProjection(node, false);
-    }
-
     /**
      * Compares PostgreSQL with one node's state, row by row, which may take up to an hour.
      *

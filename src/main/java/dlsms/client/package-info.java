@@ -1,6 +1,5 @@
 /**
- * The Java client. It tries the nodes in turn and retries with the same request id. Its public types are a released
- * interface.
+ * The Java client. It tries the nodes in turn and retries with the same request id.
  *
  * <p>Start with {@link LibraryClient}.
  */

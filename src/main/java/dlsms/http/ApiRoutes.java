@@ -8,10 +8,6 @@ import dlsms.service.LocalTimeResolver;
 import dlsms.service.Problem;
 import dlsms.service.Result;
 import dlsms.service.grpc.DirectCalls;
-import dlsms.wire.v1.BookingRules;
-import dlsms.wire.v1.BookingRulesServiceGrpc;
-import dlsms.wire.v1.ListBookingRulesRequest;
-import dlsms.wire.v1.ListBookingRulesResponse;
 import io.vertx.core.Context;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
@@ -34,17 +30,11 @@ final class ApiRoutes {
     static final String LAST_EVENT_ID = "Last-Event-ID";
     private static final String JSON = "application/json";
 
-    private final DirectCalls calls;
     private final MethodCaller methodCaller;
-    private final MethodCaller oldClientCaller;
-    private final OldClients oldClients;
     private final LocalTimeResolver timeResolver;
 
-    ApiRoutes(DirectCalls calls, LocalTimeResolver timeResolver, OldClients oldClients) {
-        this.calls = calls;
+    ApiRoutes(DirectCalls calls, LocalTimeResolver timeResolver) {
         this.methodCaller = new MethodCaller(calls);
-        this.oldClientCaller = MethodCaller.of(calls, oldClients);
-        this.oldClients = oldClients;
         this.timeResolver = timeResolver;
     }
 
@@ -111,30 +101,7 @@ final class ApiRoutes {
     private void call(HttpBinding binding, RoutingContext context, Message originalRequest) {
         Message request = AccountLinkCookie.addTokenTo(context, originalRequest);
         SessionCookie.prepare(context, request);
-        if (OldClients.isFromOldClient(context.request())) {
-            callForOldClient(binding, context, request);
-        } else {
-            methodCaller.call(binding, 200, context, () -> request);
-        }
-    }
-
-    private void callForOldClient(HttpBinding binding, RoutingContext context, Message request) {
-        oldClients.countCall();
-        if (request instanceof BookingRules rules) {
-            MethodCaller.callInternally(
-                    calls,
-                    BookingRulesServiceGrpc.getListBookingRulesMethod().getFullMethodName(),
-                    ListBookingRulesRequest.getDefaultInstance(),
-                    context,
-                    list -> oldClientCaller.call(
-                            binding,
-                            200,
-                            context,
-                            () -> oldClients.withHiddenRules(rules, (ListBookingRulesResponse) list)),
-                    problem -> Responses.sendProblem(context, problem));
-        } else {
-            oldClientCaller.call(binding, 200, context, () -> request);
-        }
+        methodCaller.call(binding, 200, context, () -> request);
     }
 
     private Message buildRequest(

@@ -221,12 +221,11 @@ public final class HttpPort implements AutoCloseable {
             LocalTimeResolver timeResolver,
             List<String> allowedOrigins,
             Consumer<Router> signInRoutes,
-            Supplier<Translations> translations,
-            OldClients oldClients) {
+            Supplier<Translations> translations) {
         errorPage = new ErrorPage(translations);
         router = new LazyValue<>(() -> {
             var routes = Stream.concat(
-                    new ApiRoutes(calls, timeResolver, oldClients).createRoutes().stream(),
+                    new ApiRoutes(calls, timeResolver).createRoutes().stream(),
                     extraRoutes.apply(calls).stream());
             Router apiRouter = newApiRouter(routes.toList(), calls, allowedOrigins, translations);
             signInRoutes.accept(apiRouter);

@@ -21,7 +21,7 @@ final class KeepaliveResponder implements DirectCalls.Responder {
     private final RoutingContext context;
     private final Context eventLoop;
     private final DirectCalls.Responder delegate;
-    private final Function<Message, Optional<ResponseBody>> encoder;
+    private final Function<Message, ResponseBody> encoder;
     private final long timerId;
     private volatile Optional<Message> message = Optional.empty();
 
@@ -29,14 +29,12 @@ final class KeepaliveResponder implements DirectCalls.Responder {
      * Must be called on the event loop.
      *
      * @param delegate sends the response if the call ends before the first space is sent
-     * @param encoder encodes the message, or returns empty if there is no encoding that this client can read. In that
-     *     case the response is aborted
      */
     KeepaliveResponder(
             RoutingContext context,
             Context eventLoop,
             DirectCalls.Responder delegate,
-            Function<Message, Optional<ResponseBody>> encoder,
+            Function<Message, ResponseBody> encoder,
             long intervalMillis) {
         this.context = context;
         this.eventLoop = eventLoop;
@@ -80,8 +78,8 @@ final class KeepaliveResponder implements DirectCalls.Responder {
             } else if (!response.closed()) {
                 // The message may be too large to encode on the event loop.
                 Thread.startVirtualThread(() -> {
-                    Optional<Buffer> json = encoder.apply(message.orElseThrow()).map(ResponseBody::plain);
-                    eventLoop.runOnContext(encoded -> json.ifPresentOrElse(response::end, response::reset));
+                    Buffer json = encoder.apply(message.orElseThrow()).plain();
+                    eventLoop.runOnContext(encoded -> response.end(json));
                 });
             }
         });

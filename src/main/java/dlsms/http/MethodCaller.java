@@ -34,20 +34,20 @@ public final class MethodCaller {
             "TermsService");
 
     private final DirectCalls calls;
-    private final Function<Message, Optional<ResponseBody>> readResponseEncoder;
-    private final Function<Message, Optional<ResponseBody>> writeResponseEncoder;
-    private final IdentityCache<Message, Optional<ResponseBody>> responseCache;
+    private final Function<Message, ResponseBody> readResponseEncoder;
+    private final Function<Message, ResponseBody> writeResponseEncoder;
+    private final IdentityCache<Message, ResponseBody> responseCache;
     private final IdentityCache<Message, StreamEvent> eventCache;
 
     /** Creates a caller that encodes responses in protobuf's JSON format. */
     MethodCaller(DirectCalls calls) {
-        this(calls, asOptional(new FieldCache()::encode), asOptional(ResponseBody::of), StreamEvent::of);
+        this(calls, new FieldCache()::encode, ResponseBody::of, StreamEvent::of);
     }
 
     private MethodCaller(
             DirectCalls calls,
-            Function<Message, Optional<ResponseBody>> readResponseEncoder,
-            Function<Message, Optional<ResponseBody>> writeResponseEncoder,
+            Function<Message, ResponseBody> readResponseEncoder,
+            Function<Message, ResponseBody> writeResponseEncoder,
             Function<Message, StreamEvent> eventEncoder) {
         this.calls = calls;
         this.readResponseEncoder = readResponseEncoder;
@@ -64,29 +64,8 @@ public final class MethodCaller {
      */
     public static MethodCaller of(
             DirectCalls calls, Function<Message, String> json, Function<Message, String> eventEncoder) {
-        var encode = asOptional(message -> ResponseBody.of(json.apply(message)));
+        Function<Message, ResponseBody> encode = message -> ResponseBody.of(json.apply(message));
         return new MethodCaller(calls, encode, encode, message -> StreamEvent.of(eventEncoder.apply(message)));
-    }
-
-    /**
-     * Creates a caller for old clients. It needs separate caches, because old clients get a different encoding of the
-     * same message.
-     */
-    static MethodCaller of(DirectCalls calls, OldClients clients) {
-        Function<Message, Optional<ResponseBody>> encode =
-                message -> clients.restrictedJsonOf(message).map(ResponseBody::of);
-        return new MethodCaller(
-                calls,
-                encode,
-                encode,
-                message -> clients.restrictedJsonOf(message)
-                        .map(json -> StreamEvent.of(message, json))
-                        .orElse(StreamEvent.KEEPALIVE));
-    }
-
-    /** Wraps an encoder that never fails, so that it returns an {@code Optional}. */
-    private static Function<Message, Optional<ResponseBody>> asOptional(Function<Message, ResponseBody> encode) {
-        return encode.andThen(Optional::of);
     }
 
     /** Creates an empty request for a method. */

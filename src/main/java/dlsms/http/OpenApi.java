@@ -16,10 +16,6 @@ import java.util.TreeSet;
 /** Generates the API's OpenAPI 3.1 document from proto/, the single source of all paths, fields and comments. */
 final class OpenApi {
 
-    /**
-     * The document's version, which generated Java clients send in their User-Agent header. Clients of version 1 are
-     * handled by {@link OldClients}.
-     */
     private static final String VERSION = "1.1";
 
     private static final String JSON = "application/json";

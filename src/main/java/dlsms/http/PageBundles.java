@@ -24,9 +24,6 @@ import java.util.regex.Pattern;
  * <p>Only the HTML is revalidated, and nginx keeps it for a second. A node answers another build's URL with 404, and
  * nginx then asks the next node. The service worker shows a new version only if all its files arrive within two
  * seconds. A screen whose files didn't arrive reloads itself.
- *
- * <p>Releases up to 0.4 had no bundles. The addresses of their scripts all serve one script, which reloads the page.
- * Forwarding each address would tie today's files to the old names.
  */
 final class PageBundles {
 

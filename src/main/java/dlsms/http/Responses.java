@@ -82,7 +82,7 @@ public final class Responses {
                     .putHeader("Content-Security-Policy", ErrorPage.SECURITY_POLICY);
             send(context, status, HTML, ResponseBody.of(ErrorPage.render(context, status, text)));
         } else if (isV1(context.request())) {
-            sendJson(context, status, ProblemJson.CONTENT_TYPE, OldClients.restrictProblem(context.request(), problem));
+            sendJson(context, status, ProblemJson.CONTENT_TYPE, problem);
         } else {
             sendJson(context, status, JSON, originalFormatError(text));
         }

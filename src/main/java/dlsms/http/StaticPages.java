@@ -25,15 +25,6 @@ final class StaticPages {
     /** The path prefix of the unbundled JavaScript modules. */
     private static final String MODULES_PREFIX = "/modules";
 
-    /**
-     * Matches the paths at which releases up to 0.4 served their modules. A page that asks for one is outdated, and
-     * gets {@link #RELOAD_SCRIPT} instead.
-     */
-    private static final Pattern OLD_MODULE =
-            Pattern.compile("(?:/(?:student|staff|hall|draw)(?:/[a-z-]+)?)?/[a-z0-9-]+\\.js");
-
-    private static final String RELOAD_SCRIPT = "/reload-outdated.js";
-
     /** The scripts that have an address of their own. */
     private static final Set<String> ROOT_SCRIPTS = Set.of("/api-page.js", "/free.js", "/worker.js");
 
@@ -122,8 +113,8 @@ final class StaticPages {
     }
 
     private Optional<String> find(String path) {
-        if (OLD_MODULE.matcher(path).matches() && !ROOT_SCRIPTS.contains(path)) {
-            return Optional.of(RELOAD_SCRIPT);
+        if (path.endsWith(".js") && !isScriptAddress(path)) {
+            return Optional.empty();
         }
         String file = PAGES_WITH_ID.keySet().stream()
                 .filter(pattern -> pattern.matcher(path).matches())
@@ -134,6 +125,10 @@ final class StaticPages {
                 .filter(name ->
                         PATH_PATTERN.matcher(name).matches() && CONTENT_TYPES.containsKey(JarFiles.extension(name)))
                 .filter(this::exists);
+    }
+
+    private static boolean isScriptAddress(String path) {
+        return ROOT_SCRIPTS.contains(path) || path.startsWith(MODULES_PREFIX + "/") || path.startsWith("/lib/");
     }
 
     private boolean exists(String file) {

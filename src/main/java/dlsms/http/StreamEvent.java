@@ -46,11 +46,6 @@ final class StreamEvent {
         return new StreamEvent(text.add("\n\n").takeBytes());
     }
 
-    /** Encodes a message whose JSON has already been printed. */
-    static StreamEvent of(Message message, String json) {
-        return of(eventPrefix(message) + json + "\n\n");
-    }
-
     private static String eventPrefix(Message message) {
         FieldDescriptor index = message.getDescriptorForType().findFieldByName("index");
         return index == null ? "data: " : "id: " + message.getField(index) + "\ndata: ";

@@ -6,7 +6,6 @@ import dlsms.service.grpc.DirectCalls;
 import dlsms.service.grpc.IdentityCache;
 import dlsms.wire.v1.Session;
 import io.vertx.core.Context;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
@@ -23,28 +22,26 @@ final class UnaryResponder implements DirectCalls.Responder {
     private static final int INLINE_ENCODING_BYTES_MAX = 16 << 10;
 
     private static final String JSON = "application/json";
-    private static final String CLIENT_TOO_OLD_MESSAGE =
-            "The call succeeded, but this client can't read the response: generate it again from /v1/openapi.json";
 
     private final RoutingContext context;
     private final Context eventLoop;
-    private final IdentityCache<Message, Optional<ResponseBody>> cache;
-    private final Function<Message, Optional<ResponseBody>> encoder;
+    private final IdentityCache<Message, ResponseBody> cache;
+    private final Function<Message, ResponseBody> encoder;
     private final int status;
     private final boolean isCacheable;
     private Optional<Message> message = Optional.empty();
 
     /**
      * @param cache encodes and caches large messages
-     * @param encoder encodes small messages; returns empty if there is no encoding that this client can read
+     * @param encoder encodes small messages
      * @param status the HTTP status of a successful response
      * @param isCacheable whether browsers may cache the response; true only if it contains no personal data
      */
     UnaryResponder(
             RoutingContext context,
             Context eventLoop,
-            IdentityCache<Message, Optional<ResponseBody>> cache,
-            Function<Message, Optional<ResponseBody>> encoder,
+            IdentityCache<Message, ResponseBody> cache,
+            Function<Message, ResponseBody> encoder,
             int status,
             boolean isCacheable) {
         this.context = context;
@@ -73,8 +70,8 @@ final class UnaryResponder implements DirectCalls.Responder {
             // Don't cache the response to a POST. No other caller could reuse it, so caching would only waste memory.
             boolean isShared = context.request().method() != HttpMethod.POST;
             Thread.startVirtualThread(() -> {
-                Optional<ResponseBody> body = isShared ? cache.get(message.get()) : encoder.apply(message.get());
-                body.ifPresent(ResponseBody::precompute);
+                ResponseBody body = isShared ? cache.get(message.get()) : encoder.apply(message.get());
+                body.precompute();
                 eventLoop.runOnContext(nothing -> respond(completion, body));
             });
         } else {
@@ -120,23 +117,15 @@ final class UnaryResponder implements DirectCalls.Responder {
         }
     }
 
-    private void respond(DirectCalls.Completion completion, Optional<ResponseBody> body) {
+    private void respond(DirectCalls.Completion completion, ResponseBody body) {
         setHeaders(completion);
         if (context.response().ended() || context.response().closed()) {
             return; // the caller has disconnected
         }
-        body.ifPresentOrElse(
-                this::sendSuccess, () -> Responses.sendProblem(context, 406, "CLIENT_TOO_OLD", CLIENT_TOO_OLD_MESSAGE));
-    }
-
-    private void sendSuccess(ResponseBody body) {
         boolean isRead = context.request().method() == HttpMethod.GET
                 || context.request().method() == HttpMethod.HEAD;
         if (isRead) {
             boolean isPublic = context.request().path().equals(CorsPolicy.FREE_SEATS_PATH);
-            if (isPublic) { // a shared cache must keep the responses for old clients apart
-                context.response().headers().add(HttpHeaders.VARY, "User-Agent");
-            }
             Responses.sendCacheable(
                     context,
                     JSON,

@@ -122,7 +122,7 @@ public final class Server implements AutoCloseable {
 
             Optional<HostPort> peerAddress = replica.openPeerPort(api.probe(), doctor);
             publicPort = closeables.register(new PublicPort(config.grpcAddress(), api, metrics.callMetrics(), io));
-            httpPort = webPort.serve(api.directCalls(metrics.callMetrics()), gateway, access, metrics.registry());
+            httpPort = webPort.serve(api.directCalls(metrics.callMetrics()), gateway, access);
             replica.start();
             tasks.start(replica, useCases.noticeList(), metrics.registry());
             var cluster = new LiveCluster(gateway, doctor, replica.links()::readHealth);

@@ -2,7 +2,6 @@ package dlsms.server;
 
 import dlsms.feature.account.Access;
 import dlsms.http.HttpPort;
-import dlsms.http.OldClients;
 import dlsms.http.signin.SignInRoutes;
 import dlsms.net.gate.Gate;
 import dlsms.net.tls.KeyAndCertificates;
@@ -11,8 +10,6 @@ import dlsms.server.config.ServerConfig;
 import dlsms.service.Gateway;
 import dlsms.service.LocalTimeResolver;
 import dlsms.service.grpc.DirectCalls;
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,10 +47,7 @@ final class WebPort {
     }
 
     /** Starts serving the API and the pages. Fails if a port is in use, so call it before joining the cluster. */
-    HttpPort serve(DirectCalls calls, Gateway gateway, Access access, MeterRegistry registry) {
-        var oldClients = OldClients.of(config.access().oldClientsRelease());
-        FunctionCounter.builder("dlsms.old.client.calls", oldClients, OldClients::callCount)
-                .register(registry);
+    HttpPort serve(DirectCalls calls, Gateway gateway, Access access) {
         HttpPort port = pendingPort.await();
         port.open(
                 calls,
@@ -61,8 +55,7 @@ final class WebPort {
                 new LocalTimeResolver(gateway),
                 config.access().corsOrigins(),
                 SignInRoutes.routes(access, calls),
-                gateway::translations,
-                oldClients);
+                gateway::translations);
         AutoCloseable refuseNewCalls = port::refuseNewCalls;
         closeables.register(refuseNewCalls); // closed before the components that handle calls
         return port;

@@ -28,6 +28,7 @@ class OutputFormatTest {
                     .setAppliedIndex(10)
                     .setBaseIndex(5)
                     .setDiskHealth("good")
+                    .setClocksAgree("yes")
                     .addMembers(member("n1", "voter"))
                     .setSnapshots(SnapshotProgress.newBuilder().setSentIndex(77))
                     .setStateHash("00ff")
@@ -91,7 +92,7 @@ class OutputFormatTest {
         assertThat(lines.get(0)).startsWith("NODE  ADDRESS").endsWith("PEERS' MATCH");
         assertThat(lines.get(1))
                 .isEqualTo("n1    127.0.0.1:9091  leader  3     5     12    11      10       n1      good"
-                        + "  -      -         0      n2:12 n3:9(silent)");
+                        + "  good   -         0      n2:12 n3:9(silent)");
         assertThat(lines.get(2)).startsWith("-     127.0.0.1:9091  un\"reach");
     }
 

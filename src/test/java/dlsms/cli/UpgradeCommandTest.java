@@ -17,12 +17,10 @@ class UpgradeCommandTest {
 
     @Test
     void levelCountsAsRaisedOnceItEqualsTheNewestKnownLevel() {
-        assertThat(UpgradeCommand.isAtHighestLevel(List.of(node(0, 0), node(0, 1))))
+        assertThat(UpgradeCommand.isAtHighestLevel(List.of(node(6, 6), node(6, 7))))
                 .isFalse();
-        assertThat(UpgradeCommand.isAtHighestLevel(List.of(node(1, 1), node(1, 2))))
-                .isFalse();
-        assertThat(UpgradeCommand.isAtHighestLevel(List.of(node(0, 1), node(1, 1))))
+        assertThat(UpgradeCommand.isAtHighestLevel(List.of(node(6, 7), node(7, 7))))
                 .isTrue();
-        assertThat(UpgradeCommand.isAtHighestLevel(List.of(node(0, 0)))).isFalse();
+        assertThat(UpgradeCommand.isAtHighestLevel(List.of(node(6, 6)))).isTrue();
     }
 }

@@ -110,7 +110,7 @@ class LibraryClientTest {
             var first = new NodeAddress("127.0.0.1", hanging.getLocalPort());
             NodeAddress answering = node(attempt -> Optional.empty());
             Duration hour = Duration.ofHours(1);
-            var settings = new ClientSettings(List.of(first, answering), Optional::empty, hour, hour);
+            var settings = new ClientSettings(List.of(first, answering), Optional::empty, hour, hour, Optional.empty());
 
             try (var client = new LibraryClient(settings)) {
                 assertThat(client.submit("hello").getResult()).isEqualTo("hello by 0");

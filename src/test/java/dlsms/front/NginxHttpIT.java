@@ -88,16 +88,6 @@ class NginxHttpIT {
     }
 
     @Test
-    void browserGetsAllScriptsFromOneNodeUntilItFails() {
-        var front = cluster.open(Map.of());
-        IntStream.range(0, 10).forEach(i -> ask(front, "GET", "/student/" + i + ".js", 0));
-        assertThat(cluster.nodes()).extracting(node -> node.requests().size()).containsOnly(0, 10);
-
-        cluster.nodes().stream().filter(node -> !node.requests().isEmpty()).forEach(FakeNode::close);
-        assertThat(ask(front, "GET", "/app.js", 0).statusCode()).isEqualTo(200);
-    }
-
-    @Test
     void pageFileComesOnceFromTheNodeThatHasItsVersion() {
         var front = cluster.open(Map.of());
         for (FakeNode node : cluster.nodes()) {

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -92,26 +91,17 @@ class PageUpgradeIT {
 
     @Test
     void oldAndNewPagesReserveOnOldAndNewNodes() {
-        reserveDuringUpgrade(ReleasedVersion.NEWEST, PageUpgradeIT::reserveSeries);
-    }
-
-    @Test
-    void pagesAndNodesOfTheSixthReleaseWorkWithNewOnes() {
-        reserveDuringUpgrade(ReleasedVersion.SIXTH, PageUpgradeIT::reserveSeriesInSixthRelease);
-    }
-
-    private void reserveDuringUpgrade(ReleasedVersion version, Consumer<Browser> oldSeries) {
-        Path released = version.home();
+        Path released = ReleasedVersion.NEWEST.home();
         try (var cluster = RealCluster.prepare("PageUpgradeIT", 3, List.of("--sample-data"))) {
             List.copyOf(cluster.nodes()).forEach(node -> cluster.switchVersion(node, released));
             cluster.startAll();
             upgrade(cluster, cluster.nodes().get(0));
-            reserve(cluster.nodes().get(0), cluster.nodes().get(1), "S2021001", PageUpgradeIT::reserveSeries);
-            reserve(cluster.nodes().get(1), cluster.nodes().get(0), "S2021002", oldSeries);
+            reserve(cluster.nodes().get(0), cluster.nodes().get(1), "S2021001");
+            reserve(cluster.nodes().get(1), cluster.nodes().get(0), "S2021002");
 
             upgrade(cluster, cluster.nodes().get(1));
-            reserve(cluster.nodes().get(0), cluster.nodes().get(1), "S2021003", PageUpgradeIT::reserveSeries);
-            reserve(cluster.nodes().get(2), cluster.nodes().get(1), "S2021004", oldSeries);
+            reserve(cluster.nodes().get(0), cluster.nodes().get(1), "S2021003");
+            reserve(cluster.nodes().get(2), cluster.nodes().get(1), "S2021004");
         }
     }
 
@@ -123,7 +113,7 @@ class PageUpgradeIT {
     }
 
     /** Reserves a seat for now and then a series, with the page of one node and the API of another. */
-    private void reserve(RealNode pageNode, RealNode apiNode, String student, Consumer<Browser> series) {
+    private void reserve(RealNode pageNode, RealNode apiNode, String student) {
         HttpClient client = vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(100));
         URI page = listen(request ->
                 relay(request.pause(), client, (request.path().startsWith("/v1/") ? apiNode : pageNode).httpPort()));
@@ -135,7 +125,7 @@ class PageUpgradeIT {
             browser.press(".any .main");
             browser.find(".dock .mine");
             browser.press(".when");
-            series.accept(browser);
+            reserveSeries(browser);
             browser.await("main", "2 more dates");
         }
     }
@@ -148,13 +138,6 @@ class PageUpgradeIT {
         browser.press("[name=last] option:nth-child(3)");
         browser.await(".series .main", "Reserve 3 dates");
         browser.press(".series .main");
-    }
-
-    private static void reserveSeriesInSixthRelease(Browser browser) {
-        browser.press("[name=day] option:nth-child(3)");
-        browser.press("[name=weeks] option[value='3/1']");
-        browser.press(".asks .finish");
-        browser.press(".sheet .main");
     }
 
     private static List<String> load(Browser browser, URI page) {

@@ -71,8 +71,7 @@ class HelpPagesTest extends SingleNodeTestBase {
         assertThat(files(DOCS))
                 .map(file -> Manual.addressOf(DOCS.relativize(file).toString()))
                 .filteredOn(address -> !reached.contains(address))
-                .as("only the page to which the alerts of release 0.3 link")
-                .containsExactly("/help/messages");
+                .isEmpty();
     }
 
     @Test

@@ -30,9 +30,7 @@ class KeepaliveResponderTest {
 
     private static final Branch BRANCH = Branch.newBuilder().setId("main").build();
 
-    /** An encoding for a client that can read nothing but {@link #BRANCH}. */
-    private static final Function<Message, Optional<ResponseBody>> ENCODE =
-            message -> message.equals(BRANCH) ? Optional.of(ResponseBody.of("{'id':'main'}")) : Optional.empty();
+    private static final Function<Message, ResponseBody> ENCODE = message -> ResponseBody.of("{'id':'main'}");
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client = HttpClient.newHttpClient();
@@ -73,14 +71,6 @@ class KeepaliveResponderTest {
 
         String text = new String(body.readAllBytes(), StandardCharsets.UTF_8);
         assertThat(text).isEqualToIgnoringWhitespace("{'id':'main'}");
-    }
-
-    @Test
-    void messageThatTheClientCannotReadAbortsTheResponse() throws Exception {
-        answer.get().send(Branch.getDefaultInstance());
-        answer.get().end(new DirectCalls.Completion(Optional.empty(), "", false));
-
-        assertThatThrownBy(() -> body.readAllBytes()).isInstanceOf(IOException.class);
     }
 
     @Test

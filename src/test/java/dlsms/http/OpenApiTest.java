@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class OpenApiTest {
@@ -93,17 +95,28 @@ class OpenApiTest {
         assertThat(schemas.keySet().stream()
                         .filter(name -> new JsonPrimitive(true)
                                 .equals(schemas.getAsJsonObject(name).get("additionalProperties"))))
-                .containsExactlyInAnyOrderElementsOf(PinnedSchemas.of(DOCUMENT).stream()
-                        .map(line -> line.split(" ")[0])
-                        .toList())
+                .containsExactlyInAnyOrderElementsOf(responseSchemas(schemas))
                 .contains("Reservation", "Problem")
                 .doesNotContain("ReservationChange");
     }
 
-    @Test
-    void clientsOfThisDocumentAreNotTakenForOldOnes() {
-        String version = DOCUMENT.getAsJsonObject("info").get("version").getAsString();
-        assertThat("OpenAPI-Generator/" + version + "/java").isNotEqualTo(OldClients.USER_AGENT);
+    /** Returns the names of the schemas that can occur in a response. */
+    private static Set<String> responseSchemas(JsonObject schemas) {
+        var references = new ArrayList<>(List.of("Problem"));
+        for (JsonElement path : DOCUMENT.getAsJsonObject("paths").asMap().values()) {
+            for (JsonElement operation : path.getAsJsonObject().asMap().values()) {
+                JsonObject responses = operation.getAsJsonObject().getAsJsonObject("responses");
+                collect(responses.getAsJsonObject("200").get("content"), references);
+            }
+        }
+        var names = new TreeSet<String>();
+        while (!references.isEmpty()) {
+            String name = references.removeLast().replaceAll(".*/", "");
+            if (names.add(name)) {
+                collect(schemas.get(name), references);
+            }
+        }
+        return names;
     }
 
     private static JsonObject operation(String path, String verb) {

@@ -62,21 +62,11 @@ class PageBundlesTest extends SingleNodeTestBase {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "/app.js",
-                "/link.js",
-                "/student/act.js",
-                "/student/daily-draw/enter.js",
-                "/staff/main.js",
-                "/hall/hall.js",
-                "/draw/sha256.js"
-            })
+    @ValueSource(strings = {"/not-started.js", "/staff/main.js", "/student/state/load.js"})
     @SharedNode
-    void moduleAddressOfAnOldReleaseServesTheReloadScript(String path) {
-        assertThat(caching(path)).isEqualTo("200 no-cache");
-        assertThat(get(path).body())
-                .isEqualTo(get("/modules/reload-outdated.js").body());
+    void moduleIsServedOnlyUnderItsPrefix(String path) {
+        assertThat(get(path).statusCode()).isEqualTo(404);
+        assertThat(caching("/modules" + path)).isEqualTo("200 no-cache");
     }
 
     @ParameterizedTest

@@ -26,7 +26,6 @@ import dlsms.integration.projection.PostgresUrl;
 import dlsms.net.gate.Gate;
 import dlsms.net.gate.TrustedProxies;
 import dlsms.original.OriginalRoutes;
-import dlsms.process.ReleasedVersion;
 import dlsms.service.Call;
 import dlsms.service.LocalTimeResolver;
 import dlsms.service.TestNode;
@@ -47,7 +46,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +54,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** A single node with a real HTTP port on loopback, and an HTTP client for it. */
 public final class WebNode implements AutoCloseable {
@@ -84,10 +81,6 @@ public final class WebNode implements AutoCloseable {
     }
 
     public WebNode(TestNode one, int listen, Access.SignInConfig ways) throws IOException {
-        this(one, listen, ways, OldClients.of("0.4"));
-    }
-
-    WebNode(TestNode one, int listen, Access.SignInConfig ways, OldClients oldClients) throws IOException {
         this.testNode = one;
         tokens = new Tokens(
                 one.secrets(),
@@ -113,8 +106,7 @@ public final class WebNode implements AutoCloseable {
                 new LocalTimeResolver(one.gateway),
                 List.of(ALLOWED_ORIGIN),
                 SignInRoutes.routes(access, calls),
-                one.gateway::translations,
-                oldClients);
+                one.gateway::translations);
         port.currentRouter().route().order(StaticPages.ROUTE_ORDER - 1).handler(cachedPages);
     }
 
@@ -126,33 +118,6 @@ public final class WebNode implements AutoCloseable {
     /** Serves single modules instead of bundles, so that a test's script can import those of the running page. */
     public void serveModules() {
         cachedPages.unbundle();
-    }
-
-    /** Serves the HTML, scripts and styles of a released version until the returned action is run. */
-    public Runnable servePagesOf(ReleasedVersion version) {
-        Path pages = version.home().resolve("target/classes/dlsms/pages");
-        Map<String, String> html = Map.of("/", "/index.html", "/staff", "/staff.html");
-        return port.currentRouter().route().order(StaticPages.ROUTE_ORDER - 2).handler(context -> {
-            String path = context.request().path();
-            Path file = Path.of(pages + html.getOrDefault(path, path));
-            if (Files.isRegularFile(file) && !path.equals("/worker.js")) {
-                context.response().putHeader("Cache-Control", "no-store").sendFile(file.toString());
-            } else {
-                context.next();
-            }
-        })::remove;
-    }
-
-    /** Answers the next requests for a path with the given HTML, as a browser's cache would. */
-    public void serveStoredPage(String path, String html, int times) {
-        var remaining = new AtomicInteger(times);
-        port.currentRouter().route().order(StaticPages.ROUTE_ORDER - 2).handler(context -> {
-            if (context.request().path().equals(path) && remaining.getAndDecrement() > 0) {
-                context.response().putHeader("Content-Type", Responses.HTML).end(html);
-            } else {
-                context.next();
-            }
-        });
     }
 
     /** Uploads a language file as staff. Call this before a browser opens a page. */

@@ -4,28 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
-import dlsms.http.JsonCalls;
-import dlsms.process.ReleasedVersion;
 import dlsms.tier.NeedsBrowser;
-import dlsms.tier.Tier;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a browser shows one whole version of the pages, or says that it can't. */
 @NeedsBrowser
 @PageFixture
 class PageVersionsTest {
-
-    /** A page as releases 0.2 to 0.4 wrote it. */
-    private static final String UNBUNDLED_PAGE =
-            "<!doctype html><script type='module' src='%s'></script><div id='app'></div>";
-
-    private static final String IS_BUNDLED = "!!document.querySelector('script[src^=\"/static/\"]')";
 
     private StudentFixture alice;
     private Browser browser;
@@ -139,49 +129,6 @@ class PageVersionsTest {
         alice.open("/");
 
         browser.await(".to-seats", "Plätze");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"/, /app.js", "/staff, /staff/main.js", "/hall/codes.html, codes.js"})
-    void storedPageFromBeforeTheBundlesReloadsItself(String page, String script) {
-        alice.node.serveStoredPage(page, UNBUNDLED_PAGE.formatted(script), 1);
-
-        browser.tell("Page.navigate", Map.of("url", alice.node.uri(page).toString()));
-
-        awaitWhileLoading(IS_BUNDLED);
-    }
-
-    @Test
-    void storedPageThatComesBackWaitsBeforeItReloadsAgain() {
-        alice.node.serveStoredPage("/", UNBUNDLED_PAGE.formatted("/app.js"), 2);
-        String recordTimer = "window.setTimeout = (work, millis) => { window.timer = { work, millis }; };";
-        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", recordTimer));
-
-        browser.tell("Page.navigate", Map.of("url", alice.node.uri("/").toString()));
-
-        awaitWhileLoading("window.timer?.millis > 0 && !" + IS_BUNDLED);
-        browser.tell("Runtime.evaluate", Map.of("expression", "timer.work()"));
-        awaitWhileLoading(IS_BUNDLED);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"/, .to-me, .second-factor", "/staff, a[href='#hours'], .card.week"})
-    @Tier.Release
-    void openPageOfTheFourthReleaseReloadsWhenItNeedsAnotherModule(String page, String link, String opened) {
-        if (page.equals("/staff")) {
-            JsonCalls.staff(alice.node).ok("PATCH /v1/users/1", "{'role':'STAFF'}");
-        }
-        alice.signIn("/");
-        browser.find(".sheet .main");
-        Runnable upgrade = alice.node.servePagesOf(ReleasedVersion.FOURTH);
-        browser.open(alice.node.uri(page));
-        browser.awaitThat("return !document.querySelector('#texts') && !!document.querySelector(`%s`)".formatted(link));
-
-        upgrade.run();
-        browser.ask("document.querySelector(arguments[0]).click()", link);
-
-        browser.find(opened);
-        assertThat(browser.ask("return !!document.querySelector('#texts')")).isEqualTo(true);
     }
 
     private void skipWaiting() {

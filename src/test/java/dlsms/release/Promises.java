@@ -10,14 +10,9 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import dlsms.arch.DocumentedError;
 import java.io.IOException;
-import java.lang.reflect.Executable;
-import java.lang.reflect.Field;
-import java.lang.reflect.Member;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -30,8 +25,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /**
- * Lists the public interface of a checkout: client methods, commands, exit codes, log events, metrics, messages and
- * routes. It looks most of them up by name, so it also compiles against released versions.
+ * Lists the public interface of a checkout: commands, exit codes, log events, metrics, messages and routes. Java
+ * signatures are not part of it. It looks most items up by name, so it also compiles against released versions.
  */
 final class Promises {
 
@@ -57,7 +52,6 @@ final class Promises {
     /** Returns a map from each item's name, such as {@code command/seat/list}, to its parts, such as options. */
     static SortedMap<String, SortedSet<String>> of(Path home) throws ReflectiveOperationException, IOException {
         var promises = new Promises(home);
-        promises.addClient();
         promises.addCommands();
         promises.addSources();
         promises.addMessages();
@@ -66,36 +60,6 @@ final class Promises {
 
     private void add(String name, Stream<String> parts) {
         parts.forEach(all.computeIfAbsent(name, unknown -> new TreeSet<>())::add);
-    }
-
-    private void addClient() throws ReflectiveOperationException, IOException {
-        for (Path file : files("src/main/java/dlsms/client", ".java")) {
-            String name = file.getFileName().toString().replace(".java", "");
-            Class<?> type = Class.forName("dlsms.client." + name);
-            if (Modifier.isPublic(type.getModifiers())) {
-                Stream<Member> members = Stream.of(type.getConstructors(), type.getDeclaredMethods(), type.getFields())
-                        .flatMap(Arrays::stream);
-                add("client/" + name, members.filter(Promises::isOffered).map(Promises::text));
-            }
-        }
-    }
-
-    private static boolean isOffered(Member member) {
-        return Modifier.isPublic(member.getModifiers()) && !member.isSynthetic();
-    }
-
-    private static String text(Member member) {
-        String type = switch (member) {
-            case Method method -> method.getReturnType().getSimpleName();
-            case Field field -> field.getType().getSimpleName();
-            default -> "new";
-        };
-        String parameters = member instanceof Executable executable
-                ? Arrays.stream(executable.getParameterTypes())
-                        .map(Class::getSimpleName)
-                        .collect(Collectors.joining(",", "(", ")"))
-                : "";
-        return member.getName().replaceAll(".*\\.", "") + parameters + ":" + type;
     }
 
     private void addCommands() throws ReflectiveOperationException {

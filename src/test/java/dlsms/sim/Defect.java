@@ -47,7 +47,7 @@ interface Defect {
         return committed;
     }
 
-    /** Returns whether nodes withhold their clock readings, so that each leader uses only its own clock. */
+    /** Returns whether each node takes its own clock for the readings of the others' clocks. */
     default boolean withholdsClockReadings() {
         return false;
     }

@@ -8,7 +8,6 @@ import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.NodeId;
 import dlsms.sim.SimulatedNetwork.Link;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -113,10 +112,11 @@ final class SimulatedPeers implements Peers {
     }
 
     @Override
-    public CompletableFuture<Optional<ClockReport>> readClock(NodeId peer) {
-        var answer = new CompletableFuture<Optional<ClockReport>>();
+    public CompletableFuture<ClockReport> readClock(NodeId peer) {
+        var answer = new CompletableFuture<ClockReport>();
         if (world.defect().withholdsClockReadings()) {
-            return CompletableFuture.completedFuture(Optional.empty());
+            return CompletableFuture.completedFuture(
+                    new ClockReport(dependencies.clock().wallMicros(), false));
         }
         SimulatedNode there = world.nodes().get(peer);
         var back = new Link(peer, dependencies.self());
@@ -129,7 +129,7 @@ final class SimulatedPeers implements Peers {
                                         .sendOnce(
                                                 back,
                                                 there.clock().micros(),
-                                                () -> complete(answer, Optional.of(told)))));
+                                                () -> complete(answer, told))));
         return answer;
     }
 

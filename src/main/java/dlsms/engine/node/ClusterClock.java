@@ -62,7 +62,6 @@ final class ClusterClock implements Clock {
     /** The readings of another node's clock. */
     private static final class PeerClock {
         private final ClockReadings readings;
-        private boolean reportsNoTime;
         private boolean hasAgreement;
         private long lastReportNanos;
 
@@ -203,35 +202,28 @@ final class ClusterClock implements Clock {
         peers.readClock(peer).thenAccept(report -> onClockReport(peer, requestMicros, report));
     }
 
-    private synchronized void onClockReport(NodeId peer, long sentMicros, Optional<Peers.ClockReport> report) {
+    private synchronized void onClockReport(NodeId peer, long sentMicros, Peers.ClockReport report) {
         PeerClock peerClock = otherVoters.get(peer);
         if (peerClock == null) {
             return; // the peer is no longer a voter
         }
-        peerClock.reportsNoTime = report.isEmpty();
-        peerClock.hasAgreement = report.filter(Peers.ClockReport::agrees).isPresent();
+        peerClock.hasAgreement = report.agrees();
         peerClock.lastReportNanos = localClock.nanos();
-        report.ifPresent(
-                clock -> peerClock.readings.add(ClockReading.of(sentMicros, monotonicMicros(), clock.wallMicros())));
+        peerClock.readings.add(ClockReading.of(sentMicros, monotonicMicros(), report.wallMicros()));
         updateAgreement();
     }
 
     private synchronized void updateAgreement() {
         long now = monotonicMicros();
         var peerReadings = new ArrayList<ClockReading>();
-        int peersWithoutTime = 0;
         for (PeerClock peerClock : otherVoters.values()) {
-            if (peerClock.reportsNoTime) {
-                peersWithoutTime += 1;
-            } else {
-                peerClock.readings.best(now).ifPresent(peerReadings::add);
-            }
+            peerClock.readings.best(now).ifPresent(peerReadings::add);
         }
         Optional<ClockReading> ownReading = members.isVoter(self)
                 ? Optional.of(new ClockReading(now, localClock.wallMicros() - now, 0))
                 : Optional.empty();
         var clocks = new ClockAgreement.Clocks(
-                ownReading, peerReadings, peersWithoutTime, members.voters().size());
+                ownReading, peerReadings, members.voters().size());
         Optional<ClockAgreement> agreement =
                 ClockAgreement.of(clocks, limits.skewMax().toNanos() / 1_000);
         if (agreement.isPresent()) {

@@ -4,7 +4,6 @@ import dlsms.engine.raft.Envelope;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.NodeId;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -40,12 +39,10 @@ public interface Peers {
     record ClockReport(long wallMicros, boolean agrees) {}
 
     /**
-     * Reads another node's clock without blocking. The result is empty if that node's release doesn't report its clock.
-     * If there is no answer, the future fails or never completes. Thread-safe.
+     * Reads another node's clock without blocking. If there is no answer, the future fails or never completes.
+     * Thread-safe.
      */
-    default CompletableFuture<Optional<ClockReport>> readClock(NodeId peer) {
-        return CompletableFuture.completedFuture(Optional.empty());
-    }
+    CompletableFuture<ClockReport> readClock(NodeId peer);
 
     /**
      * Returns whether {@code peer} has answered on the current connection; true if that can't be determined.

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /**
  * A node's state report, sent to its peers about once a second.
  *
- * @param levelKnown the highest level that the node supports; 0 for a release that sends no reports
+ * @param levelKnown the highest level that the node supports; 0 in {@link #NONE}
  * @param level the cluster's level as of {@code appliedIndex}
  * @param upgradeHold the latest change of the upgrade hold (set or lifted) that the node knows, encoded as one number
  * @param hashes rolling event hashes by log index; all nodes choose the same indexes, so that the hashes can be

@@ -180,8 +180,7 @@ public final class MemberDiscovery implements AutoCloseable {
      * Answers other nodes before this node has joined the cluster. Only hello and readClock are available.
      *
      * <p>The answer to readClock says that this node has no agreed time yet. The method is needed because another
-     * founding node may already be the leader. If readClock were unimplemented, that leader would assume that this node
-     * runs an old release, and would count this node's clock as agreeing without having read it.
+     * founding node may already be the leader, which accepts no writes until it has read a majority of the clocks.
      */
     private final class HelloService extends RaftServiceGrpc.RaftServiceImplBase {
 

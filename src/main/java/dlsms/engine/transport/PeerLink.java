@@ -87,20 +87,19 @@ final class PeerLink {
         }
     }
 
-    /** Reads the peer's clock. The result is empty if the peer's release lacks this method. */
-    CompletableFuture<Optional<Peers.ClockReport>> readClock() {
-        var answer = new CompletableFuture<Optional<Peers.ClockReport>>();
+    CompletableFuture<Peers.ClockReport> readClock() {
+        var answer = new CompletableFuture<ReadClockResponse>();
         if (channel.isReady()) {
             long timeoutMillis = settings.limits().timeouts().vote().toMillis();
             stub.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS)
-                    .readClock(ReadClockRequest.getDefaultInstance(), new ClockObserver(answer));
+                    .readClock(ReadClockRequest.getDefaultInstance(), new UnaryObserver<>(answer));
         } else {
             answer.completeExceptionally(new IllegalStateException("there is no connection to " + peer));
         }
-        return answer;
+        return answer.thenApply(WireMessages::convertClockReport);
     }
 
-    /** Asks the peer to count a sign-in attempt. Fails if the peer doesn't answer, or its release lacks this method. */
+    /** Asks the peer to count a sign-in attempt. Fails if the peer doesn't answer. */
     CompletableFuture<CountAttemptResponse> countAttempt(CountAttemptRequest request) {
         var answer = new CompletableFuture<CountAttemptResponse>();
         long timeoutMillis = settings.limits().timeouts().vote().toMillis();
@@ -108,25 +107,16 @@ final class PeerLink {
         return answer;
     }
 
-    CompletableFuture<Optional<byte[]>> diagnose(Duration timeout) {
+    CompletableFuture<byte[]> diagnose(Duration timeout) {
         var answer = new CompletableFuture<DiagnoseResponse>();
         stub.withDeadlineAfter(timeout).diagnose(DiagnoseRequest.getDefaultInstance(), new UnaryObserver<>(answer));
-        return emptyIfUnimplemented(
-                answer.thenApply(response -> response.getDiagnosis().toByteArray()));
+        return answer.thenApply(response -> response.getDiagnosis().toByteArray());
     }
 
-    CompletableFuture<Optional<byte[]>> readHealth(Duration timeout) {
+    CompletableFuture<byte[]> readHealth(Duration timeout) {
         var answer = new CompletableFuture<ReadHealthResponse>();
         stub.withDeadlineAfter(timeout).readHealth(ReadHealthRequest.getDefaultInstance(), new UnaryObserver<>(answer));
-        return emptyIfUnimplemented(
-                answer.thenApply(response -> response.getRecord().toByteArray()));
-    }
-
-    private static CompletableFuture<Optional<byte[]>> emptyIfUnimplemented(CompletableFuture<byte[]> answer) {
-        return answer.thenApply(Optional::of)
-                .exceptionallyCompose(error -> Status.fromThrowable(error).getCode() == Status.Code.UNIMPLEMENTED
-                        ? CompletableFuture.completedFuture(Optional.empty())
-                        : CompletableFuture.failedFuture(error));
+        return answer.thenApply(response -> response.getRecord().toByteArray());
     }
 
     /**
@@ -277,31 +267,6 @@ final class PeerLink {
         @Override
         public void onError(Throwable cause) {
             answer.completeExceptionally(cause);
-        }
-
-        @Override
-        public void onCompleted() {}
-    }
-
-    private record ClockObserver(CompletableFuture<Optional<Peers.ClockReport>> answer)
-            implements StreamObserver<ReadClockResponse> {
-
-        @Override
-        public void onNext(ReadClockResponse response) {
-            try {
-                answer.complete(Optional.of(WireMessages.convertClockReport(response)));
-            } catch (IllegalArgumentException e) {
-                answer.completeExceptionally(e);
-            }
-        }
-
-        @Override
-        public void onError(Throwable cause) {
-            if (Status.fromThrowable(cause).getCode() == Status.Code.UNIMPLEMENTED) {
-                answer.complete(Optional.empty());
-            } else {
-                answer.completeExceptionally(cause);
-            }
         }
 
         @Override

@@ -141,7 +141,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
     }
 
     @Override
-    public CompletableFuture<Optional<ClockReport>> readClock(NodeId peer) {
+    public CompletableFuture<ClockReport> readClock(NodeId peer) {
         return Optional.ofNullable(links.get(peer))
                 .map(link -> link.peer.readClock())
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException(peer + " is no member")));
@@ -160,21 +160,15 @@ public final class PeerLinks implements Peers, AutoCloseable {
                 .thenApply(answer -> Duration.ofMillis(answer.getWaitMillis()));
     }
 
-    /**
-     * Asks a peer to run its health checks. The result is empty if the peer's release has no health checks. The future
-     * fails if the peer doesn't answer.
-     */
-    public CompletableFuture<Optional<byte[]>> diagnose(String peer, Duration timeout) {
+    /** Asks a peer to run its health checks. The future fails if the peer doesn't answer. */
+    public CompletableFuture<byte[]> diagnose(String peer, Duration timeout) {
         return Optional.ofNullable(links.get(new NodeId(peer)))
                 .map(link -> link.peer.diagnose(timeout))
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("no address of " + peer)));
     }
 
-    /**
-     * Asks a peer for its record of the daily health checks. The result is empty if the peer's release keeps no such
-     * record.
-     */
-    public CompletableFuture<Optional<byte[]>> readHealth(String peer, Duration timeout) {
+    /** Asks a peer for its record of the daily health checks. The future fails if the peer doesn't answer. */
+    public CompletableFuture<byte[]> readHealth(String peer, Duration timeout) {
         return Optional.ofNullable(links.get(new NodeId(peer)))
                 .map(link -> link.peer.readHealth(timeout))
                 .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException("no address of " + peer)));

@@ -15,8 +15,7 @@ import java.util.function.Supplier;
 
 /**
  * The peers' state reports. Each pair of connected nodes exchanges them once a second, in a call by either node. A
- * node that doesn't answer, for example because its release lacks the method, has no report. Polling runs on the I/O
- * thread; any thread may read the reports.
+ * node that doesn't answer has no report. Polling runs on the I/O thread; any thread may read the reports.
  */
 final class StateReports {
 
@@ -91,8 +90,7 @@ final class StateReports {
             storeReport(from, WireMessages.convertReport(report));
         }
 
-        // Drops the peer's last report when a poll fails. The peer may have been downgraded to a release that sends no
-        // reports.
+        // Drops the peer's last report when a poll fails. The peer may be restarting with the previous release.
         @Override
         public void onError(Throwable cause) {
             reportsByPeer.remove(from);

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -20,8 +19,6 @@ public final class Doctor {
 
     static final Finding NODE_UNREACHABLE = CheckTopic.NODES.problem(
             "The node doesn't answer. Read its log and start it. If it is running, check its peer port.");
-    private static final Finding NODE_OUTDATED = CheckTopic.NODES.warning(
-            "The node runs a release without these checks. Finish the upgrade.", Remedy.FINISH_UPGRADE);
 
     private final Gateway gateway;
     private final List<HealthCheck> nodeChecks;
@@ -32,8 +29,8 @@ public final class Doctor {
     /** Calls {@link #encodedNodeFindings} on another node. */
     public interface Peers {
 
-        /** The result is empty if the peer's release has no checks. The future fails if the peer doesn't answer. */
-        CompletableFuture<Optional<byte[]>> diagnose(String peer, Duration timeout);
+        /** The future fails if the peer doesn't answer. */
+        CompletableFuture<byte[]> diagnose(String peer, Duration timeout);
     }
 
     public Doctor(Gateway gateway, List<HealthCheck> nodeChecks, Peers peers) {
@@ -100,7 +97,7 @@ public final class Doctor {
 
     private CompletableFuture<List<Finding>> diagnosePeer(String peer) {
         return peers.diagnose(peer, PEER_TIMEOUT)
-                .thenApply(encoded -> encoded.map(DoctorProtos::decode).orElse(List.of(NODE_OUTDATED)))
+                .thenApply(DoctorProtos::decode)
                 .exceptionally(error -> List.of(NODE_UNREACHABLE));
     }
 

@@ -3,7 +3,6 @@ package dlsms.server.config;
 import dlsms.engine.raft.NodeId;
 import dlsms.feature.messages.push.PushServices;
 import dlsms.feature.messages.webhook.WebhookSettings;
-import dlsms.http.OldClients;
 import dlsms.integration.auth.ClaimMapping;
 import dlsms.integration.auth.OidcClientConfig;
 import dlsms.integration.auth.PasswordSignInScope;
@@ -141,7 +140,6 @@ public final class ConfigReader {
                 readFirstStaff(),
                 readTrustedProxies(),
                 readCorsOrigins(),
-                parse(NodeOption.OLD_CLIENTS, OldClients::checkRelease).orElseThrow(),
                 readOidcConfig(),
                 new DirectoryOptions(this).read(),
                 new SignInOptions(this).readCasServer(),

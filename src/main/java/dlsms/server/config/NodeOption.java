@@ -70,11 +70,6 @@ public enum NodeOption {
             "ORIGIN,...",
             "",
             "other sites whose pages may call the API with a token, such as https://app.example.org. By default none"),
-    OLD_CLIENTS(
-            "RELEASE",
-            "0.4",
-            "0.3 or 0.4: the release whose fields and enum values are sent to the Java clients that were generated"
-                    + " from version 1 of the OpenAPI document. Use the same value on all nodes"),
     JWT_SECRET_FILE(
             "FILE",
             "",

@@ -71,8 +71,6 @@ public record ServerConfig(
      * The authentication and authorization settings.
      *
      * @param corsOrigins other sites whose pages may call the API
-     * @param oldClientsRelease the release whose fields and enum values are sent to Java clients generated from version
-     *     1 of the OpenAPI document
      * @param oidc client settings for signing in with a university account
      * @param staySignedInMax how long people can stay signed in on their own device, or zero if they can't
      */
@@ -82,7 +80,6 @@ public record ServerConfig(
             Optional<FirstStaff> firstStaff,
             TrustedProxies trustedProxies,
             List<String> corsOrigins,
-            String oldClientsRelease,
             Optional<OidcClientConfig> oidc,
             Optional<DirectorySettings> directory,
             Optional<CasServer> cas,

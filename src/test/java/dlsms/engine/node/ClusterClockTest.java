@@ -69,13 +69,6 @@ class ClusterClockTest {
     }
 
     @Test
-    void leadersClockIsUsedWhenPeersReportNoClock() {
-        rig.elected();
-        assertThat(stampAhead()).isZero();
-        assertThat(rig.node.view().clock().agreed()).isEqualTo("yes");
-    }
-
-    @Test
     void singleNodeUsesItsOwnClock() {
         var alone = new NodeHarness(N1);
         alone.ticks(3);

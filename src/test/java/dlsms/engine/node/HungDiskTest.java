@@ -115,6 +115,12 @@ class HungDiskTest {
         }
 
         @Override
+        public CompletableFuture<ClockReport> readClock(NodeId peer) {
+            return CompletableFuture.completedFuture(
+                    new ClockReport(places.get(self).node().clock().wallMicros(), true));
+        }
+
+        @Override
         public void sendSnapshot(NodeId to) {}
 
         @Override

@@ -65,7 +65,7 @@ final class NodeHarness {
     boolean diskFails;
     /** Whether writes fail with a fatal corruption error. */
     boolean corrupt;
-    /** How far each peer's clock is ahead of this node's. Absent peers report no clock, like the first release. */
+    /** How far each peer's clock is ahead of this node's. Absent peers have this node's time. */
     final SortedMap<NodeId, Duration> clocksAhead = new TreeMap<>();
     /** Whether the peers report that a majority of clocks agree. */
     boolean othersAgree;
@@ -260,11 +260,11 @@ final class NodeHarness {
         }
 
         @Override
-        public CompletableFuture<Optional<ClockReport>> readClock(NodeId peer) {
+        public CompletableFuture<ClockReport> readClock(NodeId peer) {
+            long aheadMicros = clocksAhead.getOrDefault(peer, Duration.ZERO).toNanos() / 1_000;
             return dropsClockRequests
                     ? new CompletableFuture<>()
-                    : CompletableFuture.completedFuture(Optional.ofNullable(clocksAhead.get(peer))
-                            .map(ahead -> new ClockReport(clock.wallMicros() + ahead.toNanos() / 1_000, othersAgree)));
+                    : CompletableFuture.completedFuture(new ClockReport(clock.wallMicros() + aheadMicros, othersAgree));
         }
 
         @Override

@@ -192,6 +192,11 @@ class NodeTest {
         }
 
         @Override
+        public CompletableFuture<ClockReport> readClock(NodeId peer) {
+            throw new AssertionError("a node that is alone reads no other clock");
+        }
+
+        @Override
         public void sendSnapshot(NodeId to) {}
 
         @Override

@@ -34,15 +34,6 @@ class ClockAgreementTest {
         assertThat(agreed(1, HOUR)).contains(HOUR);
     }
 
-    /** If there is no majority, the node's own clock is used, as in the released version that reports no clock. */
-    @Test
-    void silentNodeCountsAsAgreeingWithTheMajority() {
-        assertThat(agreedBesideSilent(2, 3, HOUR)).contains(HOUR);
-        assertThat(agreedBesideSilent(1, 3, HOUR, 0)).contains(HOUR);
-        assertThat(agreedBesideSilent(1, 3, 0, HOUR)).contains(0L);
-        assertThat(agreedBesideSilent(2, 5, HOUR, 0, 0)).contains(0L);
-    }
-
     @Test
     void closeClocksAgreeOnTheirMedian() {
         assertThat(agreed(3, 50, 0, 1)).contains(1L);
@@ -56,17 +47,16 @@ class ClockAgreementTest {
         var own = new ClockReading(0, 0, 0);
         var vague = new ClockReading(0, 90 * SECOND, 40 * SECOND);
         var exact = new ClockReading(0, 90 * SECOND, 0);
-        assertThat(ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), List.of(vague), 0, 2), APART_MAX))
+        assertThat(ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), List.of(vague), 2), APART_MAX))
                 .isPresent();
-        assertThat(ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), List.of(exact), 0, 2), APART_MAX))
+        assertThat(ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), List.of(exact), 2), APART_MAX))
                 .isEmpty();
     }
 
     @Test
     void readingsCountTowardsAMajorityEvenIfTheyDisagree() {
-        assertThat(clocks(0, 3, HOUR).isMajority()).isFalse();
-        assertThat(clocks(0, 3, HOUR, 0).isMajority()).isTrue();
-        assertThat(clocks(1, 3, HOUR).isMajority()).isTrue();
+        assertThat(clocks(3, HOUR).isMajority()).isFalse();
+        assertThat(clocks(3, HOUR, 0).isMajority()).isTrue();
     }
 
     /**
@@ -75,19 +65,15 @@ class ClockAgreementTest {
      * @param seconds the offset of each clock, starting with the node's own
      */
     private static Optional<Long> agreed(int voters, long... seconds) {
-        return agreedBesideSilent(0, voters, seconds);
-    }
-
-    private static Optional<Long> agreedBesideSilent(int silent, int voters, long... seconds) {
-        return ClockAgreement.of(clocks(silent, voters, seconds), APART_MAX)
+        return ClockAgreement.of(clocks(voters, seconds), APART_MAX)
                 .map(found -> found.offsetMicros() / SECOND);
     }
 
-    private static ClockAgreement.Clocks clocks(int silent, int voters, long... seconds) {
+    private static ClockAgreement.Clocks clocks(int voters, long... seconds) {
         List<ClockReading> readings = LongStream.of(seconds)
                 .mapToObj(each -> new ClockReading(0, each * SECOND, 1_000))
                 .toList();
         return new ClockAgreement.Clocks(
-                Optional.of(readings.getFirst()), readings.subList(1, readings.size()), silent, voters);
+                Optional.of(readings.getFirst()), readings.subList(1, readings.size()), voters);
     }
 }

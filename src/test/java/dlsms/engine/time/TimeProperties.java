@@ -37,7 +37,7 @@ class TimeProperties {
         }
         Collections.shuffle(clocks, dice);
         List<ClockReading> heard = clocks.subList(0, 1 + dice.nextInt(voters));
-        var asked = new ClockAgreement.Clocks(Optional.of(heard.getFirst()), heard.subList(1, heard.size()), 0, voters);
+        var asked = new ClockAgreement.Clocks(Optional.of(heard.getFirst()), heard.subList(1, heard.size()), voters);
 
         Optional<ClockAgreement> agreed = ClockAgreement.of(asked, APART_MAX);
 
@@ -62,7 +62,7 @@ class TimeProperties {
             var others = new ArrayList<>(all);
             ClockReading own = others.remove(self);
             answers.add(
-                    ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), others, 0, all.size()), APART_MAX));
+                    ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), others, all.size()), APART_MAX));
         }
         assertThat(answers.stream().map(each -> each.map(ClockAgreement::offsetMicros)))
                 .containsOnly(answers.getFirst().map(ClockAgreement::offsetMicros));

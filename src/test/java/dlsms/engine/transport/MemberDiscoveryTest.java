@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.engine.port.Clock;
-import dlsms.engine.port.Peers;
 import dlsms.engine.raft.Member;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.MembershipAt;
@@ -146,8 +145,8 @@ class MemberDiscoveryTest {
             links.start(PeerEvents.NONE);
             var told = await().ignoreExceptions()
                     .until(() -> links.readClock(id(1)).get(1, TimeUnit.SECONDS), clock -> true);
-            assertThat(told.map(Peers.ClockReport::agrees)).contains(false);
-            assertThat(told.orElseThrow().wallMicros())
+            assertThat(told.agrees()).isFalse();
+            assertThat(told.wallMicros())
                     .isBetween(before, Clock.system().wallMicros());
         }
     }

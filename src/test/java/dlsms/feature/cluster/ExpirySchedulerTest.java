@@ -152,7 +152,7 @@ class ExpirySchedulerTest {
     }
 
     /** Collects the messages that are sent to n2. */
-    private static final class Outgoing implements Peers {
+    private final class Outgoing implements Peers {
 
         private final List<Message> messages = new CopyOnWriteArrayList<>();
         private volatile int forwarded;
@@ -183,6 +183,11 @@ class ExpirySchedulerTest {
         public CompletableFuture<ProposalOutcome> forward(NodeId leader, byte[] command, Deadline deadline) {
             forwarded++;
             return CompletableFuture.completedFuture(new ProposalOutcome.Refused("not here"));
+        }
+
+        @Override
+        public CompletableFuture<ClockReport> readClock(NodeId peer) {
+            return CompletableFuture.completedFuture(new ClockReport(clock.wallMicros(), true));
         }
 
         @Override

@@ -8,8 +8,6 @@ import com.google.gson.JsonObject;
 import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
 import dlsms.http.WebNode;
-import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -144,20 +142,6 @@ class OwnFeaturesOverHttpTest extends SingleNodeTestBase {
         assertThat(staff.get("/v1/seatFeatures").getAsJsonArray("seat_features"))
                 .hasSize(1);
         assertThat(staff.get("/v1/library").toString()).doesNotContain("own_dock");
-    }
-
-    @Test
-    void javaClientOfTheFourthReleaseGetsIdsButNoNewFields() throws IOException {
-        assertThat(readAsOldClient(seat)).contains("[\"quiet\",\"own_dock\"]");
-        assertThat(readAsOldClient("/v1/users/me/overview")).contains("areas").doesNotContain("seat_features");
-    }
-
-    /** Reads the body as a stream, because {@code send} would validate it against the current schema. */
-    private String readAsOldClient(String path) throws IOException {
-        var request = node.by(WebNode.ALICE, path).header("User-Agent", "OpenAPI-Generator/1/java");
-        try (InputStream body = node.open(request).body()) {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 
     @Test

@@ -61,18 +61,6 @@ class ServerConfigTest {
     }
 
     @Test
-    void oldClientsAreThoseOfTheLastReleaseWithDocumentVersionOneUnlessAnotherIsNamed() {
-        var byDefault = ServerConfig.read(Map.of(NodeOption.ID, "n1"), Map.of());
-        assertThat(byDefault.access().oldClientsRelease()).isEqualTo("0.4");
-        var older = ServerConfig.read(Map.of(NodeOption.ID, "n1", NodeOption.OLD_CLIENTS, "0.3"), Map.of());
-        assertThat(older.access().oldClientsRelease()).isEqualTo("0.3");
-        assertUsageError(
-                Map.of(NodeOption.ID, "n1", NodeOption.OLD_CLIENTS, "0.2"),
-                Map.of(),
-                "--old-clients: the release must be 0.3 or 0.4, not '0.2'");
-    }
-
-    @Test
     void peersDefineTheMembersAndTheNodesOwnPeerPort() {
         ServerConfig config = ServerConfig.read(Map.of(NodeOption.ID, "n2", NodeOption.PEERS, THREE), Map.of());
 
