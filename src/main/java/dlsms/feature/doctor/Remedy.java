@@ -16,7 +16,6 @@ public enum Remedy {
             "running/kubernetes.md#growing-and-shrinking",
             "To make the members match the chart, run: kubectl exec %s -- pod resize %s"),
     RESTORE_PODS("running/kubernetes.md#growing-and-shrinking"),
-    FINISH_UPGRADE("running/upgrading.md"),
     RELEASE_UPGRADE(
             "running/upgrading.md#levels-and-rolling-back", "If you won't roll back, run: dlsms upgrade release"),
     ALIGN_OPTIONS("running/options.md"),
