@@ -67,8 +67,8 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
 });
 
 /**
- * Answers from the cache only for the student pages. The cache may still hold unversioned files of release 0.4, which
- * other pages must not get.
+ * Answers from the cache only for the student pages. The cache may still hold files without a version in their
+ * address, which other pages must not get.
  * @param {Request} request
  * @param {string} clientId
  */

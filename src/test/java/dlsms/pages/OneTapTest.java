@@ -191,25 +191,6 @@ class OneTapTest {
 
     @Test
     @Tier.Release
-    void pageWorksWithNodesOfThePreviousRelease() {
-        reopen("path = path.replace('/overview', '/unknown').replace(':any', ':unknown');");
-        browser.press(".any .main");
-        browser.await(".mine", "Check in by");
-        browser.pressText("Check in");
-        browser.await(".mine", "Checked in");
-    }
-
-    @Test
-    @Tier.Release
-    void pageChoosesTheSeatUntilTheLevelIsRaised() {
-        reopen("if (path.endsWith(':any')) return refuse(400, 'UPGRADE_UNDER_WAY');");
-        browser.press(".any .main");
-        browser.await(".mine", "Seat " + FIRST_SEAT);
-        assertThat(calls("path")).containsExactly(OVERVIEW, ANY, "/v1/reservations");
-    }
-
-    @Test
-    @Tier.Release
     void outdatedOverviewIsReplacedByALinearizableOne() {
         alice.node.testNode.gateway.readiness().addCondition(Readiness.NotReadyReason.LOG, () -> true);
         browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", RECORD.formatted("")));

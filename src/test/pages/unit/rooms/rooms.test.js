@@ -50,7 +50,6 @@ test('a room must have the size and all chosen features', () => {
     room('small', { features: ['monitor', 'own_board'] }),
     room('bare', { people: 8, features: ['monitor'] }),
     room('right', { people: 6, features: ['monitor', 'own_board'] }),
-    { label: 'from an older node', people: 8, free_periods: [] },
   ];
   const matches = rows(rooms, { filter: { people: 6, features: ['monitor', 'own_board'] } });
   assert.deepEqual(

@@ -94,8 +94,8 @@ test('a waitlist entry waits until it is notified or its period is over', () => 
 
 test('an offer is open until its deadline, if it has one, whether or not the seat is held', () => {
   assert.ok(hasOffer({ available_seat_id: 1 }));
-  assert.ok(hasOffer({ offered_seat_id: 1, offer_end_time: at('10:10').toJSON() }));
-  assert.ok(!hasOffer({ offered_seat_id: 1, offer_end_time: at('10:00').toJSON() }));
+  assert.ok(hasOffer({ available_seat_id: 1, offer_end_time: at('10:10').toJSON() }));
+  assert.ok(!hasOffer({ available_seat_id: 1, offer_end_time: at('10:00').toJSON() }));
   assert.ok(!hasOffer({ notify_time: at('09:00').toJSON() }));
 });
 

@@ -39,7 +39,7 @@ test('a check-in carries over only if it needs no proof', () => {
   assert.match(planned({ presence: 'desk' }, at('12:00'), at('14:00'), true), /^Check in by 12:15.*desk/);
 });
 
-test('a reservation from a node of release 1.1 gets its step from its deadline', () => {
+test('a saved reservation without a step gets it from its deadline', () => {
   const textOf = (reservation) => simplified(nextStepText(nextStepOf(reservation), ''));
   const deadline = at('12:15').toJSON();
   assert.match(textOf({ status: 'CONFIRMED', check_in_deadline: deadline }), /^Check in by 12:15/);

@@ -25,7 +25,7 @@ test('a new feature gets a readable id that no other has', () => {
   assert.equal(unusedId(['扩展坞', '']), 'own_feature2');
 });
 
-test('a change of built-in features has no field that older nodes lack', () => {
+test('a change separates built-in features from own ones', () => {
   assert.deepEqual(featureChange(['quiet']), { quiet: true });
   assert.deepEqual(
     featureChange(['quiet', 'own_dock'], (id) => id === 'quiet'),

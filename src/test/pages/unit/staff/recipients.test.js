@@ -13,11 +13,6 @@ test('only the channels that reach somebody are named', () => {
   assert.match(recipientText('Ada', { page_only_count: 1 }), /^Ada gets no email or push notification/);
 });
 
-test('nothing is promised if a node of 1.1 answers', () => {
-  assert.match(recipientsText(undefined), /only if they can receive one/);
-  assert.match(recipientText('Ada', undefined), /only if they can receive one/);
-});
-
 test('a button promises to notify people only if somebody gets a message', () => {
   const label = (recipients) => actionWithEffect('Save', { offer_count: 1, recipients });
   assert.deepEqual([{ mail_count: 1 }, { page_only_count: 1 }, undefined].map(label), [

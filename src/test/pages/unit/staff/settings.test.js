@@ -62,12 +62,6 @@ test('a save that loses a race starts again, but not for ever', async () => {
   await assert.rejects(revisionsSent(lost, lost, lost), lost);
 });
 
-test('forms still save during an upgrade', async () => {
-  assert.deepEqual(await revisionsSent({ reason: 'UPGRADE_UNDER_WAY' }), ['r0', undefined]);
-  const unknownField = { reason: 'BAD_VALUE', details: { field: 'expected_revision' } };
-  assert.deepEqual(await revisionsSent(unknownField), ['r0', undefined]);
-});
-
 test('a field that a colleague has changed too is replaced only after a warning', async () => {
   let stored = { name: 'Old', contact: 'Old' };
   const draft = new Draft(async () => ({ fields: stored }));

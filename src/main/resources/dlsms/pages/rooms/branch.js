@@ -98,7 +98,7 @@ const periodText = ({ from, until }, day, startText = formatClock(new Date(from)
 function roomItem(row, date, dayText) {
   const { room, parts, isClosed, nextFree } = row;
   const day = wholeDay(date);
-  const isRestricted = room.restricted_days?.includes(date); // older nodes omit it
+  const isRestricted = room.restricted_days.includes(date);
   const timesOf = (/** @type {Part} */ part) =>
     periodText(part, day, part.from <= +libraryNow() ? say('when.now') : undefined);
   const link = (/** @type {Part} */ part) => {

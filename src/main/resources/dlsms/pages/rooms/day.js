@@ -22,11 +22,11 @@ export const wholeDay = (date) => ({ from: +toInstant(date, '00:00'), until: +to
 
 /**
  * Returns the parts of the periods that lie within the limits.
- * @param {{start_time: string, end_time: string}[] | undefined} periods older nodes send only the free ones
+ * @param {{start_time: string, end_time: string}[]} periods
  * @param {Part} limits
  */
 export const partsWithin = (periods, { from, until }) =>
-  (periods ?? [])
+  periods
     .map((each) => ({
       from: Math.max(+parseTime(each.start_time), from),
       until: Math.min(+parseTime(each.end_time), until),
@@ -46,7 +46,7 @@ export function roomRows(branch, date, { people, features }, now) {
   const rest = { from: Math.max(day.from, +now - (+now % 60_000)), until: day.until };
   const openMillis = totalMillis(partsWithin(branch.open_periods, rest));
   return branch.rooms
-    .filter((room) => room.people >= people && features.every((each) => room.features?.includes(each)))
+    .filter((room) => room.people >= people && features.every((each) => room.features.includes(each)))
     .map((room) => {
       const closed = partsWithin(room.closed_periods, rest);
       const isClosed = closed.length > 0 && totalMillis(closed) === openMillis;

@@ -202,7 +202,7 @@ const pages = {
   },
 };
 
-/** The addresses of earlier releases, and the pages that now have their content. */
+/** Former names of pages, which bookmarks may still have, and their current names. */
 const formerNames = new Map([['emails', 'messages']]);
 
 /** @param {Entry} page */

@@ -36,11 +36,6 @@ export class Problem extends Error {
     return this.isOutage || ['BUSY', 'DRAW_UNDER_WAY'].includes(this.reason);
   }
 
-  /** Whether the call failed because it needs a higher cluster level, or because the node has not been upgraded yet. */
-  get needsUpgrade() {
-    return ['UPGRADE_UNDER_WAY', 'NOT_FOUND', 'METHOD_NOT_ALLOWED'].includes(this.reason);
-  }
-
   /** Whether a retry may succeed, either with a different presence code or with the same code later. */
   get allowsAnotherCode() {
     return this.reason.startsWith('CODE_') || this.status === 429 || this.isOutage;

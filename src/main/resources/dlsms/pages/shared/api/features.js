@@ -1,7 +1,6 @@
 /** The features that a seat can have: the built-in ones, and those that the library has defined. */
 
 import { byName, localName, say } from '../base/words.js';
-import { Problem } from './api.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['SeatFeature']} OwnFeature */
 
@@ -26,14 +25,7 @@ export function useOwnFeatures(features = []) {
 
 /** @param {(path: string) => Promise<any>} read sends a request */
 export async function loadOwnFeatures(read) {
-  try {
-    useOwnFeatures((await read('/v1/seatFeatures')).seat_features);
-  } catch (error) {
-    // During a rolling upgrade, older nodes lack the method, and the library can't have own features yet.
-    if (!(error instanceof Problem && error.needsUpgrade)) {
-      throw error;
-    }
-  }
+  useOwnFeatures((await read('/v1/seatFeatures')).seat_features);
 }
 
 /** @param {string} id */

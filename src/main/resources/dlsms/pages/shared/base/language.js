@@ -44,8 +44,7 @@ export const textsAddress = languageOverride
 const texts = textsAddress && import(textsAddress).catch(() => import(linkedTextsAddress ?? ''));
 
 /**
- * Loads a section of the texts. It is requested separately if the page's texts lack it, or if the HTML is that of an
- * earlier release and has no link to them.
+ * Loads a section of the texts. It is requested separately if the page's texts lack it.
  * @param {string} name @returns {Promise<Section>}
  */
 export const loadSection = async (name) => (texts && (await texts).default[name]) || importSection(name);

@@ -239,18 +239,12 @@ export const isStillWaiting = (entry) =>
   !entry.notify_time && (!entry.desired_end_time || parseTime(entry.desired_end_time) > libraryNow());
 
 /**
- * Returns the id of the seat that is offered for a waitlist entry, or 0. Older nodes set only `offered_seat_id`.
- * @param {WaitlistEntry} entry
- */
-export const offeredSeatId = (entry) => entry.available_seat_id || entry.offered_seat_id || 0;
-
-/**
  * Whether a waitlist entry has an offer that can be accepted. The seat need not be held, and there may be no deadline.
  * @param {WaitlistEntry} entry
  */
 export function hasOffer(entry) {
   const end = entry.offer_end_time ?? entry.desired_end_time;
-  return offeredSeatId(entry) > 0 && (!end || parseTime(end) > libraryNow());
+  return entry.available_seat_id > 0 && (!end || parseTime(end) > libraryNow());
 }
 
 /**

@@ -15,7 +15,7 @@ import { say } from '../base/words.js';
 /** @typedef {Partial<Schemas['NextStep']>} NextStep */
 
 /**
- * Returns a reservation's next step. Nodes and saved data from before release 1.2 have only its deadline.
+ * Returns a reservation's next step. A reservation that the browser has saved may have only its deadline.
  * @param {Schemas['Reservation']} reservation
  * @returns {NextStep}
  */

@@ -7,7 +7,7 @@ import { libraryNow, parseTime } from '../base/times.js';
 
 /**
  * Returns the notices of some places that haven't ended. A page may keep a response for longer than a notice lasts.
- * @param {readonly PublicNotice[] | undefined} notices older nodes send none
+ * @param {readonly PublicNotice[] | undefined} notices undefined until they are loaded
  * @param {string[]} branches an empty id stands for the whole library
  */
 export const noticesOf = (notices, branches) =>

@@ -10,15 +10,8 @@ import { desk, may, show } from '../common/desk.js';
 const branchRoles = ['DESK', 'ANALYST', 'MANAGER'];
 const libraryRoles = [...branchRoles, 'ADMINISTRATOR'];
 
-/**
- * Returns the role that determines a user's rights. During an upgrade, older nodes don't send it.
- * @param {{effective_role?: string, role?: string, staff_role?: string, staff_branches?: string[]}} user
- */
-const roleOf = (user) =>
-  user.effective_role
-  ?? (user.role && user.role !== 'STUDENT'
-    ? user.role
-    : (user.staff_role ?? (user.staff_branches?.length ? 'MANAGER' : 'STUDENT')));
+/** Returns the role that determines a user's rights. @param {{effective_role?: string}} user */
+const roleOf = (user) => user.effective_role ?? 'STUDENT';
 
 /** @param {string} role */
 const roleName = (role) => say(/** @type {'staff.role-desk'} */ (`staff.role-${role.toLowerCase()}`));
@@ -88,9 +81,8 @@ export function roleFields(user = {}) {
       role: libraryRoles.includes(role) ? 'STUDENT' : role,
       staff_of: {
         branches: branchIds.filter((_, at) => values[`branch-${at}`]),
-        // Older nodes don't know these two fields, so omit them unless the change requires them.
-        role: libraryRoles.includes(role) && (role !== 'MANAGER' || user.staff_role) ? role : undefined,
-        all_branches: Boolean(values['all-branches']) || undefined,
+        role: libraryRoles.includes(role) ? role : undefined,
+        all_branches: Boolean(values['all-branches']),
       },
     }),
   };

@@ -61,7 +61,7 @@ export async function loadAttention() {
  */
 export const overdueMax = 20;
 
-/** The loan items that need attention. They are loaded separately, because older nodes don't support loans. */
+/** The loan items that need attention. */
 const lending = {
   branch: '',
   asked: 0,
@@ -80,7 +80,7 @@ export async function loadLoanAttention() {
   const [{ allocations }, { loans }] = await Promise.all([
     ask('/v1/allocations'),
     ask(`${branchPath(branch)}/loans?filter=OVERDUE&page_size=${overdueMax + 1}`),
-  ]).catch((error) => (error.needsUpgrade ? [{ allocations: [] }, { loans: [] }] : Promise.reject(error)));
+  ]);
   if (requestNumber > lending.answered) {
     lending.answered = requestNumber;
     const awaitingNumber = allocations.filter((each) => each.stage === 'AWAITS_NUMBER' && each.terms.branch === branch);

@@ -291,19 +291,7 @@ export function dismissDialog() {
  * Returns whether the signed-in user has a permission.
  * @param {Permission} permission
  */
-export function may(permission) {
-  const { permissions, permissions_blocked: isBlocked, role, staff_branches: branches } = desk.user ?? {};
-  if (permissions?.length || isBlocked) {
-    return Boolean(permissions?.includes(permission));
-  }
-  // During an upgrade, older nodes send no permissions.
-  return (
-    role === 'STAFF'
-    || (role === 'OPERATOR'
-      ? permission === 'operate'
-      : Boolean(branches?.length) && ['desk', 'reports', 'manage'].includes(permission))
-  );
-}
+export const may = (permission) => Boolean(desk.user?.permissions?.includes(permission));
 
 /** Whether the signed-in user works in the library. Operators manage only the cluster. */
 export const isStaff = () => may('desk') || may('reports');

@@ -9,7 +9,7 @@ const valueCharsMax = 200;
 /**
  * What a form has learnt by reading the stored settings again.
  * @typedef {object} Latest
- * @property {string} [revision] older nodes send none
+ * @property {string} [revision]
  * @property {string} [conflict] the message to show, if a colleague has changed something that the form would replace
  */
 
@@ -30,10 +30,7 @@ export async function guardedSave(reload, write) {
     try {
       return await write({ expected_revision: revision });
     } catch (error) {
-      const { reason, field } = /** @type {Problem} */ (error);
-      if (revision && (reason === 'UPGRADE_UNDER_WAY' || field === 'expected_revision')) {
-        return write({}); // the cluster, or the node that answered, can't check revisions yet
-      }
+      const { reason } = /** @type {Problem} */ (error);
       if (reason !== 'SETTINGS_CHANGED' || attempt === attemptsMax) {
         throw error;
       }

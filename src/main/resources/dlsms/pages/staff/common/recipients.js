@@ -29,11 +29,8 @@ export const channelsText = () =>
 /** Returns whether anybody is known to get an email or a push notification. @param {Recipients} [recipients] */
 export const sendsMessages = (recipients) => Boolean(recipients?.mail_count || recipients?.push_only_count);
 
-/** @param {Recipients} [recipients] undefined if a node of 1.1 has answered */
-export function recipientsText(recipients) {
-  if (!recipients) {
-    return channelsText();
-  }
+/** @param {Partial<Recipients>} [recipients] absent if nobody is affected */
+export function recipientsText(recipients = {}) {
   const { mail_count: mail, push_only_count: push, page_only_count: page } = recipients;
   return join(
     mail && sayCount('reach.mail', mail),
@@ -43,11 +40,8 @@ export function recipientsText(recipients) {
   );
 }
 
-/** Describes how one person is told. @param {string} name @param {Recipients} [recipients] as for `recipientsText` */
+/** Describes how one person is told. @param {string} name @param {Recipients} recipients */
 export function recipientText(name, recipients) {
-  if (!recipients) {
-    return channelsText();
-  }
   if (recipients.mail_count) {
     return say('reach.person-mail', { name });
   }

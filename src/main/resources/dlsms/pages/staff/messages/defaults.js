@@ -14,7 +14,7 @@ const hoursMax = 168;
 const channels = /** @type {const} */ (['mail', 'phone']);
 
 /** @type {import('./delivery.js').Channels} */
-let availableChannels = { mail: true, push: undefined };
+let availableChannels = { mail: true, push: true };
 
 export const defaultsChannels = () => availableChannels;
 
@@ -23,7 +23,7 @@ function useDefaults({ choices = [], early_reminder_hours: hours, sends_mail: ma
   const boxes = choices.flatMap((choice) =>
     channels.map((channel) => [`${choice.topic}-${channel}`, Boolean(choice[channel])]),
   );
-  availableChannels = { mail: Boolean(mail), push };
+  availableChannels = { mail: Boolean(mail), push: Boolean(push) };
   return { ...Object.fromEntries(boxes), hours: String(hours || '') };
 }
 

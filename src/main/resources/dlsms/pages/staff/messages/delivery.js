@@ -6,7 +6,7 @@ import { formatClock, formatShortDay, parseTime } from '../../shared/base/times.
 import { sayCount, say } from '../../shared/base/words.js';
 import { attempt, may, refreshInBackground, show } from '../common/desk.js';
 
-/** @typedef {{mail: boolean, push: boolean | undefined}} Channels older nodes don't say whether they send push */
+/** @typedef {{mail: boolean, push: boolean}} Channels */
 
 /** @type {import('../common/desk.js').Schemas['ListWaitingMessagesResponse']} */
 let queue;
@@ -18,7 +18,7 @@ export async function loadQueue() {
 }
 
 /** @returns {Channels} */
-export const queueChannels = () => ({ mail: !queue.mail_off, push: queue.sends_push });
+export const queueChannels = () => ({ mail: !queue.mail_off, push: Boolean(queue.sends_push) });
 
 /**
  * Checks the mail server. A node waits up to 8 seconds for it, so the check has its own request and a longer timeout.
@@ -35,7 +35,7 @@ export function deliveryCard({ mail, push }) {
   const failed = may('operate') ? queue.messages.filter((each) => each.attempts) : [];
   const sentences = [
     say(mail ? 'staff.mail-on' : 'staff.mail-off'),
-    push === undefined ? '' : say(push ? 'staff.push-on' : 'staff.push-off'),
+    say(push ? 'staff.push-on' : 'staff.push-off'),
   ];
   return html`
     <section class="card delivery ${mail ? '' : 'mail-off'}">

@@ -1,7 +1,7 @@
 /** Shows examples of the library's emails, which the server writes like real ones. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, Problem } from '../../shared/api/api.js';
+import { ask } from '../../shared/api/api.js';
 import { language, say } from '../../shared/base/words.js';
 import { inputValue } from '../common/components.js';
 import { branchPath, desk, show } from '../common/desk.js';
@@ -14,15 +14,8 @@ let examples = [];
 let chosenTopic = '';
 
 export async function loadExamples() {
-  try {
-    const path = `${branchPath(desk.branch)}/messageExamples?language=${language}`;
-    examples = desk.branch ? (await ask(path)).examples : [];
-  } catch (error) {
-    if (!(error instanceof Problem && error.needsUpgrade)) {
-      throw error;
-    }
-    examples = [];
-  }
+  const path = `${branchPath(desk.branch)}/messageExamples?language=${language}`;
+  examples = desk.branch ? (await ask(path)).examples : [];
 }
 
 export function exampleCard() {

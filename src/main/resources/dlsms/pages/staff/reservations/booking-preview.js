@@ -1,7 +1,7 @@
 /** Shows staff, before they reserve for somebody, which rules they override and which dates are refused. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, Problem } from '../../shared/api/api.js';
+import { ask } from '../../shared/api/api.js';
 import { refusalText } from '../../shared/api/refusals.js';
 import { reactionMillis } from '../../shared/base/taps.js';
 import { formatShortDay } from '../../shared/base/times.js';
@@ -23,7 +23,7 @@ export class BookingPreview {
   constructor() {
     /** Identifies the request that the form shows. */
     this.key = '';
-    /** @type {DatePreview[]} empty while unknown, and on nodes before release 1.2 */
+    /** @type {DatePreview[]} empty while unknown */
     this.dates = [];
     /** When the warnings on the screen last changed. */
     this.shownAt = 0;
@@ -53,9 +53,7 @@ export class BookingPreview {
   async load(request) {
     const { isWalkIn, ...body } = request;
     /** @type {{dates: DatePreview[]}} */
-    const { dates } = await ask('/v1/reservations:preview', { verb: 'POST', body }).catch((error) =>
-      error instanceof Problem && error.needsUpgrade ? { dates: [] } : Promise.reject(error),
-    );
+    const { dates } = await ask('/v1/reservations:preview', { verb: 'POST', body });
     if (JSON.stringify(request) === this.key) {
       const before = this.warnings();
       this.dates = dates.map((date) => ({

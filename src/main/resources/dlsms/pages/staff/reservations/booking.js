@@ -291,8 +291,7 @@ async function send(values) {
     const item = state.isNow ? { ...items[0], start_time: start() } : items[0];
     await ask('/v1/reservations', { verb: 'POST', body: { user, ...item, reason: values.reason } });
   } else {
-    // Nodes before release 1.2 refuse the reason, so it is sent only if there is one.
-    const body = { user, reservations: items, reason: values.reason || undefined };
+    const body = { user, reservations: items, reason: values.reason };
     await ask('/v1/reservations:batchCreate', { verb: 'POST', body });
   }
   feedback.confirm(

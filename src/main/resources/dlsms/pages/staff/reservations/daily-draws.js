@@ -11,11 +11,7 @@ import { desk, branchPath } from '../common/desk.js';
 const columns = /** @type {const} */ (['seats', 'entries', 'first', 'second', 'other', 'none']);
 
 /** @returns {Promise<Draw[]>} */
-export const loadDraws = () =>
-  ask(`${branchPath(desk.branch)}/draws`).then(
-    ({ draws }) => draws,
-    (error) => (error.needsUpgrade ? [] : Promise.reject(error)),
-  );
+export const loadDraws = async () => (await ask(`${branchPath(desk.branch)}/draws`)).draws;
 
 /** @param {Draw} draw */
 function row(draw) {

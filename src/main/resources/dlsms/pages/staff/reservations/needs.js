@@ -140,8 +140,7 @@ const closeForToday = (seat) =>
 
 /**
  * Returns a list item for each checked-in user who has reported a problem with their seat. Seats in `reportedSeats` are
- * skipped, because they are listed separately. Below cluster level 4, `reportedSeats` is always empty, because reports
- * are recorded only on reservations.
+ * skipped, because they are listed separately.
  * @param {Seat[]} reportedSeats
  * @param {Reservation[]} reservations
  */

@@ -1,7 +1,7 @@
 /** The notices for students on the "Today" page, and the form that writes one. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask, Problem } from '../../shared/api/api.js';
+import { ask } from '../../shared/api/api.js';
 import { formatDeadline, isoDate, isoTime, libraryNow, parseTime, toInstant } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { noticesOf } from '../../shared/ui/public-notices.js';
@@ -19,14 +19,7 @@ const textCharactersMax = 200;
 let notices = [];
 
 export async function loadPublicNotices() {
-  try {
-    notices = (await ask('/v1/publicNotices')).public_notices;
-  } catch (error) {
-    // During a rolling upgrade, older nodes lack the method, and the library can't have notices yet.
-    if (!(error instanceof Problem && error.needsUpgrade)) {
-      throw error;
-    }
-  }
+  notices = (await ask('/v1/publicNotices')).public_notices;
 }
 
 /** @param {string} branch empty for the whole library */

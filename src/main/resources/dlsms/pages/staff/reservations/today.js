@@ -15,7 +15,7 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { keepsPosition, offeredSeatId, loanPeriodAt } from '../../shared/domain/availability.js';
+import { keepsPosition, loanPeriodAt } from '../../shared/domain/availability.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 import { currentAttention, loadAttention, loadLoanAttention } from '../common/attention.js';
 import {
@@ -386,7 +386,7 @@ function waitlistSection() {
       @click=${() =>
         openBookingForm({
           user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
-          seat: offeredSeatId(each),
+          seat: each.available_seat_id,
           like: each.seat_id,
           from: each.desired_time ?? each.offered_start_time,
           until: each.desired_end_time,

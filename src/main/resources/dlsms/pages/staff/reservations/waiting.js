@@ -4,7 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatClock, formatDayAndTime, shownDeadline, formatEnd, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { hasOffer, keepsPosition, offeredSeatId } from '../../shared/domain/availability.js';
+import { hasOffer, keepsPosition } from '../../shared/domain/availability.js';
 import {
   loadAllPages,
   areaName,
@@ -88,7 +88,7 @@ const statusText = (each) =>
           time: formatClock(shownDeadline(parseTime(each.offer_end_time))),
         })
       : hasOffer(each)
-        ? sayOfSeat('staff.offer-stands', offeredSeatId(each), { time: formatTime(each.notify_time) })
+        ? sayOfSeat('staff.offer-stands', each.available_seat_id, { time: formatTime(each.notify_time) })
         : say('staff.told', { time: formatTime(each.notify_time) });
 
 const table = () => html`
@@ -105,7 +105,7 @@ const table = () => html`
         <button @click=${() =>
           openBookingForm({
             user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
-            seat: offeredSeatId(each),
+            seat: each.available_seat_id,
             like: each.seat_id,
             from: each.desired_time ?? each.offered_start_time,
             until: each.desired_end_time,

@@ -56,7 +56,7 @@ export const localNames = (place, charsMax = 100) => html`
 
 /**
  * Converts the form's values to a request. It has only what staff have changed, so that it undoes no change of a
- * colleague, and because the cluster refuses some translations during an upgrade.
+ * colleague.
  * @param {Record<string, string>} values
  * @param {{name?: string, names?: Record<string, string>}} [place]
  */

@@ -397,11 +397,7 @@ export const reopenSeats = (seatList, onDone) =>
   attempt(async () => {
     for (const seat of seatList.filter(canReopen)) {
       for (const { start_time: start } of currentClosures(seat)) {
-        // Remove this closure by its start time. A cluster below level 3 refuses that request, but allows only one
-        // closure per seat, so fall back to clearing the seat's `closing` field.
-        await updateSeat(seat, { remove_closing_time: start }).catch((error) =>
-          error.reason === 'UPGRADE_UNDER_WAY' ? updateSeat(seat, { closing: {} }) : Promise.reject(error),
-        );
+        await updateSeat(seat, { remove_closing_time: start });
       }
       await updateSeat(seat, { closed: false });
     }

@@ -48,7 +48,7 @@ export const scopeKey = (scope) => [...scopeFields.map((name) => scope[name]), s
 export const isSameScope = (one, other) => scopeKey(one) === scopeKey(other);
 
 /**
- * Extracts the scope of a rule set. `weekdays` is omitted if it covers all days, because older nodes lack that field.
+ * Extracts the scope of a rule set. `weekdays` is omitted if it covers all days.
  * @param {Scope} rules @returns {Scope}
  */
 export const scopeOf = (rules) => ({

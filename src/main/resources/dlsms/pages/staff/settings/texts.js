@@ -41,7 +41,7 @@ async function read(tag = state.language) {
   requestedLanguage = tag;
   const answer = await ask(path(tag));
   if (tag === requestedLanguage) {
-    Object.assign(state, { revision: undefined }, answer);
+    Object.assign(state, answer);
     state.showsUntranslated = state.showsUntranslated && state.texts.some((each) => each.untranslated);
   }
 }
@@ -248,7 +248,7 @@ function remove() {
       said: say('texts.saved'),
       send: async () => {
         await guardedSave(reload, ({ expected_revision: revision }) =>
-          ask(path() + (revision ? `?expected_revision=${revision}` : ''), { verb: 'DELETE' }),
+          ask(`${path()}?expected_revision=${revision}`, { verb: 'DELETE' }),
         );
         await read(state.bundled ? state.language : 'en');
         dismissDialog();

@@ -20,9 +20,8 @@ const textKeys = {
   term_minutes_max: 'me.left-term',
 };
 
-/** A node before release 1.2 reports no quotas. */
 const readQuotas = createReader(
-  async (seat) => /** @type {TimeQuota[]} */ ((seat && (await ask(`/v1/seats/${seat}/actions`)).time_quotas) || []),
+  async (seat) => /** @type {TimeQuota[]} */ (seat ? (await ask(`/v1/seats/${seat}/actions`)).time_quotas : []),
 );
 
 /** Quotas are the same for all seats of an area, so this asks about any one. */

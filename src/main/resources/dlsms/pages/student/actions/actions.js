@@ -174,20 +174,20 @@ export function reserveAll(batch, people) {
 /**
  * Lets the server choose the seats, or joins the waitlist if nothing fits.
  * @param {AnySeats} request
- * @param {Wanted[]} fallbackSeats the seats to reserve while an upgrade is in progress
+ * @param {Wanted[]} likelySeats seats that would fit now, as far as the page can tell
  * @returns {Promise<void>}
  */
-export function reserveAny(request, fallbackSeats) {
+export function reserveAny(request, likelySeats) {
   const retry = (/** @type {Wanted} */ shorterRequest) =>
     reserveAny({ ...request, end_time: shorterRequest.end_time }, [shorterRequest]);
-  const onRefusal = offerEarlierEndOnRefusal(fallbackSeats, undefined, retry);
-  return act(() => createAny(request, fallbackSeats).catch(onRefusal), true);
+  const onRefusal = offerEarlierEndOnRefusal(likelySeats, undefined, retry);
+  return act(() => createAny(request, likelySeats).catch(onRefusal), true);
 }
 
-/** @param {AnySeats} request @param {Wanted[]} fallbackSeats */
-async function createAny(request, fallbackSeats) {
+/** @param {AnySeats} request @param {Wanted[]} likelySeats */
+async function createAny(request, likelySeats) {
   const area = place.area;
-  const [rules, seatArea] = [rulesAtRequestedStart(), place.live?.seats.get(fallbackSeats[0].seat_id ?? 0)?.area];
+  const [rules, seatArea] = [rulesAtRequestedStart(), place.live?.seats.get(likelySeats[0].seat_id ?? 0)?.area];
   // Identify the request by the user's selection, because its body also changes with the clock and the free seats.
   const intent = JSON.stringify([
     place.branch,
@@ -202,12 +202,7 @@ async function createAny(request, fallbackSeats) {
     '/v1/reservations:any',
     { ...request, join_waitlist: true },
     intent,
-  ).catch(async (error) => {
-    if (!error.needsUpgrade) {
-      throw error;
-    }
-    return { reservations: await create(fallbackSeats) };
-  });
+  );
   if (entry) {
     return showWaiting(entry, say('any.full'));
   }
@@ -305,10 +300,7 @@ async function move(oldReservation, seat, times, code) {
 export const reportProblem = (oldReservation, kind, description = '') =>
   actWithProof(async (code) => {
     const path = `/v1/reservations/${oldReservation.id}:reportProblem`;
-    // During an upgrade, the description can't be stored yet, but the user still needs another seat.
-    const currentReservation = await post(path, { kind, description: description || undefined, code }).catch((error) =>
-      description && error.needsUpgrade ? post(path, { kind, code }) : Promise.reject(error),
-    );
+    const currentReservation = await post(path, { kind, description, code });
     rememberSeat(currentReservation.seat_id);
     if (currentReservation.id === oldReservation.id) {
       offerOtherSeats(currentReservation);
@@ -408,7 +400,7 @@ const undoAll = (remaining) =>
     let refusal;
     for (; remaining.length; remaining.shift()) {
       try {
-        await undoOne(remaining[0], code);
+        await post(`/v1/reservations/${remaining[0].id}:undo`, { code });
       } catch (error) {
         if (!(error instanceof Problem) || error.allowsAnotherCode) {
           throw error;
@@ -420,30 +412,6 @@ const undoAll = (remaining) =>
       throw refusal;
     }
     return rest.length ? say('several.said', { count: rest.length + 1 }) : confirmSeat(seat, parseTime(until));
-  });
-
-/**
- * Undoes one cancellation or check-out. If the cluster does not support undo yet, reserves the seat again.
- * @param {Reservation} oldReservation @param {string} [code]
- */
-const undoOne = (oldReservation, code) =>
-  post(`/v1/reservations/${oldReservation.id}:undo`, { code }).catch((error) => {
-    if (error.reason !== 'UPGRADE_UNDER_WAY') {
-      throw error;
-    }
-    if (oldReservation.status === 'CHECKED_IN' && !oldReservation.party) {
-      return post(`/v1/seats/${oldReservation.seat_id}:sitDown`, { end_time: oldReservation.end_time, code });
-    }
-    const guests = oldReservation.party?.guests
-      .filter((each) => each.answer !== 'DECLINED')
-      .map((each) => each.invited_as);
-    const times = { start_time: notBeforeNow(parseTime(oldReservation.start_time)), end_time: oldReservation.end_time };
-    return post('/v1/reservations', {
-      seat_id: oldReservation.seat_id,
-      ...times,
-      people: oldReservation.party?.people,
-      guests,
-    });
   });
 
 /** Shows the seats that are free after a reservation. @param {Reservation} reservation @param {Date} until */

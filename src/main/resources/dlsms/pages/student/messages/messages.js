@@ -37,15 +37,8 @@ async function change(body) {
  */
 export const setEmailLanguage = (languageTag) => ask(path, { verb: 'PATCH', body: { language: languageTag } });
 
-/**
- * Makes emails and push notifications use the page's language, unless the user has chosen a language for them. Sets
- * `page_language`, or `language` if the cluster runs below level 4 and lacks that field.
- */
-export const syncMessageLanguage = () =>
-  session.user?.language
-  || change({ page_language: language }).catch(
-    (error) => (error.needsUpgrade || error.status === 400) && change({ language }),
-  );
+/** Makes emails and push notifications use the page's language, unless the user has chosen a language for them. */
+export const syncMessageLanguage = () => session.user?.language || change({ page_language: language }).catch(() => {});
 
 /** @param {SubmitEvent} event */
 const fieldsOf = (event) => {

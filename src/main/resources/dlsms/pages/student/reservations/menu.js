@@ -108,9 +108,9 @@ async function loadOptions(group) {
 /**
  * Returns the latest end that the user's quotas and other seats allow, as far as the page can tell.
  * @param {Reservation[]} group
- * @param {Schemas['TimeQuota'][]} quotas a node before release 1.2 reports none
+ * @param {Schemas['TimeQuota'][]} quotas
  */
-function personalLimit(group, quotas = []) {
+function personalLimit(group, quotas) {
   const [reservation] = group;
   const rules = rulesAt(reservation);
   const end = parseTime(reservation.end_time);

@@ -10,7 +10,7 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { alreadyFreeSeat, nextClosing, offeredSeatId } from '../../shared/domain/availability.js';
+import { alreadyFreeSeat, nextClosing } from '../../shared/domain/availability.js';
 import { reserve, leaveWaitlist } from '../actions/actions.js';
 import { enablePushButton } from '../messages/phone.js';
 import { rulesAt, showSeatOnPlan } from '../state/load.js';
@@ -27,7 +27,7 @@ import { entryRow } from './rows.js';
 /** @typedef {import('../state/types.js').WaitlistEntry} WaitlistEntry */
 
 export const waitlistCards = (entries = mine.waiting) =>
-  entries.map((each) => (offeredSeatId(each) ? offerCard(each) : [freeSeatCard(each), waitingCard(each)]));
+  entries.map((each) => (each.available_seat_id ? offerCard(each) : [freeSeatCard(each), waitingCard(each)]));
 
 /** @param {WaitlistEntry} entry */
 export const waitlistRow = (entry) =>
@@ -99,7 +99,7 @@ function waitingCard(entry) {
  * @param {WaitlistEntry} entry
  */
 function offerCard(entry) {
-  const id = offeredSeatId(entry);
+  const id = entry.available_seat_id;
   const { from, until } = requestedTime(entry);
   const offered = entry.offered_end_time
     ? { from: notBeforeNow(parseTime(entry.offered_start_time)), until: parseTime(entry.offered_end_time) }
@@ -136,7 +136,7 @@ function offerCard(entry) {
 /** @param {WaitlistEntry} entry */
 function locationLine(entry) {
   const { branch, area } = entry;
-  const seat = place.live?.seats.get(offeredSeatId(entry) || entry.seat_id);
+  const seat = place.live?.seats.get(entry.available_seat_id || entry.seat_id);
   const where = { branch: branch || seat?.branch, area: area || seat?.area };
   const isInView = where.branch === place.branch && where.area === place.area;
   return html`<p class="where ${isInView ? 'detail' : ''}">${locationText(where)}</p>`;
@@ -161,7 +161,7 @@ function requestedTime(entry) {
   const wish = requestedPeriod();
   const until = new Date(from.getTime() + wish.until.getTime() - wish.from.getTime());
   // The offered time ends with the period that is held for the user, or else where somebody else's begins.
-  const seat = place.live?.seats.get(offeredSeatId(entry));
+  const seat = place.live?.seats.get(entry.available_seat_id);
   const limits = [...(seat?.taken ?? []), ...(seat?.turnovers?.filter((each) => each.turnover_before) ?? [])]
     .map((each) => +parseTime(entry.held && each.offered ? each.end_time : each.start_time))
     .filter((limit) => limit > +from);

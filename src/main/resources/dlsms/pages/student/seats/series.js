@@ -40,14 +40,9 @@ const defaultDays = 28;
 /** @type {import('../../shared/domain/series.js').Pattern & {series?: Series, last: string}} */
 let draft = { weekdays: [], intervalWeeks: 1, last: '' };
 
-/** Returns an empty list if the node is of a release before 1.2, which can't tell. */
 const readPreview = createReader(
   /** @returns {Promise<DatePreview[]>} */
-  (body) =>
-    ask('/v1/reservations:preview', { verb: 'POST', body: JSON.parse(body) }).then(
-      (response) => response.dates,
-      (error) => (error.needsUpgrade ? [] : Promise.reject(error)),
-    ),
+  async (body) => (await ask('/v1/reservations:preview', { verb: 'POST', body: JSON.parse(body) })).dates,
 );
 
 /** @param {Partial<typeof draft>} changes */

@@ -1,17 +1,15 @@
 /** Loads the days of the current area. The overview has two weeks, and later days are requested when needed. */
 
 import { ask } from '../../shared/api/api.js';
-import { dayMillis, isoDate, libraryNow } from '../../shared/base/times.js';
-import { releaseOfDay } from '../../shared/domain/booking-times.js';
+import { isoDate, libraryNow } from '../../shared/base/times.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 import { branchPath } from './overview.js';
 import * as place from './place.js';
-import { rulesOn } from './requested-period.js';
 import * as selection from './selection.js';
 
 /** @typedef {import('./types.js').Schemas} Schemas */
 /** @typedef {import('../../shared/domain/booking-rules.js').BookingRules} BookingRules */
-/** @typedef {{days: (Schemas['BookingDay'] | Schemas['OpenDay'])[], rules: Record<string, BookingRules>}} Days */
+/** @typedef {{days: Schemas['BookingDay'][], rules: Record<string, BookingRules>}} Days */
 
 /** The most days that one request returns. */
 const daysPerRequest = 62;
@@ -20,7 +18,7 @@ const daysPerRequest = 62;
 let overviewCount = 0;
 
 /** @param {Record<string, BookingRules>} rules @param {Record<string, Schemas['CheckInTerms']>} terms */
-const withCheckInTerms = (rules = {}, terms = {}) =>
+const withCheckInTerms = (rules, terms) =>
   Object.fromEntries(Object.entries(rules).map(([date, each]) => [date, { ...each, checkIn: terms[date] }]));
 
 /** Replaces the area's rules and days. @param {Schemas['PlaceOverview']} overview */
@@ -28,7 +26,7 @@ export async function useDays(overview) {
   const count = ++overviewCount;
   const rules = { ...overview.booking_rules, checkIn: overview.check_in_terms };
   const near = {
-    days: overview.booking_days ?? overview.open_days.days,
+    days: overview.booking_days,
     rules: withCheckInTerms(overview.later_rules, overview.later_check_in_terms),
   };
   const date = selection.start
@@ -59,10 +57,7 @@ async function loadThrough(known, date) {
   }
   const from = daysAfter(known.days[known.days.length - 1].date, 1);
   const query = `?day_count=${daysPerRequest}&from_date=${from}&area=${encodeURIComponent(place.area)}`;
-  const path = branchPath(place.branch);
-  const more = await ask(`${path}/bookingDays${query}`).catch((error) =>
-    error.needsUpgrade ? ask(`${path}/openDays${query}`) : Promise.reject(error),
-  );
+  const more = await ask(`${branchPath(place.branch)}/bookingDays${query}`);
   const rules = { ...known.rules, ...withCheckInTerms(more.booking_rules, more.check_in_terms) };
   return loadThrough({ days: [...known.days, ...more.days], rules }, date);
 }
@@ -70,21 +65,5 @@ async function loadThrough(known, date) {
 /** @param {BookingRules} rules @param {Days} loaded */
 function store(rules, loaded) {
   place.setRules(rules, loaded.rules);
-  place.setDays(loaded.days.map((day) => ('state' in day ? day : fromOlderNode(day))));
-}
-
-/**
- * A node before release 1.2 reports only opening hours.
- * @param {Schemas['OpenDay']} day @returns {Schemas['BookingDay']}
- */
-function fromOlderNode(day) {
-  const rules = rulesOn(day.date);
-  const release = releaseOfDay(rules, day.date);
-  return {
-    ...day,
-    state: day.open_periods.length ? 'RESERVABLE' : 'CLOSED',
-    release_time: new Date(release).toJSON(),
-    draw_time: rules.daily_draw ? new Date(release).toJSON() : undefined,
-    draw_entry_time: new Date(release - 7 * dayMillis).toJSON(),
-  };
+  place.setDays(loaded.days);
 }

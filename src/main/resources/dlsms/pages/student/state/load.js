@@ -9,7 +9,6 @@ import { say } from '../../shared/base/words.js';
 import {
   availability,
   hasOffer,
-  offeredSeatId,
   isRoom,
   offersFingerprint,
   isStillWaiting,
@@ -248,14 +247,7 @@ function useOverview(overview) {
   session.setUser(session.user && overview.user);
   mine.useOverview(overview);
   rememberSeatNames(Object.entries(overview.seat_labels), overview.group_room_ids);
-  if (overview.invitations) {
-    useInvitations(overview.invitations);
-  } else {
-    // older nodes omit invitations from the overview
-    ask('/v1/users/me/invitations')
-      .then((all) => mine.overview === overview && useInvitations(all.reservations))
-      .then(show, () => {});
-  }
+  useInvitations(overview.invitations);
   overview.own_rules.forEach((each) => rules.set(placeKey(each), each));
   for (const area of overview.own_areas) {
     rememberAreas(area.branch, [area, ...(areasByBranch.get(area.branch) ?? []).filter(({ id }) => id !== area.id)]);
@@ -263,7 +255,7 @@ function useOverview(overview) {
   const knownOfferIds = mine.waiting.filter(hasOffer).map((each) => each.id);
   mine.setWaiting(overview.waitlist_entries.filter((each) => hasOffer(each) || isStillWaiting(each)));
   for (const offer of mine.waiting.filter((each) => hasOffer(each) && !knownOfferIds.includes(each.id))) {
-    const seat = seatAndArea(offeredSeatId(offer));
+    const seat = seatAndArea(offer.available_seat_id);
     feedback.announce(
       offer.offer_end_time
         ? say('waiting.heard', { ...seat, time: formatDeadline(offer.offer_end_time) })
@@ -525,9 +517,8 @@ async function usePlace(loaded) {
   useZone(nearDays.time_zone);
   localStorage.setItem(zoneKey, nearDays.time_zone);
   rememberAreas(branch, areas);
-  // An older node reports only the rules of the requested area.
-  for (const { id } of loaded.other_area_rules ? areas : [{ id: area }]) {
-    const areaRules = loaded.other_area_rules?.find((each) => each.area === id);
+  for (const { id } of areas) {
+    const areaRules = loaded.other_area_rules.find((each) => each.area === id);
     rules.set(placeKey({ branch, area: id }), areaRules ?? loaded.booking_rules);
   }
   place.setAreas(areas);

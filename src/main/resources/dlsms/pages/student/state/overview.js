@@ -34,63 +34,10 @@ export async function askOverview(query, needsLatest) {
   } catch (error) {
     needsLeader = true;
     resetLogIndex(); // a cluster that was restored from a backup may never reach it
-    if (error instanceof Problem && error.needsUpgrade) {
-      return loadFromOlderNode(query);
-    }
     if (error instanceof Problem && error.reason === 'ACCOUNT_UNKNOWN' && isLocal) {
       // The account may be so new that this node doesn't have it yet, so retry with a linearizable read.
       return askOverview(query, true);
     }
     throw error;
   }
-}
-
-/**
- * Assembles the overview from several separate API calls. This is needed during a rolling upgrade, because nodes of the
- * previous release have no overview method.
- * @param {Query} query
- * @returns {Promise<any>}
- */
-async function loadFromOlderNode(query) {
-  const [{ user }, { reservations }, { entries }, settings] = await Promise.all([
-    ask('/v1/sessions/current'),
-    ask('/v1/users/me/reservations?upcoming_only=true&statuses=CONFIRMED&statuses=CHECKED_IN'),
-    ask('/v1/users/me/waitlist'),
-    ask('/v1/users/me/messageSettings').catch(() => ({})),
-  ]);
-  return {
-    user,
-    reservations,
-    waitlist_entries: entries,
-    notices_pending: true,
-    loans_need_attention: true,
-    seat_labels: {},
-    push_key: settings.push_key,
-    push_subscription_keys: [],
-    own_areas: [],
-    own_rules: await Promise.all(reservations.map(loadRules)),
-    place: query.own_only ? undefined : await loadPlace((query.prefer_reserved && reservations[0]) || query),
-  };
-}
-
-/** @param {Query} place */
-const loadRules = ({ branch = '', area = '' }) =>
-  ask(`${branchPath(branch)}/bookingRules?area=${encodeURIComponent(area)}`);
-
-/** @param {Query} requestedPlace */
-async function loadPlace(requestedPlace) {
-  /** @param {{id: string}[]} places @param {string} [id] */
-  const pick = (places, id) => (places.find((each) => each.id === id) ?? places[0])?.id ?? '';
-  const [{ branches }, library] = await Promise.all([ask('/v1/branches'), ask('/v1/library').catch(() => ({}))]);
-  const branch = pick(branches, requestedPlace.branch);
-  if (!branch) {
-    return { library, branches };
-  }
-  const { areas } = await ask(`${branchPath(branch)}/areas`);
-  const area = pick(areas, requestedPlace.area);
-  const [rules, days] = await Promise.all([
-    loadRules({ branch, area }),
-    ask(`${branchPath(branch)}/openDays?day_count=14&area=${encodeURIComponent(area)}`),
-  ]);
-  return { library, branches, branch, areas, area, booking_rules: rules, open_days: days, later_rules: {} };
 }

@@ -1,7 +1,7 @@
 /** Determines which notices still apply, and which of those are unread. */
 
 import { isoDate, dayMillis, libraryNow, parseTime } from '../../shared/base/times.js';
-import { hasOffer, offeredSeatId, overlaps } from '../../shared/domain/availability.js';
+import { hasOffer, overlaps } from '../../shared/domain/availability.js';
 import { knownLoans } from './loan-data.js';
 import * as mine from './mine.js';
 import * as session from './session.js';
@@ -108,7 +108,7 @@ const relevanceChecks = [
       ),
   ],
   [['CLOSED_THEN', 'DRAW_LOST'], isWaiting],
-  [['WAITS_ON'], (notice) => isWaiting(notice) && !mine.waiting.some((each) => offeredSeatId(each) === notice.seat_id)],
+  [['WAITS_ON'], (notice) => isWaiting(notice) && !mine.waiting.some((each) => each.available_seat_id === notice.seat_id)],
   [
     ['WAIT_ENDED', 'TAKEN_OFF_WAITLIST'],
     (notice) =>

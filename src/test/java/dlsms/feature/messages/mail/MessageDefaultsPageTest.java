@@ -70,7 +70,7 @@ class MessageDefaultsPageTest {
     }
 
     private void staffTurnOnEmails() {
-        browser.ask("location.hash = '#emails'"); // the address of release 1.1
+        browser.ask("location.hash = '#emails'"); // the former name of the page
         browser.await(".menu [aria-current]", "Messages");
         browser.await(".delivery", "Email");
         browser.await(".message-example .step", "Check in");
