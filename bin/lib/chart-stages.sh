@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154
-# For bin/check-kubernetes: the stages about an older chart, an administrator's mistakes and lost volumes.
+# For bin/check-kubernetes: the stages about the previous chart, an administrator's mistakes and lost volumes.
 
 # fails_with TEXT COMMAND...
 fails_with() {
