@@ -167,6 +167,11 @@ class ForwardingTest {
         }
 
         @Override
+        public CompletableFuture<ClockReport> readClock(NodeId peer) {
+            return new CompletableFuture<>();
+        }
+
+        @Override
         public void sendSnapshot(NodeId to) {}
 
         @Override

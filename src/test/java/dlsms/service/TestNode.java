@@ -362,6 +362,11 @@ public final class TestNode implements AutoCloseable {
         }
 
         @Override
+        public CompletableFuture<ClockReport> readClock(NodeId peer) {
+            return new CompletableFuture<>();
+        }
+
+        @Override
         public void sendSnapshot(NodeId to) {}
 
         @Override

@@ -12,6 +12,7 @@ import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.Message;
 import dlsms.engine.raft.RaftStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -94,8 +95,14 @@ class ProcessPauseTest {
     @Test
     void wallClockJumpsAffectOnlyTimestamps() {
         lead();
+        var wallTimes = new ArrayList<Long>();
         for (Duration jump : List.of(HOUR, HOUR.negated().multipliedBy(2), DAY)) {
             rig.clock.jumpWall(jump);
+            for (int tick = 0; tick < 100 && rig.node.view().clock().offsetMicros() != 0; tick++) {
+                rig.tick(); // until the leader has read the other clocks, which have jumped too
+                rig.appendedAtN2(rig.node.status().last().index());
+            }
+            wallTimes.add(rig.clock.wallMicros());
             rig.propose("x", DAY);
             rig.node.advance();
             rig.appendedAtN2(rig.node.status().last().index());
@@ -106,7 +113,6 @@ class ProcessPauseTest {
                 .filter(entry -> entry.kind() == LogEntry.Kind.COMMAND)
                 .map(LogEntry::stampMicros)
                 .toList();
-        assertThat(stamps.get(1) - stamps.get(0))
-                .isEqualTo(HOUR.multipliedBy(-2).toNanos() / 1_000);
+        assertThat(stamps).isEqualTo(wallTimes);
     }
 }

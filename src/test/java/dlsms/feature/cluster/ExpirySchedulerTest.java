@@ -114,6 +114,10 @@ class ExpirySchedulerTest {
                 new UserId(1), new SeatId(1), new Slot(now.plusSeconds(60), now.plusSeconds(3_600))));
         assertThat(machine.nextTickAt()).isPresent();
         clock.advance(Duration.ofMinutes(30));
+        await().until(() -> {
+            confirm(); // until the leader has read the other clocks
+            return Math.abs(node.view().clock().offsetMicros()) < 60_000_000;
+        });
     }
 
     private void elect() {
