@@ -1,5 +1,6 @@
 package dlsms.integration.auth;
 
+import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.value.UserId;
@@ -29,11 +30,18 @@ class CasSessionsTest {
     }
 
     @Test
-    void sessionNameKeepsFractionsAndHasTheReleasedFormatWithoutThem() {
+    void sessionNameKeepsFractionsOfASecond() {
         var exact = new CasSessions.Session(ADA.user(), ADA.signIn().plusNanos(7_000));
 
         assertThat(sessions.createName(exact).flatMap(sessions::verify)).contains(exact);
-        assertThat(sessions.createName(ADA).orElseThrow()).startsWith("17-1772524800-");
+        }
+
+    @Test
+    void sessionNameWithWholeSecondsIsRead() {
+        byte[] signature = Hmac.of(secrets.getFirst(), "cas session\n17-1772524800");
+
+        assertThat(sessions.verify("17-1772524800-" + HexFormat.of().formatHex(signature)))
+                .contains(ADA);
     }
 
     @Test
