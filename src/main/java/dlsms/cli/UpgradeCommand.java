@@ -39,8 +39,7 @@ final class UpgradeCommand {
     private record NodeResponses(List<GetStatusResponse> statuses, List<List<String>> rows, JsonArray json) {
 
         boolean reportsHold(boolean isHeld) {
-            return statuses.stream()
-                    .anyMatch(status -> status.getUpgradeHeld() == isHeld);
+            return statuses.stream().anyMatch(status -> status.getUpgradeHeld() == isHeld);
         }
     }
 

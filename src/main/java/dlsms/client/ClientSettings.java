@@ -29,7 +29,8 @@ public record ClientSettings(
     }
 
     public static ClientSettings of(List<NodeAddress> nodes) {
-        return new ClientSettings(nodes, Optional::empty, Duration.ofSeconds(10), Duration.ofSeconds(3), Optional.empty());
+        return new ClientSettings(
+                nodes, Optional::empty, Duration.ofSeconds(10), Duration.ofSeconds(3), Optional.empty());
     }
 
     public ClientSettings withToken(Supplier<Optional<String>> newToken) {

@@ -225,8 +225,7 @@ public final class HttpPort implements AutoCloseable {
         errorPage = new ErrorPage(translations);
         router = new LazyValue<>(() -> {
             var routes = Stream.concat(
-                    new ApiRoutes(calls, timeResolver).createRoutes().stream(),
-                    extraRoutes.apply(calls).stream());
+                    new ApiRoutes(calls, timeResolver).createRoutes().stream(), extraRoutes.apply(calls).stream());
             Router apiRouter = newApiRouter(routes.toList(), calls, allowedOrigins, translations);
             signInRoutes.accept(apiRouter);
             return apiRouter;

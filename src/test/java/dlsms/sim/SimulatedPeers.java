@@ -126,10 +126,7 @@ final class SimulatedPeers implements Peers {
                         dependencies.clock().micros(),
                         () -> there.clockReport()
                                 .ifPresent(told -> world.network()
-                                        .sendOnce(
-                                                back,
-                                                there.clock().micros(),
-                                                () -> complete(answer, told))));
+                                        .sendOnce(back, there.clock().micros(), () -> complete(answer, told))));
         return answer;
     }
 

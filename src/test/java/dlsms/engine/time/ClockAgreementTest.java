@@ -65,8 +65,7 @@ class ClockAgreementTest {
      * @param seconds the offset of each clock, starting with the node's own
      */
     private static Optional<Long> agreed(int voters, long... seconds) {
-        return ClockAgreement.of(clocks(voters, seconds), APART_MAX)
-                .map(found -> found.offsetMicros() / SECOND);
+        return ClockAgreement.of(clocks(voters, seconds), APART_MAX).map(found -> found.offsetMicros() / SECOND);
     }
 
     private static ClockAgreement.Clocks clocks(int voters, long... seconds) {

@@ -61,8 +61,7 @@ class TimeProperties {
         for (int self = 0; self < all.size(); self++) {
             var others = new ArrayList<>(all);
             ClockReading own = others.remove(self);
-            answers.add(
-                    ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), others, all.size()), APART_MAX));
+            answers.add(ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), others, all.size()), APART_MAX));
         }
         assertThat(answers.stream().map(each -> each.map(ClockAgreement::offsetMicros)))
                 .containsOnly(answers.getFirst().map(ClockAgreement::offsetMicros));

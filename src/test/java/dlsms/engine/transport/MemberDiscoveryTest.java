@@ -146,8 +146,7 @@ class MemberDiscoveryTest {
             var told = await().ignoreExceptions()
                     .until(() -> links.readClock(id(1)).get(1, TimeUnit.SECONDS), clock -> true);
             assertThat(told.agrees()).isFalse();
-            assertThat(told.wallMicros())
-                    .isBetween(before, Clock.system().wallMicros());
+            assertThat(told.wallMicros()).isBetween(before, Clock.system().wallMicros());
         }
     }
 

@@ -33,10 +33,7 @@ export async function checkMail() {
 export function deliveryCard({ mail, push }) {
   const problem = may('operate') ? mailProblem : '';
   const failed = may('operate') ? queue.messages.filter((each) => each.attempts) : [];
-  const sentences = [
-    say(mail ? 'staff.mail-on' : 'staff.mail-off'),
-    say(push ? 'staff.push-on' : 'staff.push-off'),
-  ];
+  const sentences = [say(mail ? 'staff.mail-on' : 'staff.mail-off'), say(push ? 'staff.push-on' : 'staff.push-off')];
   return html`
     <section class="card delivery ${mail ? '' : 'mail-off'}">
       <div class="row"><i class=${mail && !problem && !failed.length ? 'works' : ''}></i>

@@ -6,13 +6,7 @@ import { LiveSeats } from '../../shared/api/live.js';
 import { mayHaveSession } from '../../shared/api/session.js';
 import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import {
-  availability,
-  hasOffer,
-  isRoom,
-  offersFingerprint,
-  isStillWaiting,
-} from '../../shared/domain/availability.js';
+import { availability, hasOffer, isRoom, offersFingerprint, isStillWaiting } from '../../shared/domain/availability.js';
 import { noticeText } from '../../shared/domain/notice-texts.js';
 import { linkedRoom } from '../../shared/domain/room-link.js';
 import { slotAt } from '../../shared/domain/slots.js';

@@ -108,7 +108,10 @@ const relevanceChecks = [
       ),
   ],
   [['CLOSED_THEN', 'DRAW_LOST'], isWaiting],
-  [['WAITS_ON'], (notice) => isWaiting(notice) && !mine.waiting.some((each) => each.available_seat_id === notice.seat_id)],
+  [
+    ['WAITS_ON'],
+    (notice) => isWaiting(notice) && !mine.waiting.some((each) => each.available_seat_id === notice.seat_id),
+  ],
   [
     ['WAIT_ENDED', 'TAKEN_OFF_WAITLIST'],
     (notice) =>
