@@ -4,10 +4,8 @@ import dlsms.core.codec.UserCodec;
 import dlsms.core.model.AccountAccess;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountSecurity;
-import dlsms.core.model.RevokedSessions;
 import dlsms.core.model.SecondFactor;
 import dlsms.core.model.User;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.MachineAccountIds;
 import dlsms.core.storage.ColumnFamily;
 import dlsms.core.storage.MetaKey;
@@ -90,8 +88,7 @@ final class KeyWithdrawals {
     }
 
     private AccountDetails detailsAfterWithdrawal(User user) {
-        if (user.isErased()
-                || !backupSupports(Behaviour.SIGN_OUT_EVERYWHERE)) { // level 0 has neither keys nor sign-outs
+        if (user.isErased()) {
             return user.details();
         }
         if (withdrawsAll) {
@@ -103,12 +100,10 @@ final class KeyWithdrawals {
             if (newer == null || newer.isErased()) {
                 return withoutKeys(user);
             }
-            if (backupSupports(Behaviour.SESSION_REVOCATION)) {
-                // The restore changes the account back to its state in the backup. Revoke the sessions that would be
-                // revoked if staff made the same change.
-                newer = newer.with(newer.security()
-                        .with(newer.security().revokedSessions().revokeForAccountChange(newer, user, now)));
-            }
+            // The restore changes the account back to its state in the backup. Revoke the sessions that would be
+            // revoked if staff made the same change.
+            newer = newer.with(
+                    newer.security().with(newer.security().revokedSessions().revokeForAccountChange(newer, user, now)));
             if (needsSignOut(user, newer)) {
                 return withoutKeys(user);
             }
@@ -128,7 +123,6 @@ final class KeyWithdrawals {
         // If the user lost rights after the backup, the restore brings the rights back. Sessions and keys that were
         // issued while the user had fewer rights must not gain them.
         boolean hasLostRights = !newer.rights().includes(user.rights());
-        boolean isPromoted = user.rights().isNone() && !newer.rights().isNone();
         boolean isBlocked = newer.details().isBlocked() && !user.details().isBlocked();
         // If the account that created a key is not in the backup, the restored cluster may give that account's number
         // to somebody else, who would then appear to be the key's issuer.
@@ -140,13 +134,7 @@ final class KeyWithdrawals {
                                 .max()
                                 .orElse(0));
         boolean hasUnsafeApiKeys = MachineAccountIds.isProgram(user.studentId()) && (isBlocked || hasUnknownIssuer);
-        // A backup from an old level can't record that a single session or calendar address was revoked. To keep it
-        // revoked after the restore, the user must be signed out everywhere.
-        boolean losesSessionRevocations = !backupSupports(Behaviour.SESSION_REVOCATION)
-                && (isPromoted || !newer.security().revokedSessions().equals(RevokedSessions.NONE));
-        boolean losesCalendarRevocations = !backupSupports(Behaviour.INDIVIDUAL_REVOCATION)
-                && newer.details().access().calendarRenewals() > 0;
-        return hasLostRights || hasUnsafeApiKeys || losesSessionRevocations || losesCalendarRevocations;
+        return hasLostRights || hasUnsafeApiKeys;
     }
 
     // If the user was signed out everywhere after the backup, copies the exact time of that sign-out. A key is bound to
@@ -167,7 +155,7 @@ final class KeyWithdrawals {
     }
 
     private AccountAccess mergeRevocations(AccountAccess access, AccountAccess newer) {
-        if (!backupSupports(Behaviour.INDIVIDUAL_REVOCATION) || access.equals(newer)) {
+        if (access.equals(newer)) {
             return access;
         }
         AccountAccess mergedAccess =
@@ -175,9 +163,7 @@ final class KeyWithdrawals {
         for (Instant signIn : newer.endedSessions().signIns()) {
             mergedAccess = mergedAccess.withEndedSession(signIn, now);
         }
-        return backupSupports(Behaviour.SESSION_REVOCATION)
-                ? mergedAccess.with(mergeRevocations(access.security(), newer.security()))
-                : mergedAccess;
+        return mergedAccess.with(mergeRevocations(access.security(), newer.security()));
     }
 
     /** Merges in the security data recorded after the backup: ended sessions, used codes, keys and their origins. */
@@ -210,10 +196,6 @@ final class KeyWithdrawals {
                                 .map(SecondFactor::seed)
                                 .equals(newer.security().secondFactor().map(SecondFactor::seed))
                         || user.details().isBlocked() != newer.details().isBlocked());
-    }
-
-    private boolean backupSupports(Behaviour behaviour) {
-        return backup.appliedState().level().has(behaviour);
     }
 
     private Stream<User> newerUsers() {

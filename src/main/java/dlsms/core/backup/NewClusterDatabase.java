@@ -1,7 +1,6 @@
 package dlsms.core.backup;
 
 import dlsms.core.codec.CorruptDataException;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Micros;
 import dlsms.core.storage.AppliedRecords;
 import dlsms.core.storage.AppliedState;
@@ -108,12 +107,10 @@ public final class NewClusterDatabase {
         }
         RocksBatch batch = stagingDb.batch();
         batch.put(ColumnFamily.META, MetaKey.CLUSTER, cluster);
-        if (state.level().has(Behaviour.CALENDAR_CHANGE_TIMES)) {
-            // Mark all calendar entries as changed now. Calendar apps may have seen changes that are now lost, and they
-            // replace an entry only if its time stamp is later than that of their copy.
-            Instant now = Collections.max(List.of(Instant.now(), Micros.toInstant(state.stampMicros())));
-            CalendarChangeRecords.put(batch, StateChange.ALL_CALENDAR_ENTRIES, Optional.of(now));
-        }
+        // Mark all calendar entries as changed now. Calendar apps may have seen changes that are now lost, and they
+        // replace an entry only if its time stamp is later than that of their copy.
+        Instant now = Collections.max(List.of(Instant.now(), Micros.toInstant(state.stampMicros())));
+        CalendarChangeRecords.put(batch, StateChange.ALL_CALENDAR_ENTRIES, Optional.of(now));
         stagingDb
                 .get(ColumnFamily.META, MetaKey.APPLIED)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.APPLIED, record, AppliedRecord.parser()))

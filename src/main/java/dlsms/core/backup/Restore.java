@@ -3,7 +3,6 @@ package dlsms.core.backup;
 import com.google.protobuf.ByteString;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.ValueCodec;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Micros;
 import dlsms.core.storage.AppliedRecords;
 import dlsms.core.storage.AppliedState;
@@ -185,10 +184,8 @@ public final class Restore {
                 .setClusterId(UUID.randomUUID().toString())
                 .setTokenSecret(ByteString.copyFrom(newSecret()))
                 .setFirstClusterId(ValueCodec.decode(backupState.cluster()).firstId());
-        // Normally the old token secret is kept, so that existing keys stay valid. It is dropped on request, and for a
-        // level 0 backup. Such a backup has no keys to preserve, and its state couldn't record the withdrawal of keys
-        // that were issued later.
-        if (renewSecrets || !backupState.appliedState().level().has(Behaviour.SIGN_OUT_EVERYWHERE)) {
+        // Normally the old token secret is kept, so that existing keys stay valid.
+        if (renewSecrets) {
             return cluster.build();
         }
         cluster.addAllPredecessors(backupState.cluster().getPredecessorsList())

@@ -5,8 +5,6 @@ import dlsms.core.model.NameRetention;
 import dlsms.core.model.UpgradeHold;
 import dlsms.core.model.state.LastIds;
 import dlsms.core.model.state.Retention;
-import dlsms.core.model.value.Behaviour;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Micros;
 import dlsms.engine.raft.LogPosition;
 import dlsms.wire.command.AppliedRecord;
@@ -52,18 +50,9 @@ public final class AppliedRecords {
                 record.getLastReservationBelowLevelThree());
     }
 
-    /**
-     * Encodes the record in a frame. If the cluster's level is above 0, uses a frame format that level 0 releases
-     * reject. Such a release would otherwise ignore the level and diverge from the other nodes.
-     */
+    /** Encodes the record in a frame. */
     public static byte[] encodeFramed(AppliedRecord record) {
-        // An unknown level comes from a newer release, so it must be above 0.
-        boolean isLevelStored = Level.of(record.getLevel())
-                .map(level -> level.has(Behaviour.STORED_LEVEL))
-                .orElse(true);
-        return isLevelStored
-                ? Frame.wrapAboveLevelZero(MetaKey.APPLIED, record.toByteArray())
-                : Frame.wrap(MetaKey.APPLIED, record.toByteArray());
+        return Frame.wrapWithLevel(MetaKey.APPLIED, record.toByteArray());
     }
 
     static byte[] encodeFramed(AppliedState appliedState) {

@@ -17,8 +17,8 @@ public final class Frame {
 
     private static final byte VERSION = 1;
 
-    /** The format version of records in {@link ColumnFamily#META} that a level 0 release must reject. */
-    private static final byte VERSION_ABOVE_LEVEL_ZERO = 2;
+    /** The format version of {@link MetaKey#APPLIED}. Release 0.1 knows no levels, and so must reject the record. */
+    private static final byte VERSION_WITH_LEVEL = 2;
 
     private Frame() {}
 
@@ -30,10 +30,10 @@ public final class Frame {
         return record;
     }
 
-    /** Frames a payload so that a level 0 release rejects it. */
-    static byte[] wrapAboveLevelZero(byte[] key, byte[] payload) {
+    /** Frames a payload that contains the level. */
+    static byte[] wrapWithLevel(byte[] key, byte[] payload) {
         byte[] record = wrap(key, payload);
-        record[0] = VERSION_ABOVE_LEVEL_ZERO;
+        record[0] = VERSION_WITH_LEVEL;
         return record;
     }
 
@@ -66,7 +66,7 @@ public final class Frame {
             throw new CorruptDataException(
                     describe(family, key) + " has " + record.length + " bytes, at least " + HEADER_BYTES + " expected");
         }
-        if (record[0] != VERSION && (record[0] != VERSION_ABOVE_LEVEL_ZERO || family != ColumnFamily.META)) {
+        if (record[0] != VERSION && (record[0] != VERSION_WITH_LEVEL || family != ColumnFamily.META)) {
             throw new CorruptDataException(
                     describe(family, key) + " has format " + record[0] + ", which this release doesn't write there");
         }

@@ -48,8 +48,7 @@ public final class MetaKey {
     static final byte[] MEMBERS = ascii("members/");
 
     /**
-     * The key prefix for booking rules. They have no column family of their own, because there are few of them and a
-     * level 0 release could not open an additional family.
+     * The key prefix for booking rules. They have no column family of their own, because there are few of them.
      */
     static final byte[] BOOKING_RULES = ascii("booking-rules/");
 

@@ -21,7 +21,6 @@ import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LastIds;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.wire.command.EventsRecord;
@@ -39,7 +38,6 @@ final class StateVerification {
     private final VerificationFindings findings;
     private final LibraryState state = new LibraryState(Policy.DEFAULT);
     private LastIds lastIds = AppliedState.NONE.lastIds();
-    private boolean allowsAccountRemoval;
     private long appliedIndex;
     private long outboxEntryCount;
     private long outboxBytes;
@@ -53,7 +51,6 @@ final class StateVerification {
         try {
             AppliedState appliedState = AppliedRecords.read(folder);
             lastIds = appliedState.lastIds();
-            allowsAccountRemoval = appliedState.level().has(Behaviour.ACCOUNT_REMOVAL);
             appliedIndex = appliedState.position().index();
         } catch (CorruptDataException e) {
             return; // MetaVerification reports this problem; the remaining checks are impossible
@@ -134,7 +131,7 @@ final class StateVerification {
     private void verifyUserAndSeat(Reservation reservation) {
         // A past reservation may outlive its account.
         int user = reservation.user().value();
-        boolean mayLackUser = allowsAccountRemoval && !reservation.status().isOpen() && user <= lastIds.user();
+        boolean mayLackUser = !reservation.status().isOpen() && user <= lastIds.user();
         require(mayLackUser || userExists(reservation.user()), "user " + reservation.user() + " is missing");
         require(seatExists(reservation.seat()), "seat " + reservation.seat() + " is missing");
     }

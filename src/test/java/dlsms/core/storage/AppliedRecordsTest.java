@@ -16,8 +16,6 @@ import org.junit.jupiter.api.Test;
 
 class AppliedRecordsTest {
 
-    private static final int FIRST_RELEASES_LAST_FIELD = 10;
-
     private static AppliedState at(Level level, UpgradeHold hold) {
         return new AppliedState(
                 new LogPosition(3, 9),
@@ -37,21 +35,9 @@ class AppliedRecordsTest {
     }
 
     @Test
-    void levelZeroRecordUsesOnlyFirstReleaseFields() {
-        AppliedRecord record = AppliedRecords.encode(at(Level.ZERO, UpgradeHold.NONE));
-        assertThat(record.getAllFields().keySet())
-                .hasSize(FIRST_RELEASES_LAST_FIELD)
-                .allSatisfy(field -> assertThat(field.getNumber()).isLessThanOrEqualTo(FIRST_RELEASES_LAST_FIELD));
-    }
-
-    @Test
-    void higherLevelUsesAFormatThatTheFirstReleaseRejects() {
-        assertThat(formatOf(Level.ZERO)).isEqualTo((byte) 1);
-        assertThat(formatOf(Level.ONE)).isEqualTo((byte) 2);
-    }
-
-    private static byte formatOf(Level level) {
-        return AppliedRecords.encodeFramed(at(level, UpgradeHold.NONE))[0];
+    void recordHasAFormatThatTheFirstReleaseRejects() {
+        assertThat(AppliedRecords.encodeFramed(at(Level.NEWEST, UpgradeHold.NONE))[0])
+                .isEqualTo((byte) 2);
     }
 
     @Test
