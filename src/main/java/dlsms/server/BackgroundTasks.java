@@ -37,10 +37,7 @@ final class BackgroundTasks {
     }
 
     void start(Replica replica, NoticeList notices, MeterRegistry registry) {
-        var levelRaiser = closeables.register(new LevelRaiser(gateway, replica.links()::reports));
-        if (bootstrap.isFirstStart()) {
-            levelRaiser.raiseNewCluster();
-        }
+        var levelRaiser = new LevelRaiser(gateway, replica.links()::reports);
         var checks = new ArrayList<Runnable>(List.of(
                 new StateComparison(gateway, replica.links()::reports, replica.divergenceFuture())::compareStates,
                 levelRaiser::raiseIfPossible,

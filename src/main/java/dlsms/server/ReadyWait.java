@@ -56,7 +56,7 @@ final class ReadyWait {
         return switch (reason) {
             case MEMBERSHIP -> Duration.ZERO; // an operator adds the node after it has started
             case LEADER -> reachesMajority ? TIMEOUT : NO_MAJORITY_TIMEOUT;
-            case LOOP, DISK, CALLS, ACCOUNTS, LEVEL -> TIMEOUT;
+            case LOOP, DISK, CALLS, ACCOUNTS -> TIMEOUT;
             case LOG, VOTE, STOPPING -> FOREVER; // the node is catching up with the leader, or stopping
         };
     }

@@ -28,8 +28,7 @@ public final class Readiness {
         LOG("it is more than " + LAG_ENTRIES_MAX + " entries behind"),
         VOTE("it lost its disk and votes again when it has caught up"),
         CALLS("its public port is full: everybody is refused"),
-        ACCOUNTS("the accounts that it was asked to make are not there yet"),
-        LEVEL("the level of the new cluster is still to be raised");
+        ACCOUNTS("the accounts that it was asked to make are not there yet");
 
         private final String message;
 

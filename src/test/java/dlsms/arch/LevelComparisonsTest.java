@@ -37,12 +37,19 @@ class LevelComparisonsTest {
 
     private static final ClassDesc LEVEL = ClassDesc.of(Level.class.getName());
 
-    /** The classes that define the levels, negotiate the cluster's level, or refuse commands that are too new. */
-    private static final Set<String> ALLOWED =
-            Set.of("Level", "Behaviour", "LevelRaiser", "LevelRules", "StateComparison", "Failure");
+    /** The classes that define the levels, negotiate or convert the cluster's level, or refuse what is too new. */
+    private static final Set<String> ALLOWED = Set.of(
+            "Level",
+            "Behaviour",
+            "LevelRaiser",
+            "LevelRules",
+            "StateComparison",
+            "ConversionAtStart",
+            "ReturningMember",
+            "Failure");
 
     /** The constants that are valid as initial or reported values. */
-    private static final Set<String> BOUNDS = Set.of("OLDEST", "NEWEST");
+    private static final Set<String> BOUNDS = Set.of("ZERO", "OLDEST", "NEWEST");
 
     private static final Set<String> COMPARING_METHODS =
             Set.of("compareTo", "equals", "ordinal", "supports", "valueOf", "values");
@@ -80,8 +87,8 @@ class LevelComparisonsTest {
             return level.compareTo(Level.NEWEST) < 0;
         }
 
-        boolean byIdentity() {
-            return Behaviour.UNDO.level() == Level.NEWEST;
+        boolean byIdentity(Behaviour behaviour) {
+            return behaviour.level() == Level.NEWEST;
         }
 
         boolean byParameters(Level one, Level other) {
@@ -103,8 +110,8 @@ class LevelComparisonsTest {
             return isSupported.test(Level.NEWEST);
         }
 
-        String allowed(Level level) {
-            return level.has(Behaviour.UNDO) ? "level " + level.number() : "below " + Level.NEWEST.number();
+        String allowed(Level level, Behaviour behaviour) {
+            return level.has(behaviour) ? "level " + level.number() : "below " + Level.NEWEST.number();
         }
     }
 

@@ -3,6 +3,7 @@ package dlsms.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Policy;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.statemachine.LibraryMachine;
 import dlsms.core.storage.MemoryLibraryRecords;
 import dlsms.core.storage.MemoryLogStore;
@@ -68,6 +69,18 @@ class GatewayTest {
         answer.complete("applied");
         assertThat(followed).isCompletedWithValue("applied");
         assertThat(io.queuedTasks()).isZero();
+    }
+
+    /** The command could precede the one that sets a new cluster's level, and would then stop every node. */
+    @Test
+    void emptyNodeProposesNoOrdinaryCommand() {
+        try (var empty = new Gateway(node, new LibraryMachine(new MemoryLibraryRecords(), Policy.DEFAULT))) {
+            var call = Call.bySystem("", Duration.ofSeconds(5));
+
+            assertThat(empty.propose(call, new LibraryCommand.Tick(), answer -> answer))
+                    .isCompletedWithValue(Result.failed(
+                            new Failure.Unavailable(Failure.Reason.NOT_READY, "this node has no data yet")));
+        }
     }
 
     /** A node that has forwarded a write may not have applied it yet. */

@@ -1,19 +1,16 @@
 package dlsms.service;
 
-import static org.awaitility.Awaitility.await;
-
 import dlsms.core.model.Cluster;
-import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.User;
-import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Level;
 import dlsms.core.statemachine.LibraryMachine;
 import dlsms.core.statemachine.LogTail;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.core.storage.ConsistentView;
 import dlsms.core.storage.LibraryStore;
+import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.Outbox;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
@@ -33,7 +30,6 @@ import dlsms.engine.raft.RaftSettings;
 import dlsms.feature.audit.AuditLog;
 import dlsms.feature.cluster.Bootstrap;
 import dlsms.feature.cluster.ExpiryScheduler;
-import dlsms.feature.cluster.LevelRaiser;
 import dlsms.feature.cluster.OperatorServices;
 import dlsms.feature.cluster.SampleDataLoader;
 import dlsms.feature.imports.Imports;
@@ -62,7 +58,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -206,41 +201,36 @@ public final class TestNode implements AutoCloseable {
     public static TestNode withPostgres(Path folder, PostgresUrl url, AnswerCache.Settings cached) {
         var node = new TestNode(Setup.at(folder).with(url), List.of("n1"), SAMPLE_DATA, new SilentPeers(), cached);
         node.bootstrap.done().join();
-        return raiseToNewest(node);
+        return node;
     }
 
     /** Starts a leader with the sample data and the newest level. */
     public static TestNode withSampleData(Path folder) {
         TestNode node = withInitialData(folder, new Bootstrap.InitialData(false, Optional.empty()));
         SampleDataLoader.addMissing(node.gateway);
-        return raiseToNewest(node);
+        return node;
     }
 
     /** Like {@link #withSampleData}, but slower, because {@link Bootstrap} adds the data as it does in production. */
     public static TestNode bootstrappedWithSampleData(Path folder) {
-        return raiseToNewest(atFirstLevel(folder));
+        return withInitialData(folder, SAMPLE_DATA);
     }
 
     /** Starts a leader with the newest level, but with no seats and no accounts. */
     public static TestNode empty(Path folder) {
-        return raiseToNewest(withInitialData(folder, new Bootstrap.InitialData(false, Optional.empty())));
+        return withInitialData(folder, new Bootstrap.InitialData(false, Optional.empty()));
     }
 
-    private static TestNode raiseToNewest(TestNode node) {
-        var raiser = new LevelRaiser(node.gateway, TreeMap::new);
-        raiser.raiseIfPossible(); // the first poll only gathers what a raise requires
-        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).until(() -> {
-            raiser.raiseIfPossible();
-            return node.machine.level() == Level.NEWEST;
-        });
-        return node;
+    /** Starts a leader with the sample data at the level of the previous release. */
+    public static TestNode atOldestLevel(Path folder) {
+        storeLevel(folder, Level.OLDEST);
+        return withInitialData(folder, SAMPLE_DATA);
     }
 
-    /** Starts a leader with the sample data that stays at the first level. */
-    public static TestNode atFirstLevel(Path folder) {
-        var node = new TestNode(folder, List.of("n1"), SAMPLE_DATA, new SilentPeers());
-        node.bootstrap.done().join();
-        return node;
+    private static void storeLevel(Path folder, Level level) {
+        try (var database = new RocksDatabase(folder, new NodeId("n1"))) {
+            NewestLevel.at(level, new LibraryStore(database));
+        }
     }
 
     /**
@@ -260,14 +250,14 @@ public final class TestNode implements AutoCloseable {
         var place = new Setup(folder, log -> new SlowLog(log, pace), limits, Optional.empty());
         var node = new TestNode(place, List.of("n1"), SAMPLE_DATA, new SilentPeers(), IN_MEMORY);
         node.bootstrap.done().join();
-        return raiseToNewest(node);
+        return node;
     }
 
     /** Starts a leader with the sample data and the given cache settings. */
     public static TestNode withCache(Path folder, AnswerCache.Settings place) {
         var node = new TestNode(Setup.at(folder), List.of("n1"), SAMPLE_DATA, new SilentPeers(), place);
         node.bootstrap.done().join();
-        return raiseToNewest(node);
+        return node;
     }
 
     /** Returns a cache that stores nothing, so that every answer is computed. */
@@ -292,6 +282,7 @@ public final class TestNode implements AutoCloseable {
 
     /** Starts one member of a three-node cluster. The test simulates the other members. */
     public static TestNode oneOfThree(Path folder, Peers peers) {
+        storeLevel(folder, Level.NEWEST); // an empty node proposes nothing
         return new TestNode(
                 folder, List.of("n1", "n2", "n3"), new Bootstrap.InitialData(false, Optional.empty()), peers);
     }
@@ -303,13 +294,6 @@ public final class TestNode implements AutoCloseable {
     /** Returns a reader of the users' notices on disk. */
     public PersonalNotices personalNotices() {
         return new PersonalNotices(new Outbox(database));
-    }
-
-    /** Raises the level of a node that was started with {@link #atFirstLevel}. */
-    public void raiseTo(Level level) {
-        var raise = new LibraryCommand.RaiseLevel(level, 0);
-        gateway.propose(Call.bySystem("", Duration.ofMinutes(1)), raise, Outcome.class, done -> done)
-                .join();
     }
 
     public RocksDatabase database() {

@@ -1,7 +1,9 @@
 package dlsms.sim;
 
 import dlsms.core.codec.CorruptDataException;
+import dlsms.core.model.value.Level;
 import dlsms.core.storage.MemoryLibraryRecords;
+import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.StateChange;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
@@ -46,7 +48,7 @@ final class SimulatedDisk {
     private final List<MembershipAt> memberships = new ArrayList<>();
     private final List<StateChange> synced = new ArrayList<>();
     private final List<Unsynced> unsynced = new ArrayList<>();
-    private MemoryLibraryRecords records = new MemoryLibraryRecords();
+    private MemoryLibraryRecords records = newRecords();
     private Optional<Staged> staged = Optional.empty();
     private boolean damaged;
 
@@ -205,8 +207,13 @@ final class SimulatedDisk {
     }
 
     private void reload() {
-        records = new MemoryLibraryRecords();
+        records = newRecords();
         synced.forEach(records::write);
+    }
+
+    /** Returns an empty state of the previous release's level, so that a run can raise it. */
+    private static MemoryLibraryRecords newRecords() {
+        return NewestLevel.at(Level.OLDEST, new MemoryLibraryRecords());
     }
 
     MemoryLibraryRecords records() {

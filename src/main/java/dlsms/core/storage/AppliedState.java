@@ -35,7 +35,7 @@ public record AppliedState(
     /** The state before the first entry. */
     public static final AppliedState NONE = new AppliedState(LogPosition.NONE, 0, 0, new LastIds(0, 0, 0, 0));
 
-    /** Creates a state with only the fields that a level 0 release stores. The other fields get their defaults. */
+    /** Creates a state whose other fields are those of an empty state. */
     public AppliedState(LogPosition position, long stampMicros, long eventsHash, LastIds lastIds, Retention retention) {
         this(
                 position,
@@ -43,7 +43,7 @@ public record AppliedState(
                 eventsHash,
                 lastIds,
                 retention,
-                Level.OLDEST,
+                Level.ZERO,
                 UpgradeHold.NONE,
                 LatestTimeReset.NEVER,
                 Instant.EPOCH,

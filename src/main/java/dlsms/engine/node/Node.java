@@ -1,6 +1,7 @@
 package dlsms.engine.node;
 
 import dlsms.engine.port.Clock;
+import dlsms.engine.port.DataTooOldException;
 import dlsms.engine.port.Deadline;
 import dlsms.engine.port.HeapUsage;
 import dlsms.engine.port.IoThread;
@@ -367,7 +368,7 @@ public final class Node implements AutoCloseable {
 
     private void fail(Throwable cause) {
         try {
-            if (cause instanceof NodeTooOldException) {
+            if (cause instanceof NodeTooOldException || cause instanceof DataTooOldException) {
                 LOG.error("event=too-old node={} why=\"{}\"", settings.raft().self(), cause.getMessage());
             } else {
                 LOG.error("event=loop-failed node={}", settings.raft().self(), cause);

@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Initializes a cluster: creates the cluster's id and secret, sample data if the cluster is empty, and the first staff
- * account. Commands are deduplicated by request id, so they can safely be repeated after a leader change.
+ * Initializes a cluster: sets its level, and creates its id and secret, sample data if the cluster is empty, and the
+ * first staff account. Commands are deduplicated by request id, so they can safely be repeated after a leader change.
  *
  * <p>Normally the leader proposes the commands. If a follower is configured with initial data that the leader has not
  * added, the follower proposes that data itself. Runs on its own thread.
@@ -54,7 +54,6 @@ public final class Bootstrap implements AutoCloseable {
 
     private final Gateway gateway;
     private final Supplier<InitialData> initialDataSupplier;
-    private final boolean isFirstStart;
     private volatile InitialData initialData = new InitialData(false, Optional.empty()); // replaced at start
 
     /** The number of records that were missing at this node's last check as a follower. */
@@ -75,7 +74,6 @@ public final class Bootstrap implements AutoCloseable {
     public Bootstrap(Gateway gateway, Supplier<InitialData> initialDataSupplier) {
         this.gateway = gateway;
         this.initialDataSupplier = initialDataSupplier;
-        this.isFirstStart = gateway.machine().cluster().isEmpty();
         gateway.readiness().addCondition(Readiness.NotReadyReason.ACCOUNTS, () -> !completion.isDone());
     }
 
@@ -98,11 +96,6 @@ public final class Bootstrap implements AutoCloseable {
         public String toString() {
             return "FirstStaff(" + studentId + ")";
         }
-    }
-
-    /** Returns whether this node started without an initialized cluster. */
-    public boolean isFirstStart() {
-        return isFirstStart;
     }
 
     /** Starts adding the missing initial data, and retries until all of it exists. */
@@ -207,7 +200,7 @@ public final class Bootstrap implements AutoCloseable {
     }
 
     // Derives a request id from the cluster's secret, so that all nodes use the same id and callers cannot guess it.
-    // Initializing the cluster needs no id, because that command is idempotent.
+    // Initializing the cluster needs no id, because those commands are idempotent.
     private String requestId(SampleData.MissingRecord missing) {
         return gateway.machine()
                 .cluster()
@@ -224,7 +217,12 @@ public final class Bootstrap implements AutoCloseable {
 
     private List<SampleData.MissingRecord> findMissing(LibraryState state) {
         if (state.cluster().isEmpty()) {
-            return List.of(new SampleData.MissingRecord("found", new LibraryCommand.InitializeCluster(newCluster())));
+            // The level comes first, so that every other command in the log is decided at the newest level.
+            return List.of(
+                    state.level().isOutdated()
+                            ? new SampleData.MissingRecord("level", LevelRaiser.FIRST_COMMAND)
+                            : new SampleData.MissingRecord(
+                                    "found", new LibraryCommand.InitializeCluster(newCluster())));
         }
         var missing = new ArrayList<SampleData.MissingRecord>();
         if (initialData.sampleData()) {

@@ -9,12 +9,9 @@ import dlsms.engine.node.NodeView;
 import dlsms.engine.port.Deadline;
 import dlsms.engine.port.StateReport;
 import dlsms.service.Gateway;
-import dlsms.service.Readiness;
-import dlsms.threads.Threads;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,29 +20,20 @@ import org.slf4j.LoggerFactory;
  * Raises the cluster's level. The leader does so as soon as every member, including learners, is connected and supports
  * a higher level, unless an operator has put the upgrade on hold. Thread-safe.
  *
- * <p>Release 0.1 must be able to apply a hold, so a hold is a generic operation with the text {@code upgrade hold}. An
- * entry that raises the level is ignored if a hold follows the last entry that all members had confirmed.
+ * <p>A hold is an operation with the text {@code upgrade hold}. An entry that raises the level is ignored if a hold
+ * follows the last entry that all members had confirmed.
  */
-public final class LevelRaiser implements AutoCloseable {
+public final class LevelRaiser {
+
+    /** The first command of a new cluster, which begins at the newest level. */
+    static final LibraryCommand FIRST_COMMAND = new LibraryCommand.RaiseLevel(Level.NEWEST, 0);
 
     private static final Logger LOG = LoggerFactory.getLogger(LevelRaiser.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration NEW_CLUSTER_CHECK_INTERVAL = Duration.ofMillis(20);
-
-    /**
-     * The maximum time that a new cluster waits for its level to be raised to the newest level. A limit is needed
-     * because a founding node with an older release prevents the raise.
-     */
-    private static final Duration NEW_CLUSTER_WAIT_MAX = Duration.ofSeconds(5);
 
     private final Gateway gateway;
     private final Supplier<SortedMap<String, StateReport>> peerReports;
-    private Level loggedLevel = Level.OLDEST;
-
-    /** Whether this node is still waiting for a new cluster's level to be raised. */
-    private volatile boolean isAwaitingRaise;
-
-    private Optional<Long> initializedNanos = Optional.empty();
+    private Level loggedLevel = Level.ZERO;
 
     /**
      * The log index that all nodes must have applied before the level is raised, or empty if no upgrade is pending.
@@ -60,44 +48,6 @@ public final class LevelRaiser implements AutoCloseable {
     public LevelRaiser(Gateway gateway, Supplier<SortedMap<String, StateReport>> peerReports) {
         this.gateway = gateway;
         this.peerReports = peerReports;
-    }
-
-    /**
-     * Raises the level of a new cluster as soon as possible, so that the newest features are available from the start.
-     * This is normally quick, because all founding nodes are running. The node checks frequently, and reports itself as
-     * not ready while it waits. Call only on a node that starts without a cluster.
-     */
-    public void raiseNewCluster() {
-        isAwaitingRaise = true;
-        gateway.readiness().addCondition(Readiness.NotReadyReason.LEVEL, () -> isAwaitingRaise);
-        Threads.named("level").start(() -> {
-            while (isAwaitingRaise) {
-                try {
-                    raiseIfPossible();
-                } catch (RuntimeException e) {
-                    LOG.warn("event=look-failed", e);
-                }
-                if (!isRaisePending()) {
-                    isAwaitingRaise = false;
-                }
-                LockSupport.parkNanos(NEW_CLUSTER_CHECK_INTERVAL.toNanos());
-            }
-        });
-    }
-
-    private boolean isRaisePending() {
-        if (gateway.machine().cluster().isEmpty()) {
-            return true;
-        }
-        initializedNanos = initializedNanos.or(() -> Optional.of(System.nanoTime()));
-        return gateway.machine().level() != Level.NEWEST
-                && !gateway.machine().upgradeHold().held()
-                && System.nanoTime() - initializedNanos.get() < NEW_CLUSTER_WAIT_MAX.toNanos();
-    }
-
-    @Override
-    public void close() {
-        isAwaitingRaise = false;
     }
 
     /** Raises the level if that is possible now. Must be called periodically. */
@@ -130,7 +80,7 @@ public final class LevelRaiser implements AutoCloseable {
                 .filter(id -> !id.equals(node.self()))
                 .mapToInt(id -> reports.getOrDefault(id, StateReport.NONE).levelKnown())
                 .reduce(Level.NEWEST.number(), Math::min);
-        return Level.of(lowestLevel).orElse(Level.OLDEST);
+        return Level.of(lowestLevel).orElse(Level.ZERO);
     }
 
     /**

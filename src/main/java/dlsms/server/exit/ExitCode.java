@@ -19,7 +19,8 @@ public enum ExitCode {
     STATE_DIFFERS(14),
     NO_MAJORITY(15),
     LEFT_BEHIND(16),
-    HEAP_TOO_SMALL(17);
+    HEAP_TOO_SMALL(17),
+    DATA_TOO_OLD(18);
 
     private final int number;
 

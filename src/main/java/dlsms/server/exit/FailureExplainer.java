@@ -3,6 +3,7 @@ package dlsms.server.exit;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.storage.DataFolderLockedException;
 import dlsms.core.storage.WrongDataFolderException;
+import dlsms.engine.port.DataTooOldException;
 import dlsms.engine.port.DiskException;
 import dlsms.engine.port.NodeTooOldException;
 import dlsms.engine.raft.LogDivergedException;
@@ -36,6 +37,7 @@ public final class FailureExplainer {
             case WrongDataFolderException e -> new FatalCondition(ExitCode.DATA_OF_ANOTHER, e.getMessage(), e);
             case CorruptDataException e -> new FatalCondition(ExitCode.DATA_UNREADABLE, e.getMessage(), e);
             case NodeTooOldException e -> new FatalCondition(ExitCode.NODE_TOO_OLD, e.getMessage(), e);
+            case DataTooOldException e -> new FatalCondition(ExitCode.DATA_TOO_OLD, e.getMessage(), e);
             case StateDiffersException e -> new FatalCondition(ExitCode.STATE_DIFFERS, e.getMessage(), e);
             case LogDivergedException e -> new FatalCondition(ExitCode.DATA_UNREADABLE, e.getMessage(), e);
             case DiskException e -> new FatalCondition(ExitCode.DISK_FAILED, e.getMessage(), e);

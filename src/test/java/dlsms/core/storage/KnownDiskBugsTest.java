@@ -111,14 +111,14 @@ class KnownDiskBugsTest {
         try (var database = new RocksDatabase(folder, SELF)) {
             new RocksLogStore(database).append(Optional.of(new HardState(1, Optional.empty())), log);
             begin = journalBytes(folder);
-            var machine = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
+            var machine = new LibraryMachine(NewestLevel.in(new LibraryStore(database)), Policy.DEFAULT);
             log.forEach(entry -> machine.apply(List.of(entry)));
         }
 
         var found = new ArrayList<Long>();
         for (Path copy : copiesCutAfter(begin, folder)) {
             try (var database = new RocksDatabase(copy, SELF)) {
-                var machine = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
+                var machine = new LibraryMachine(NewestLevel.in(new LibraryStore(database)), Policy.DEFAULT);
                 int applied = (int) machine.appliedIndex();
                 assertThat(machine.state().users())
                         .as("after %s entries", applied)
@@ -151,7 +151,7 @@ class KnownDiskBugsTest {
         store.storeFounders(Entries.voters("n1", "n2"));
         store.append(Optional.of(new HardState(1, Optional.empty())), log);
         var answers = new ArrayList<Object>();
-        new LibraryMachine(new LibraryStore(database), Policy.DEFAULT)
+        new LibraryMachine(NewestLevel.in(new LibraryStore(database)), Policy.DEFAULT)
                 .apply(log)
                 .forEach(applied -> answers.add(applied.answer()));
         return answers;

@@ -2,6 +2,7 @@ package dlsms.feature.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.codec.CommandCodec;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
@@ -10,6 +11,9 @@ import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.CommandAnswer;
+import dlsms.core.storage.RocksLogStore;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.LogReadRequest;
 import dlsms.feature.seats.Seats;
 import dlsms.integration.auth.FastPasswords;
 import dlsms.service.Call;
@@ -34,6 +38,18 @@ class BootstrapTest {
 
     @TempDir
     private Path folder;
+
+    @Test
+    void firstCommandOfANewClusterSetsTheNewestLevel() {
+        try (var one = TestNode.withInitialData(folder, NONE)) {
+            assertThat(new RocksLogStore(one.database()).read(new LogReadRequest(1, Integer.MAX_VALUE)))
+                    .filteredOn(entry -> entry.kind() == LogEntry.Kind.COMMAND)
+                    .extracting(entry -> CommandCodec.decode(entry.command()).command())
+                    .first()
+                    .isEqualTo(new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
+            assertThat(one.gateway.machine().level()).isEqualTo(Level.NEWEST);
+        }
+    }
 
     @Test
     void sampleDataHasTheSpecifiedSeats() {

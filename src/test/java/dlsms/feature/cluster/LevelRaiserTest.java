@@ -32,7 +32,7 @@ class LevelRaiserTest {
 
     @BeforeEach
     void start() {
-        node = TestNode.atFirstLevel(folder);
+        node = TestNode.atOldestLevel(folder);
         raiser = new LevelRaiser(node.gateway, () -> reports);
     }
 
@@ -74,7 +74,7 @@ class LevelRaiserTest {
 
     @Test
     void singleNodeRaisesItselfToTheNewestLevel() {
-        assertThat(level()).isEqualTo(Level.ZERO);
+        assertThat(level()).isEqualTo(Level.OLDEST);
         awaitNewest();
     }
 
@@ -84,13 +84,13 @@ class LevelRaiserTest {
                 .addMember("n2", "127.0.0.1:1", Deadline.in(Duration.ofSeconds(10), node.clock))
                 .join();
         pollFourTimes();
-        assertThat(level()).isEqualTo(Level.ZERO);
-        reports.put("n2", report(0, 0, Long.MAX_VALUE, 0));
+        assertThat(level()).isEqualTo(Level.OLDEST);
+        reports.put("n2", report(Level.OLDEST.number(), 0, Long.MAX_VALUE, 0));
         pollFourTimes();
-        assertThat(level()).isEqualTo(Level.ZERO);
+        assertThat(level()).isEqualTo(Level.OLDEST);
         reports.put("n2", report(Level.NEWEST.number(), 0, 1, 0));
         pollFourTimes(); // n2 may not have applied an operator's hold yet
-        assertThat(level()).isEqualTo(Level.ZERO);
+        assertThat(level()).isEqualTo(Level.OLDEST);
         reports.put("n2", report(Level.NEWEST.number(), 0, Long.MAX_VALUE, 0));
         awaitNewest();
     }
@@ -99,7 +99,7 @@ class LevelRaiserTest {
     void operatorCanHoldAndReleaseTheLevel() {
         operation(UpgradeHold.HOLD);
         pollFourTimes();
-        assertThat(level()).isEqualTo(Level.ZERO);
+        assertThat(level()).isEqualTo(Level.OLDEST);
         operation(UpgradeHold.RELEASE);
         awaitNewest();
     }
@@ -108,7 +108,7 @@ class LevelRaiserTest {
     void holdReportedOnlyByAnotherNodePreventsALevelRaise() {
         node.node().onPeerReport(report(Level.NEWEST.number(), 0, 5, new UpgradeHold(2, true).encode()));
         pollFourTimes();
-        assertThat(level()).isEqualTo(Level.ZERO);
+        assertThat(level()).isEqualTo(Level.OLDEST);
         operation(UpgradeHold.RELEASE);
         awaitNewest();
     }

@@ -8,9 +8,10 @@ import java.util.Optional;
  * the cluster has that level.
  *
  * <p>A new command, a new field of a command, and a changed rule for an existing command all need a {@link Behaviour}.
+ * A released level never changes.
  */
 public enum Level {
-    /** The oldest release, which predates levels. A node that reports no level has this one. */
+    /** The level of an empty state, and of release 0.1. */
     ZERO,
     /** The level of release 0.2. */
     ONE,
@@ -22,11 +23,16 @@ public enum Level {
     FOUR,
     /** The level of release 1.1.0. */
     FIVE,
-    /** The level of release 1.2.0. A released level never changes, so new behaviours need a higher one. */
-    SIX;
+    /** The level of release 1.2.0. */
+    SIX,
+    /** The level of release 2.0.0, not released yet. */
+    SEVEN;
 
-    /** The level of a cluster that has never been raised. */
-    public static final Level OLDEST = ZERO;
+    /**
+     * The level of the previous release, which is the lowest whose commands this release decides. The levels below it
+     * occur only in stored data.
+     */
+    public static final Level OLDEST = SIX;
 
     /** The highest level that this release supports. */
     public static final Level NEWEST = values()[values().length - 1];
@@ -39,6 +45,16 @@ public enum Level {
     /** Returns whether a cluster at this level accepts a command or value that needs the given level. */
     public boolean supports(Level requiredLevel) {
         return compareTo(requiredLevel) >= 0;
+    }
+
+    /** Returns whether this release has no rules for the level, so that a state must be raised before it is used. */
+    public boolean isOutdated() {
+        return !supports(OLDEST);
+    }
+
+    /** Returns whether reservations that were made at this level have one calendar UID for each stay. */
+    public boolean hasCalendarIdsPerStay() {
+        return supports(THREE);
     }
 
     /** Returns the number used in the log, on disk and on the wire. */
