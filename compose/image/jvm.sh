@@ -94,7 +94,7 @@ set_jvm_options() {
   jvm_options=()
   local archive=$3/dlsms.aot collector=serial
   case $1 in
-    node | recover) # both apply the log to the whole state
+    node | recover | convert) # these apply the log to the whole state
       choose_heap ""
       collector=${DLSMS_COLLECTOR:-serial}
       ask_for_huge_pages

@@ -47,6 +47,7 @@ final class CommandList {
         COMMANDS_BY_NAME.put("verify", VerifyCommand.class);
         COMMANDS_BY_NAME.put("rebuild", RebuildCommand.class);
         COMMANDS_BY_NAME.put("recover", RecoverCommand.class);
+        COMMANDS_BY_NAME.put("convert", ConvertCommand.class);
         COMMANDS_BY_NAME.put("retention", RetentionCommand.class);
         COMMANDS_BY_NAME.put("privacy", PrivacyCommand.class);
         COMMANDS_BY_NAME.put("projection", ProjectionCommand.class);

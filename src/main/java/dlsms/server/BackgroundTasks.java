@@ -13,6 +13,7 @@ import dlsms.feature.privacy.NameSweeper;
 import dlsms.feature.settings.TimeZones;
 import dlsms.integration.auth.Passwords;
 import dlsms.server.config.ServerConfig;
+import dlsms.server.conversion.ReturningMember;
 import dlsms.server.metrics.CapacityMetrics;
 import dlsms.service.Gateway;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -43,7 +44,9 @@ final class BackgroundTasks {
                 levelRaiser::raiseIfPossible,
                 new TimeZones(gateway)::renewIfDue,
                 new ScreenMonitor(gateway)::checkScreens,
-                new ErasureRepeater(gateway, config.dataDir())::repeatErasures));
+                new ErasureRepeater(gateway, config.dataDir())::repeatErasures,
+                () -> ReturningMember.deleteOldDatabase(
+                        config.dataDir(), gateway.machine().level())));
         checks.addAll(CapacityMetrics.register(registry, gateway));
         if (config.loadsSampleData()) {
             checks.add(new SampleRules(gateway)::proposeMissing);

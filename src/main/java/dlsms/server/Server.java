@@ -15,6 +15,7 @@ import dlsms.integration.auth.Tokens;
 import dlsms.net.gate.Gate;
 import dlsms.server.config.HostPort;
 import dlsms.server.config.ServerConfig;
+import dlsms.server.conversion.ConversionAtStart;
 import dlsms.server.exit.FailureExplainer;
 import dlsms.server.folder.NodeStorage;
 import dlsms.server.folder.OperatorToken;
@@ -65,7 +66,7 @@ public final class Server implements AutoCloseable {
             var metrics = closeables.register(
                     new NodeMetrics(config.externalServices().backupFolder()));
             NodeTls.monitorCertificates(config, tls, metrics.registry(), closeables);
-            var store = pendingStore.await();
+            var store = upgradeFolder(pendingStore.await(), io);
             var tokens = new Tokens(
                     config.access().tokenSecrets().resolve(store::cluster),
                     store::cluster,
@@ -138,6 +139,17 @@ public final class Server implements AutoCloseable {
             closeables.close();
             throw FailureExplainer.explain(e);
         }
+    }
+
+    /** Returns the storage that this release can run on, which is a new one if the folder had to be converted. */
+    private NodeStorage upgradeFolder(NodeStorage store, IoLoop io) {
+        if (!ConversionAtStart.isNeeded(store)) {
+            ConversionAtStart.compactLogOfPreviousRelease(store);
+            return store;
+        }
+        store.close();
+        ConversionAtStart.run(config, io);
+        return closeables.register(NodeStorage.open(config));
     }
 
     private Optional<Readiness> readiness() {

@@ -17,7 +17,6 @@ import dlsms.core.storage.RocksSnapshots;
 import dlsms.core.storage.SnapshotChunk;
 import dlsms.core.storage.StoppedNodeSummary;
 import dlsms.core.storage.WrongDataFolderException;
-import dlsms.engine.port.DiskException;
 import dlsms.engine.port.SnapshotReader;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
@@ -25,8 +24,6 @@ import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.MembershipAt;
 import dlsms.engine.raft.NodeId;
 import dlsms.wire.command.ClusterRecord;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -65,7 +62,7 @@ public final class Recovery {
             Path copy = dataDir.resolve(COPY_FOLDER);
             FolderFiles.delete(copy);
             FolderFiles.discard(folders.staged());
-            copyDatabase(folders.live(), copy.resolve("db"));
+            folders.copyLiveInto(copy);
             AppliedState applied;
             try (var database = new RocksDatabase(copy, new NodeId(expected.node()))) {
                 applier.accept(database);
@@ -81,23 +78,6 @@ public final class Recovery {
         if (!actual.equals(expected)) {
             throw new WrongDataFolderException("data folder " + dataDir + " has changed meanwhile: its log ends at "
                     + actual.lastPosition() + " now, not at " + expected.lastPosition());
-        }
-    }
-
-    // Copies a database. RocksDB's table files never change once they are written, so they are hard-linked.
-    private static void copyDatabase(Path from, Path to) {
-        try {
-            Files.createDirectories(to);
-            for (Path file : FolderFiles.list(from)) {
-                Path target = to.resolve(file.getFileName());
-                if (file.toString().endsWith(".sst")) {
-                    Files.createLink(target, file);
-                } else {
-                    Files.copy(file, target);
-                }
-            }
-        } catch (IOException e) {
-            throw new DiskException(from + " can't be copied: " + e, e);
         }
     }
 

@@ -38,6 +38,12 @@ public final class FolderFiles {
         }
     }
 
+    /** Copies a file, and syncs the copy. */
+    static void copy(Path file, Path target) throws IOException {
+        Files.copy(file, target);
+        sync(target, StandardOpenOption.WRITE);
+    }
+
     /** Replaces {@code file} by {@code tempFile}. This is durable only after {@link #syncFolder}. */
     public static void move(Path tempFile, Path file) {
         try {

@@ -21,9 +21,7 @@ public final class FolderRebuild {
      * @throws DiskException if they can't be deleted
      */
     public static List<String> deleteDatabases(Path dataDir) {
-        if (!LiveFolder.hasData(dataDir)) {
-            throw new WrongDataFolderException("data folder " + dataDir + " holds no data");
-        }
+        LiveFolder.requireData(dataDir);
         return FolderLock.withLock(dataDir, () -> new LiveFolder(dataDir).deleteAll());
     }
 }

@@ -76,9 +76,7 @@ public final class FolderVerification {
      * @throws NodeTooOldException if a later release wrote the data
      */
     public static Report verify(Path dataDir, Consumer<byte[]> commandCheck) {
-        if (!LiveFolder.hasData(dataDir)) {
-            throw new WrongDataFolderException("data folder " + dataDir + " holds no data");
-        }
+        LiveFolder.requireData(dataDir);
         var findings = new VerificationFindings();
         List<String> leftovers = FolderLock.withLock(dataDir, () -> verifyFolder(dataDir, findings, commandCheck));
         return findings.toReport(leftovers);

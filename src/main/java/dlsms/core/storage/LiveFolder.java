@@ -79,6 +79,13 @@ public final class LiveFolder {
                         .anyMatch(name -> name.equals(POINTER_FILE) || generationOf(name) >= 0);
     }
 
+    /** @throws WrongDataFolderException if the folder contains no node's data */
+    public static void requireData(Path dataDir) {
+        if (!hasData(dataDir)) {
+            throw new WrongDataFolderException("data folder " + dataDir + " holds no data");
+        }
+    }
+
     /** Returns the names of leftover databases and temporary files. */
     List<String> listLeftovers() {
         return FolderFiles.list(dataDir).stream()
@@ -112,6 +119,29 @@ public final class LiveFolder {
     /** Returns the path of the staged database, which may later become live. */
     public Path staged() {
         return dataDir.resolve(folderName(generation + 1));
+    }
+
+    /**
+     * Creates a data folder with a durable copy of the live database, which must be closed. RocksDB's table files never
+     * change once they are written, so they are hard-linked.
+     */
+    public void copyLiveInto(Path newDataDir) {
+        Path copy = newDataDir.resolve(BASE_NAME);
+        try {
+            Files.createDirectories(copy);
+            for (Path file : FolderFiles.list(live())) {
+                Path target = copy.resolve(file.getFileName());
+                if (file.toString().endsWith(".sst")) {
+                    Files.createLink(target, file);
+                } else {
+                    FolderFiles.copy(file, target);
+                }
+            }
+        } catch (IOException e) {
+            throw new DiskException(live() + " can't be copied: " + e, e);
+        }
+        FolderFiles.syncFolder(copy);
+        FolderFiles.syncFolder(newDataDir);
     }
 
     private static String folderName(long number) {

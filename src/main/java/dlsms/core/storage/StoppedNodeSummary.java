@@ -34,10 +34,15 @@ public record StoppedNodeSummary(
      * @throws CorruptDataException if it can't be read
      */
     public static StoppedNodeSummary of(Path dataDir) {
-        if (!LiveFolder.hasData(dataDir)) {
-            throw new WrongDataFolderException("data folder " + dataDir + " holds no data");
-        }
+        LiveFolder.requireData(dataDir);
         return FolderLock.withLock(dataDir, () -> read(LiveFolder.inspect(dataDir)));
+    }
+
+    /** Returns how far the node has applied its log. The caller must have locked the folder. */
+    public static AppliedState readApplied(LiveFolder folders) {
+        try (RocksFolder folder = RocksFolder.readOnly(folders.live())) {
+            return AppliedRecords.read(folder);
+        }
     }
 
     /** Returns the id that the node's library keeps through restores and recoveries, or empty if it has none yet. */

@@ -5,6 +5,7 @@ import dlsms.engine.raft.NodeId;
 import dlsms.net.tls.SecurePorts;
 import dlsms.threads.Threads;
 import dlsms.wire.raft.HelloRequest;
+import dlsms.wire.raft.HelloResponse;
 import dlsms.wire.raft.RaftServiceGrpc;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -50,8 +51,9 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
      * @param cluster id of the running node's cluster
      * @param isSuccessor whether that cluster was created by a recovery of the stopped node's cluster, and the recovery
      *     left out the stopped node
+     * @param level the level of the running node's state
      */
-    public record Answer(MembershipAt members, String cluster, boolean isSuccessor) {}
+    public record Answer(MembershipAt members, String cluster, boolean isSuccessor, int level) {}
 
     /** Asks all nodes in parallel. Nodes that time out or have no data yet are omitted. */
     public SortedMap<NodeId, Answer> ask(Map<NodeId, InetSocketAddress> nodes) {
@@ -73,13 +75,15 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
                 .proxyDetector(target -> null)
                 .build();
         try {
-            Hello hello = sendHelloWithRetries(channel, id);
+            HelloResponse response = sendHelloWithRetries(channel, id);
+            Hello hello = Hello.of(response);
             if (!hello.knowsMembers()) {
                 return Optional.empty();
             }
             return hello.clusterId().map(peerClusterId -> {
                 boolean isSameCluster = cluster.isEmpty() || cluster.get().equals(peerClusterId);
-                return new Answer(hello.membership(), peerClusterId, !isSameCluster && isSuccessor(channel, id));
+                boolean isSuccessor = !isSameCluster && isSuccessor(channel, id);
+                return new Answer(hello.membership(), peerClusterId, isSuccessor, response.getLevel());
             });
         } catch (StatusRuntimeException | IllegalArgumentException e) {
             return Optional.empty();
@@ -89,7 +93,7 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
     }
 
     // Sends a Hello, with retries. If both TLS and plain text are allowed, the attempts alternate between them.
-    private Hello sendHelloWithRetries(ManagedChannel channel, NodeId id) {
+    private HelloResponse sendHelloWithRetries(ManagedChannel channel, NodeId id) {
         for (int attempt = 1; ; attempt++) {
             try {
                 return sendHello(channel, id, Optional.empty());
@@ -116,15 +120,15 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
         }
     }
 
-    private Hello sendHello(ManagedChannel channel, NodeId id, Optional<String> claimedClusterId) {
+    private HelloResponse sendHello(ManagedChannel channel, NodeId id, Optional<String> claimedClusterId) {
         var headers = new Metadata();
         headers.put(PeerIdentity.NODE_ID, self.value());
         headers.put(PeerIdentity.TARGET_ID, id.value());
         claimedClusterId.ifPresent(text -> headers.put(PeerIdentity.CLUSTER_ID, text));
         var request = HelloRequest.newBuilder().setNodeId(SENDER_NAME).setDisk(1);
-        return Hello.of(RaftServiceGrpc.newBlockingStub(channel)
+        return RaftServiceGrpc.newBlockingStub(channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .hello(request.build()));
+                .hello(request.build());
     }
 }

@@ -4,13 +4,16 @@ import dlsms.core.backup.Recovery;
 import dlsms.core.model.Policy;
 import dlsms.core.statemachine.LibraryMachine;
 import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.FolderLock;
 import dlsms.core.storage.LibraryStore;
+import dlsms.core.storage.LiveFolder;
 import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
 import dlsms.core.storage.StoppedNodeSummary;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogReadRequest;
 import dlsms.engine.raft.NodeId;
+import dlsms.server.exit.ExitCode;
 import dlsms.server.exit.FailureExplainer;
 import dlsms.server.exit.FatalCondition;
 import java.nio.file.Path;
@@ -27,7 +30,7 @@ public final class RecoveryTool {
     /**
      * Reads the data of the stopped node.
      *
-     * @throws FatalCondition if it can't be read, or the node is running
+     * @throws FatalCondition if it can't be read or is too old, or the node is running
      */
     public RecoveryTool(Path dataDir) {
         this.dataDir = dataDir;
@@ -35,6 +38,15 @@ public final class RecoveryTool {
         if (node.node().isEmpty() || node.cluster().isEmpty()) {
             throw FatalCondition.usage(
                     "data folder " + dataDir + " knows no cluster yet: there is nothing to go on with");
+        }
+        AppliedState applied = FailureExplainer.run(
+                () -> FolderLock.withLock(dataDir, () -> StoppedNodeSummary.readApplied(LiveFolder.inspect(dataDir))));
+        if (applied.level().isOutdated()) {
+            throw new FatalCondition(
+                    ExitCode.DATA_TOO_OLD,
+                    "data folder " + dataDir + " has level " + applied.level().number() + ", for which this release"
+                            + " has no rules. Recover the cluster with the release that wrote it, and then convert it"
+                            + " (docs/running/upgrading.md)");
         }
     }
 

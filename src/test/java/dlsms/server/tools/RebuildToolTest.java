@@ -2,6 +2,7 @@ package dlsms.server.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.value.Level;
 import dlsms.engine.raft.Member;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.MembershipAt;
@@ -34,7 +35,7 @@ class RebuildToolTest {
     @Test
     void oneOfTwoNodesMayNotBeRebuilt() {
         var ofTwo = new TreeMap<>(answers("n2"));
-        ofTwo.put(new NodeId("n2"), new Answer(members("n1", "n2"), "library", false));
+        ofTwo.put(new NodeId("n2"), new Answer(members("n1", "n2"), "library", false, Level.NEWEST.number()));
 
         assertThat(RebuildTool.findUnsafeReason(N1, ofTwo)).get().asString().contains("2 of its 2 voters", "only [n2]");
     }
@@ -59,7 +60,7 @@ class RebuildToolTest {
                 .map(part -> new Member(new NodeId(part[0]), part[1], Member.Role.VOTER, 0))
                 .toList());
         SortedMap<NodeId, Answer> answers = new TreeMap<>();
-        answers.put(new NodeId("n2"), new Answer(new MembershipAt(9, now), "library", false));
+        answers.put(new NodeId("n2"), new Answer(new MembershipAt(9, now), "library", false, Level.NEWEST.number()));
 
         assertThat(RebuildTool.findUnqueriedVoters(N1, asked, answers))
                 .isEqualTo(Map.of(
@@ -88,7 +89,7 @@ class RebuildToolTest {
     @Test
     void abandonedNodeMayBeRebuilt() {
         SortedMap<NodeId, Answer> successors = new TreeMap<>();
-        successors.put(new NodeId("n2"), new Answer(members("n2"), "the next one", true));
+        successors.put(new NodeId("n2"), new Answer(members("n2"), "the next one", true, Level.NEWEST.number()));
 
         assertThat(RebuildTool.findUnsafeReason(N1, successors)).isEmpty();
     }
@@ -110,7 +111,7 @@ class RebuildToolTest {
     private static SortedMap<NodeId, Answer> answers(String... answering) {
         SortedMap<NodeId, Answer> answers = new TreeMap<>();
         for (String id : answering) {
-            answers.put(new NodeId(id), new Answer(members("n1", "n2", "n3"), "library", false));
+            answers.put(new NodeId(id), new Answer(members("n1", "n2", "n3"), "library", false, Level.NEWEST.number()));
         }
         return answers;
     }

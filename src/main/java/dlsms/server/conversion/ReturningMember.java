@@ -1,0 +1,144 @@
+package dlsms.server.conversion;
+
+import dlsms.core.model.value.Level;
+import dlsms.core.storage.FolderFiles;
+import dlsms.core.storage.NodeMetadata;
+import dlsms.core.storage.RocksDatabase;
+import dlsms.core.storage.RocksFolder;
+import dlsms.core.storage.RocksOptions;
+import dlsms.engine.port.DataTooOldException;
+import dlsms.engine.raft.HardState;
+import dlsms.engine.raft.LogBase;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.MembershipAt;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.transport.IoLoop;
+import dlsms.engine.transport.MemberSurvey;
+import dlsms.server.config.HostPort;
+import dlsms.server.folder.KnownMembers;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A member with an outdated folder, in a cluster of which another node was converted. It sets its database aside, and
+ * returns like a node that has lost its disk: it gets a snapshot, and votes only after that.
+ */
+public final class ReturningMember {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReturningMember.class);
+
+    /** A data folder inside the data folder. It holds the old database until the snapshot is installed. */
+    static final String OLD_DATA_FOLDER = "unconverted";
+
+    private static final Duration RETRY_DELAY = Duration.ofMillis(200);
+
+    private final StoppedFolder folder;
+    private final NodeId self;
+    private final Map<NodeId, InetSocketAddress> others = new TreeMap<>();
+    private final MemberSurvey survey;
+
+    /** @param peers the addresses in the options, which replace the stored ones */
+    ReturningMember(StoppedFolder folder, Map<NodeId, HostPort> peers, IoLoop io) {
+        this.folder = folder;
+        this.self = folder.position().node();
+        KnownMembers.of(folder.summary()).addresses().forEach(this::addOther);
+        peers.forEach(this::addOther);
+        this.survey = new MemberSurvey(self, folder.summary().cluster(), io);
+    }
+
+    private void addOther(NodeId id, HostPort address) {
+        if (!id.equals(self)) {
+            others.put(id, address.toUnresolvedAddress());
+        }
+    }
+
+    /** @throws DataTooOldException unless a running member shows that a conversion listed this folder's position */
+    void rejoin(Duration waitMax) {
+        MemberSurvey.Answer answer = awaitAnswer(waitMax)
+                .filter(each -> each.level() >= Level.OLDEST.number())
+                .orElseThrow(() -> new DataTooOldException(explainConversion()));
+        Membership members = answer.members().membership();
+        long expectedDiskId = folder.position().placeholderDiskId();
+        if (members.member(self).filter(each -> each.disk() == expectedDiskId).isEmpty()) {
+            throw new DataTooOldException(explainUnknownPosition(answer.level()));
+        }
+        replaceDatabase(members);
+        LOG.info("event=conversion-joined node={} from={}", self, folder.level().number());
+    }
+
+    private Optional<MemberSurvey.Answer> awaitAnswer(Duration waitMax) {
+        long endNanos = System.nanoTime() + waitMax.toNanos();
+        Optional<MemberSurvey.Answer> answer = ask();
+        if (answer.isEmpty()) {
+            LOG.warn("event=conversion-waiting node={} why=\"{}\"", self, explainConversion());
+        }
+        while (answer.isEmpty() && System.nanoTime() - endNanos < 0) {
+            LockSupport.parkNanos(RETRY_DELAY.toNanos());
+            answer = ask();
+        }
+        return answer;
+    }
+
+    /** Returns the newest answer of the running members. */
+    private Optional<MemberSurvey.Answer> ask() {
+        return survey.ask(others).values().stream()
+                .filter(each -> folder.summary().cluster().equals(Optional.of(each.cluster())))
+                .max(Comparator.comparingInt(MemberSurvey.Answer::level)
+                        .thenComparingLong(each -> each.members().index()));
+    }
+
+    private String explainConversion() {
+        return describeFolder() + ", so the cluster can't be upgraded node by node. Nothing was changed, and the old"
+                + " release still runs on it. Stop all nodes, and run 'dlsms convert --data DIR' on each, which prints"
+                + " its position. Run it again with --positions on the node that has applied the most. Then start that"
+                + " node, and after it the others (docs/running/upgrading.md)";
+    }
+
+    private String explainUnknownPosition(int clusterLevel) {
+        return describeFolder() + ". The cluster has level " + clusterLevel + ", but no conversion listed this node as "
+                + folder.position() + ". If the node has run since the conversion, or its position was mistyped, the"
+                + " folder may hold writes that the cluster lacks, so keep a copy. Then run 'dlsms rebuild --data "
+                + folder.dataDir() + "', and start the node again (docs/running/upgrading.md)";
+    }
+
+    private String describeFolder() {
+        return "data folder " + folder.dataDir() + " has level "
+                + folder.level().number() + ", and this release has no rules below level " + Level.OLDEST.number();
+    }
+
+    // The empty database knows the members from the start. Otherwise a node without --peers would found a new cluster.
+    private void replaceDatabase(Membership members) {
+        folder.change(folders -> {
+            Path oldData = folder.dataDir().resolve(OLD_DATA_FOLDER);
+            FolderFiles.discard(oldData);
+            folders.copyLiveInto(oldData);
+            FolderFiles.discard(folders.staged());
+            try (RocksFolder staged = RocksFolder.open(folders.staged(), new RocksOptions())) {
+                new NodeMetadata(
+                                Optional.of(self.value()),
+                                RocksDatabase.newDiskId(),
+                                HardState.INITIAL,
+                                LogBase.NONE,
+                                new MembershipAt(0, members))
+                        .writeTo(staged);
+            }
+            folders.switchOver();
+            folders.deleteLeftovers();
+        });
+    }
+
+    /** Deletes the old database, if there is one, once the node has the cluster's state. Call it periodically. */
+    public static void deleteOldDatabase(Path dataDir, Level stateLevel) {
+        if (!stateLevel.isOutdated()) {
+            FolderFiles.discard(dataDir.resolve(OLD_DATA_FOLDER));
+        }
+    }
+}
