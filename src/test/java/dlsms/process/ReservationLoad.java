@@ -1,5 +1,6 @@
 package dlsms.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
@@ -28,6 +29,7 @@ public final class ReservationLoad implements AutoCloseable {
     private static final Duration FAST_PERIOD = Duration.ofMillis(200);
 
     private final List<LoadClient> clients = new ArrayList<>();
+    private final List<RetryingCaller> callers = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
     private final List<NodeClient> endpoints;
     private final List<NodeClient> nodes;
@@ -78,7 +80,9 @@ public final class ReservationLoad implements AutoCloseable {
     }
 
     RetryingCaller caller(Random random) {
-        return new RetryingCaller(endpoints, random, () -> System.nanoTime() - giveUpNanos > 0);
+        var caller = new RetryingCaller(endpoints, random, () -> System.nanoTime() - giveUpNanos > 0);
+        callers.add(caller);
+        return caller;
     }
 
     Ledger ledger() {
@@ -177,6 +181,14 @@ public final class ReservationLoad implements AutoCloseable {
                 return;
             }
         }
+    }
+
+    /** Asserts that every call got its answer, from the first node or from another. Call it after {@link #stop}. */
+    void assertNoCallFailed() {
+        ledger.assertNoViolations();
+        assertThat(callers).noneMatch(RetryingCaller::hasGivenUp);
+        System.out.println(acknowledged() + " acknowledged writes, no failed call, "
+                + callers.stream().mapToLong(RetryingCaller::retries).sum() + " attempts repeated");
     }
 
     /** Asserts that each node holds every acknowledged write once and no overlaps. Call it after {@link #stop}. */

@@ -31,6 +31,7 @@ final class RetryingCaller {
     private final BooleanSupplier shouldGiveUp;
     private long lastAttemptNanos;
     private long retries;
+    private boolean hasGivenUp;
 
     RetryingCaller(List<NodeClient> nodes, RandomGenerator random, BooleanSupplier givesUp) {
         this.nodes =
@@ -57,7 +58,12 @@ final class RetryingCaller {
                 pauseNanos = Math.min(2 * pauseNanos, BACKOFF_MAX.toNanos());
             }
         }
+        hasGivenUp = true;
         return Optional.empty();
+    }
+
+    boolean hasGivenUp() {
+        return hasGivenUp;
     }
 
     /** Returns the {@link System#nanoTime} at which the last attempt started. */

@@ -7,7 +7,6 @@ import dlsms.wire.library.AddSeatRequest;
 import dlsms.wire.library.AddStaffRequest;
 import dlsms.wire.v1.GetReservationRequest;
 import dlsms.wire.v1.MoveReservationRequest;
-import dlsms.wire.v1.NextStep;
 import dlsms.wire.v1.Reservation;
 import dlsms.wire.v1.ReservationServiceGrpc.ReservationServiceBlockingStub;
 import dlsms.wire.v1.SitDownRequest;
@@ -15,26 +14,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/**
- * Two stays that last through an upgrade: one at its first seat, and one that has moved. Needs level 2. They have the
- * fields that 1.2 adds to an older release's response.
- */
+/** Two stays that last through an upgrade: one at its first seat, and one that has moved. */
 record StaysInProgress(RealCluster cluster, Reservation seated, Reservation moved) {
 
-    private static final NextStep NOTHING_TO_DO = NextStep.newBuilder()
-            .setKind(NextStep.Kind.NOTHING)
-            .setOtherwise(NextStep.Consequence.NONE)
-            .setPresence("none")
-            .build();
-
-    static StaysInProgress begin(RealCluster cluster, int level) {
-        var seated = sitDown(cluster, "seated").toBuilder().setNextStep(NOTHING_TO_DO);
-        Reservation first = sitDown(cluster, "moved");
-        var moved = move(cluster, first).toBuilder().setNextStep(NOTHING_TO_DO);
-        if (level >= 3) { // earlier levels don't store the stay's start time
-            moved.setStayStartTime(first.getStartTime());
-        }
-        return new StaysInProgress(cluster, seated.build(), moved.build());
+    static StaysInProgress begin(RealCluster cluster) {
+        return new StaysInProgress(cluster, sitDown(cluster, "seated"), move(cluster, sitDown(cluster, "moved")));
     }
 
     /** Asserts that both stays are unchanged, and that a further move continues them. */

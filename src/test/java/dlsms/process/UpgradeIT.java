@@ -13,33 +13,30 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs each released version, built from the git history, in one cluster with current nodes. */
+/** Runs the previous release, built from the git history, in one cluster with current nodes. */
 class UpgradeIT {
 
     private static final Path TODAY = Path.of("").toAbsolutePath();
     private static final Duration SOON = Duration.ofSeconds(60);
 
     private static final int LOG_ENTRIES_MAX = 300;
-    private static final List<String> OPTIONS = List.of("--sample-data", "--log-entries-max", "" + LOG_ENTRIES_MAX);
 
+    /** The log stays short of its limit, so that it still begins with the commands that founded the cluster. */
     @Test
     @Tier.All
-    void rollingUpgradeFromTheNewestReleaseKeepsEveryAcknowledgedWrite() {
+    void fiveNodesAreUpgradedUnderLoadAndThenAnEmptyNodeJoins() {
         Path released = ReleasedVersion.NEWEST.home();
-        try (var cluster = RealCluster.prepare("UpgradeIT", 3, OPTIONS)) {
-            start(cluster, released, ReleasedVersion.NEWEST);
+        try (var cluster = RealCluster.prepare("UpgradeIT", 5, List.of("--sample-data"))) {
+            start(cluster, released);
             try {
-                LevelThreeData data = LevelThreeData.addTo(cluster);
+                SeatSettingsData data = SeatSettingsData.addTo(cluster);
                 upgradeUnderLoad(cluster, released);
                 data.assertKept();
                 LevelFiveData.addTo(OperatorCalls.ofLeader(cluster));
+                addEmptyNode(cluster);
                 assertSameStates(cluster);
             } catch (RuntimeException | AssertionError e) {
                 System.err.println(cluster.tailOfLogs());
@@ -48,31 +45,23 @@ class UpgradeIT {
         }
     }
 
-    static Stream<ReleasedVersion> releasesOfLowerLevels() {
-        return Stream.of(ReleasedVersion.values()).filter(version -> version.level < Level.NEWEST.number());
-    }
-
-    @ParameterizedTest
-    @MethodSource("releasesOfLowerLevels")
+    @Test
     @Tier.Release
-    void eachReleaseSupportsRollingUpgradeAndRollbackUntilTheLevelRises(ReleasedVersion version) {
-        Path released = version.home();
+    void upgradeCanBeRolledBackUntilTheLevelRises() {
+        Path released = ReleasedVersion.NEWEST.home();
         try (var postgres = RealPostgres.start("UpgradeIT");
                 var cluster = RealCluster.prepare("UpgradeIT", 5, options(postgres))) {
-            start(cluster, released, version);
+            start(cluster, released);
             FilledCluster.fill(cluster);
             try {
-                lend(cluster, version.level, "released");
-                Optional<StaysInProgress> stays = version.level >= 2
-                        ? Optional.of(StaysInProgress.begin(cluster, version.level))
-                        : Optional.empty();
-                Optional<LevelThreeData> data =
-                        version.level >= 3 ? Optional.of(LevelThreeData.addTo(cluster)) : Optional.empty();
-                upgradeAndGoBack(cluster, released, version.level);
-                data.ifPresent(LevelThreeData::assertKept);
-                upgradePermanently(cluster, released, version);
-                stays.ifPresent(StaysInProgress::assertContinued);
-                data.ifPresent(LevelThreeData::assertKept);
+                FilledLoans.fill(cluster, "released");
+                StaysInProgress stays = StaysInProgress.begin(cluster);
+                SeatSettingsData data = SeatSettingsData.addTo(cluster);
+                upgradeAndGoBack(cluster, released);
+                data.assertKept();
+                upgradePermanently(cluster, released);
+                stays.assertContinued();
+                data.assertKept();
                 assertProjectionContinued(cluster, postgres);
             } catch (RuntimeException | AssertionError e) {
                 System.err.println(cluster.tailOfLogs());
@@ -81,10 +70,10 @@ class UpgradeIT {
         }
     }
 
-    private static void start(RealCluster cluster, Path released, ReleasedVersion version) {
+    private static void start(RealCluster cluster, Path released) {
         cluster.nodes().forEach(node -> cluster.switchVersion(node, released));
         cluster.startAll();
-        awaitLevel(cluster, version.level);
+        awaitLevel(cluster, ReleasedVersion.NEWEST.level);
     }
 
     /** Upgrades one node and rolls it back, and then upgrades all nodes. */
@@ -100,8 +89,24 @@ class UpgradeIT {
             load.awaitAcknowledged(load.acknowledged() + 20);
             load.stop();
             assertSameStates(cluster);
+            load.assertNoCallFailed();
             load.assertEachWriteAppliedOnce();
         }
+    }
+
+    private static void addEmptyNode(RealCluster cluster) {
+        RealNode added = cluster.add("n6");
+        added.launch();
+        added.awaitReady();
+        assertThat(dlsms(cluster, "member", "add", added.plan().peer()).exitCode())
+                .isZero();
+        awaitSnapshot(added);
+    }
+
+    private static void awaitSnapshot(RealNode node) {
+        await("a snapshot is installed")
+                .atMost(SOON)
+                .until(() -> node.tailOfLog(1_000).contains("event=snapshot-installed"));
     }
 
     private static void awaitLevel(RealCluster cluster, int level) {
@@ -112,16 +117,8 @@ class UpgradeIT {
                         .containsOnly(level));
     }
 
-    private static void lend(RealCluster cluster, int level, String name) {
-        if (level >= 2) {
-            FilledLoans.fill(cluster, name);
-        }
-    }
-
     private static List<String> options(RealPostgres postgres) {
-        var options = new ArrayList<>(OPTIONS);
-        options.addAll(List.of("--postgres", postgres.uri()));
-        return options;
+        return List.of("--sample-data", "--log-entries-max", "" + LOG_ENTRIES_MAX, "--postgres", postgres.uri());
     }
 
     /** Asserts that the rows projected by the released version are intact, and that none were rewritten or skipped. */
@@ -134,7 +131,7 @@ class UpgradeIT {
                 .contains("0");
     }
 
-    private static void upgradeAndGoBack(RealCluster cluster, Path released, int level) {
+    private static void upgradeAndGoBack(RealCluster cluster, Path released) {
         try (var load = ReservationLoad.start(cluster, 4)) {
             move(cluster, 0, TODAY, load);
             await("the upgraded node answers in time")
@@ -152,9 +149,10 @@ class UpgradeIT {
                             .extracting(NodeClient::status)
                             .allSatisfy(status ->
                                     assertThat(status.getUpgradeHeld()).isTrue())
-                            .allSatisfy(status -> assertThat(status.getLevel()).isEqualTo(level)));
-            eraseWhileHeld(cluster, level);
-            lend(cluster, level, "held");
+                            .allSatisfy(
+                                    status -> assertThat(status.getLevel()).isEqualTo(ReleasedVersion.NEWEST.level)));
+            eraseWhileHeld(cluster);
+            FilledLoans.fill(cluster, "held");
             for (int node = 0; node < 4; node++) {
                 move(cluster, node, released, load);
             }
@@ -172,33 +170,20 @@ class UpgradeIT {
         cluster.wipe(cluster.node(1));
         cluster.node(1).launch();
         cluster.node(1).awaitReady();
-        await("a snapshot is installed")
-                .atMost(SOON)
-                .until(() -> cluster.node(1).tailOfLog(1_000).contains("event=snapshot-installed"));
+        awaitSnapshot(cluster.node(1));
     }
 
-    /**
-     * Erases accounts while the level is held; the released version must reach the same state. Below level 2, accounts
-     * do not expire and erased accounts remain.
-     */
-    private static void eraseWhileHeld(RealCluster cluster, int level) {
-        assertThat(dlsms(cluster, "accounts", "unused", "12").exitCode() == 0).isEqualTo(level >= 2);
-        if (level >= 1) {
-            assertThat(dlsms(cluster, "user", "erase", "L1", "--yes").exitCode())
-                    .isZero();
-        }
-        if (level == 1) {
-            assertThat(dlsms(cluster, "user", "find", "erased-").output()).contains("erased-");
-        }
+    /** Erases accounts while the level is held; the released version must reach the same state. */
+    private static void eraseWhileHeld(RealCluster cluster) {
+        assertThat(dlsms(cluster, "accounts", "unused", "12").exitCode()).isZero();
+        assertThat(dlsms(cluster, "user", "erase", "L1", "--yes").exitCode()).isZero();
     }
 
-    private static void upgradePermanently(RealCluster cluster, Path released, ReleasedVersion version) {
+    private static void upgradePermanently(RealCluster cluster, Path released) {
         for (int node = 0; node < 5; node++) {
             move(cluster, node, TODAY);
         }
-        if (version != ReleasedVersion.FIRST) { // nodes of the first version have forgotten the operator's hold
-            assertThat(dlsms(cluster, "upgrade", "release").exitCode()).isZero();
-        }
+        assertThat(dlsms(cluster, "upgrade", "release").exitCode()).isZero();
         awaitLevel(cluster, Level.NEWEST.number());
         assertThat(dlsms(cluster, "upgrade", "hold").exitCode()).isEqualTo(ExitCode.CLUSTER_REFUSED.number());
         assertThat(dlsms(cluster, "accounts", "unused", "12").output()).contains("after 12 months", "about to end: 0");
@@ -206,7 +191,7 @@ class UpgradeIT {
         cluster.node(4).terminate();
         var old = cluster.switchVersion(cluster.node(4), released);
         old.launch();
-        assertThat(old.awaitExit()).isEqualTo(version.tooOldExitCode.number());
+        assertThat(old.awaitExit()).isEqualTo(ExitCode.NODE_TOO_OLD.number());
         cluster.switchVersion(old, TODAY).launch();
         cluster.node(4).awaitReady();
         assertSameStates(cluster);

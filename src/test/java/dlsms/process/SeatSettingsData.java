@@ -7,10 +7,10 @@ import com.google.gson.JsonParser;
 import java.util.List;
 
 /**
- * Records that exist from level 3 on: a seat with two closures, booking rules of that level, an entry for a daily draw,
- * a staff role and a text of the library's own. Needs the sample data. Request bodies use single quotes.
+ * Records that must outlast an upgrade: a seat with two closures, booking rules, an entry for a daily draw, a staff
+ * role and a text of the library's own. Needs the sample data. Request bodies use single quotes.
  */
-final class LevelThreeData {
+final class SeatSettingsData {
 
     private static final String PLACE = "'branch':'Main Library','area':'Drawn'";
     private static final String ENTRANT = "student:S2021008";
@@ -19,7 +19,7 @@ final class LevelThreeData {
     private final OperatorCalls operator;
     private final int seat;
 
-    private LevelThreeData(RealCluster cluster) {
+    private SeatSettingsData(RealCluster cluster) {
         this.operator = OperatorCalls.ofLeader(cluster);
         this.seat = JsonParser.parseString(operator.call("POST /v1/branches/Main%20Library/seats", "{'area':'Drawn'}"))
                 .getAsJsonObject()
@@ -27,8 +27,8 @@ final class LevelThreeData {
                 .getAsInt();
     }
 
-    static LevelThreeData addTo(RealCluster cluster) {
-        var data = new LevelThreeData(cluster);
+    static SeatSettingsData addTo(RealCluster cluster) {
+        var data = new SeatSettingsData(cluster);
         data.add();
         data.assertKept();
         return data;
