@@ -12,7 +12,7 @@ classes_of() {
   find src/test/java -name '*Test.java' -o -name '*Properties.java' -o -name '*IT.java' |
     sed 's@^src/test/java/@@; s@[.]java$@@' | LC_ALL=C sort | while IFS= read -r class; do
     case ${class#dlsms/} in
-      *UpgradeIT | */Released*IT) part=upgrades ;;
+      *UpgradeIT | */Released*IT | stored/*) part=upgrades ;;
       feature/*) part=features ;;
       pages/* | browser/* | front/*) part=pages ;;
       process/* | chaos/* | bench/* | backing/*) part=processes ;;

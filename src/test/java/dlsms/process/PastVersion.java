@@ -66,7 +66,7 @@ public record PastVersion(String commit) {
      */
     public Path home() {
         Tier.requireSlowTier("the build of another version");
-        Path home = cacheFolder().resolve("dlsms/versions").resolve(commit).toAbsolutePath();
+        Path home = cacheFolder().resolve("versions").resolve(commit);
         synchronized (PastVersion.class) { // a file lock can't exclude threads of the same JVM
             unpack(home);
         }
@@ -81,11 +81,13 @@ public record PastVersion(String commit) {
         return home;
     }
 
-    private static Path cacheFolder() {
+    /** Returns the project's folder in the user's cache. */
+    public static Path cacheFolder() {
         String configured = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
-        return configured.isEmpty()
+        Path cache = configured.isEmpty()
                 ? Path.of(System.getenv().getOrDefault("HOME", System.getProperty("user.home")), ".cache")
                 : Path.of(configured);
+        return cache.resolve("dlsms").toAbsolutePath();
     }
 
     /** Extracts the version under a file lock, because two JVMs may do so concurrently. */

@@ -22,7 +22,7 @@ public enum ReleasedVersion {
 
     private static final Map<ReleasedVersion, Optional<Path>> HOMES = new ConcurrentHashMap<>();
 
-    private final String commit;
+    public final String commit;
 
     /** The highest level that this version supports. */
     public final int level;
