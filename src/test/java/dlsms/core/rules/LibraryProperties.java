@@ -134,7 +134,8 @@ class LibraryProperties {
         assertFound(steps -> RuleInvariants.freedSeatIsOfferedToAWaitingUser(
                 steps,
                 RuleInvariants.changing(changed -> changed.cause() == Cause.NO_SHOW
-                        ? LibraryEvent.Changed.updated(Cause.NO_SHOW, changed.record(), changed.record())
+                                && changed.record() instanceof Reservation missed
+                        ? LibraryEvent.Changed.updated(Cause.NO_SHOW, missed.with(Reservation.Status.COMPLETED), missed)
                         : changed)));
     }
 
