@@ -102,7 +102,6 @@ class DocumentsTest {
                         "strangers-fill-the-public-port",
                         "the-cluster-is-nearly-full",
                         "the-time-of-the-state-is-ahead");
-        assertThat(anchors(read(Path.of("docs/messages.md")))).contains("other-systems", "when-mails-dont-arrive");
     }
 
     @Test

@@ -7,25 +7,17 @@ import java.util.Optional;
 /**
  * RocksDB's column families. Their names are stored on disk.
  *
- * <p>The layout changes with the level:
- *
  * <ul>
- *   <li>Level 1: {@code applied} holds the level, and has format version 2, so that release 0.1 rejects it.
- *       {@code meta} has {@code booking-rules/}, {@code opening-hours/} and {@code place-details/}, because release 0.1
- *       can't open new column families. New kinds of event share one form: the cause, and the record before and after.
- *   <li>Level 2: {@code meta} has the loans, allocations, messages and webhooks. Keys in {@code past} that begin with
- *       {@code t} hold anonymous totals. A past reservation may refer to a removed account.
- *   <li>Level 3: {@code meta} has {@code draw-entry/}, {@code draw-result/} and {@code own-texts/}. Keys in
- *       {@code past} that begin with {@code a} mark room answers for erasure. Withdrawing a no-show rewrites a past
- *       reservation. An imported reservation may be open, or belong to user 0. A guest list can have several entries
- *       for one user. The state hash, which is never stored, is computed from fields instead of texts.
- *   <li>Level 4: {@code meta} has {@code calendar-change/}, and pictures under {@code ~picture/HASH}. A picture is in
- *       snapshots and backups, never in the outbox or PostgreSQL, and is deleted when nothing refers to it.
+ *   <li>{@code meta} holds every small collection under a prefix, such as {@code booking-rules/} or {@code loan/}.
+ *       Pictures are under {@code ~picture/HASH}. A picture is in snapshots and backups, never in the outbox or
+ *       PostgreSQL, and is deleted when nothing refers to it.
+ *   <li>In {@code past}, keys that begin with {@code t} hold anonymous totals, and those with {@code a} mark room
+ *       answers for erasure. A past reservation may refer to a removed account, and an imported one to user 0.
+ *       Withdrawing a no-show rewrites a past reservation.
  * </ul>
  *
- * <p>Older releases ignore the upgrade hold, the {@code members} file, and the earlier cluster ids and secrets that a
- * restore adds to {@code cluster}, so these are written at any level. A folder without a log base, disk id or stored
- * members still works: its log begins at index 1, and it gets the rest at the next start.
+ * <p>A folder without a log base, disk id or stored members still works: its log begins at index 1, and it gets the
+ * rest at the next start.
  */
 public enum ColumnFamily {
     /** Metadata and small collections of records; see {@link MetaKey}. */

@@ -60,7 +60,7 @@ final class KeyFindings {
                 .toList();
         if (!unrecordedAccounts.isEmpty()) {
             findings.add(CheckTopic.KEYS.warning(
-                    "Keys from before level 4 expire without warning: " + formatAccounts(unrecordedAccounts)
+                    "Keys from before release 1.0 expire without warning: " + formatAccounts(unrecordedAccounts)
                             + ". Programs and devices get their new keys in different ways."));
         }
         return findings.isEmpty()

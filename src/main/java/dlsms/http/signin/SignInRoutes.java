@@ -23,9 +23,7 @@ public final class SignInRoutes {
         Access.SignInConfig methods = access.logIns().signInMethods();
         methods.university().ifPresent(authenticator -> new OidcSignIn(authenticator, signIn).addTo(router));
         methods.cas().ifPresent(server -> new CasSignIn(server, signIn, access).addTo(router));
-        methods.proxy()
-                .ifPresent(
-                        proxy -> new ProxySignIn(proxy, signIn).addTo(router));
+        methods.proxy().ifPresent(proxy -> new ProxySignIn(proxy, signIn).addTo(router));
         // Apps know only this URL, so redirect it to the first sign-in service.
         methods.universityPages().stream()
                 .findFirst()

@@ -39,12 +39,12 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
             Call call, Upload upload, boolean validateOnly, boolean removeMissing) {
         TableSource source = LoanColumns.SOURCE;
         return queue.submit(
-                        call,
-                        source.kind(),
-                        upload,
-                        List.of(removeMissing),
-                        validateOnly,
-                        job -> source.runImport(job, file -> importFile(job, file, validateOnly, removeMissing)));
+                call,
+                source.kind(),
+                upload,
+                List.of(removeMissing),
+                validateOnly,
+                job -> source.runImport(job, file -> importFile(job, file, validateOnly, removeMissing)));
     }
 
     private ImportReport importFile(ImportJob job, SheetFile.Table file, boolean validateOnly, boolean removeMissing) {

@@ -46,10 +46,7 @@ final class ReservationMatcher {
      * @param hasStatusColumn see {@link ReservationTable#hasStatusColumn}
      * @param exportConverter present if the file is an export of this system
      */
-    ReservationMatcher(
-            List<ReservationRow> parsed,
-            boolean hasStatusColumn,
-            Optional<ExportedRows> exportConverter) {
+    ReservationMatcher(List<ReservationRow> parsed, boolean hasStatusColumn, Optional<ExportedRows> exportConverter) {
         // Sort by start, because reservations are numbered in this order. Lists and searches assume that newer
         // reservations have higher numbers.
         this.entries = parsed.stream()
