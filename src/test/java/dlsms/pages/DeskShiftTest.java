@@ -1,14 +1,13 @@
 package dlsms.pages;
 
-import java.util.Map;
-import dlsms.core.model.ProfileField;
-import dlsms.core.storage.StoppedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
+import dlsms.core.model.ProfileField;
 import dlsms.core.model.value.Role;
+import dlsms.core.storage.StoppedFolder;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.service.TestNode;
@@ -21,6 +20,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

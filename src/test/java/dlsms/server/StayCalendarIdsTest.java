@@ -1,15 +1,15 @@
 package dlsms.server;
 
-import dlsms.core.model.value.Level;
-import dlsms.core.storage.StoppedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import biweekly.component.VEvent;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.CommandAnswer;
+import dlsms.core.storage.StoppedFolder;
 import dlsms.server.tools.DataTools;
 import dlsms.service.Call;
 import dlsms.service.TestNode;

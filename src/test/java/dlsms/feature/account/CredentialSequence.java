@@ -65,7 +65,7 @@ final class CredentialSequence implements AutoCloseable {
         }
     }
 
-    CredentialSequence(Path folder,  long seed) {
+    CredentialSequence(Path folder, long seed) {
         this.folder = folder;
         this.random = new Random(seed);
         start();

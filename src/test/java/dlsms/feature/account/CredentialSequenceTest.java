@@ -16,7 +16,7 @@ class CredentialSequenceTest {
     @TempDir
     private Path folder;
 
-    private void run( long seed) {
+    private void run(long seed) {
         try (var sequence = new CredentialSequence(folder.resolve("seed" + seed), seed)) {
             sequence.run(STEPS);
         }

@@ -217,7 +217,8 @@ class UniversitySignInIT {
         assertThat(location(come(back.getRawQuery().replaceFirst("state=[^&]*", "state=another"), kept)))
                 .isEqualTo("/?refused=ID_TOKEN_INVALID");
         awaitRefused("another browser");
-        assertThat(location(come(back.getRawQuery(), "dlsms_visit_other=none"))).isEqualTo("/?refused=ID_TOKEN_INVALID");
+        assertThat(location(come(back.getRawQuery(), "dlsms_visit_other=none")))
+                .isEqualTo("/?refused=ID_TOKEN_INVALID");
 
         var done = come(back.getRawQuery(), kept);
         assertThat(location(done)).isEqualTo("/?signed-in");

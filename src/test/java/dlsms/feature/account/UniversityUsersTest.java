@@ -9,7 +9,6 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.User;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Assignment;
-import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.FastPasswords;

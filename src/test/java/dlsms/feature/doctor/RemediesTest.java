@@ -1,19 +1,19 @@
 package dlsms.feature.doctor;
 
-import dlsms.service.Call;
-import dlsms.core.model.UpgradeHold;
-import dlsms.core.model.command.LibraryCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dlsms.cli.EmbeddedTool;
+import dlsms.core.model.UpgradeHold;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Role;
 import dlsms.http.JsonCalls;
 import dlsms.http.LaneLibrary;
 import dlsms.http.WebNode;
 import dlsms.process.Tool;
+import dlsms.service.Call;
 import dlsms.service.TestNode;
 import dlsms.service.grpc.GrpcTestNode;
 import java.io.IOException;

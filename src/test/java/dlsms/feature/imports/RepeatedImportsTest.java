@@ -1,7 +1,5 @@
 package dlsms.feature.imports;
 
-import dlsms.core.model.ReservationDetails;
-import dlsms.core.storage.StoppedFolder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,12 +7,14 @@ import dlsms.core.backup.Backup;
 import dlsms.core.backup.Restore;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
+import dlsms.core.storage.StoppedFolder;
 import dlsms.engine.raft.NodeId;
 import dlsms.feature.imports.reservations.ReservationImportFixture;
 import dlsms.feature.imports.reservations.ReservationImports;

@@ -1,7 +1,5 @@
 package dlsms.feature.messages;
 
-import dlsms.integration.language.Translations;
-import dlsms.feature.reservations.CalendarIds;
 import dlsms.core.model.AccountAccess;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountHistory;
@@ -20,8 +18,10 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.reservations.CalendarIds;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
+import dlsms.integration.language.Translations;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

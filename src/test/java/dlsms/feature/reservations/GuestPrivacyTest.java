@@ -1,13 +1,13 @@
 package dlsms.feature.reservations;
 
-import dlsms.core.model.User;
-import dlsms.core.storage.StoppedFolder;
 import static dlsms.http.JsonCalls.account;
 import static dlsms.http.JsonCalls.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import dlsms.core.model.User;
+import dlsms.core.storage.StoppedFolder;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.service.TestNode;
@@ -41,7 +41,13 @@ class GuestPrivacyTest {
                 folder,
                 "sibling",
                 user -> new User(
-                        user.id(), "TWIN", user.name(), user.passwordHash(), user.role(), user.created(), user.details()));
+                        user.id(),
+                        "TWIN",
+                        user.name(),
+                        user.passwordHash(),
+                        user.role(),
+                        user.created(),
+                        user.details()));
         node = new WebNode(TestNode.withSampleData(folder));
         staff = JsonCalls.staff(node);
     }

@@ -1,12 +1,12 @@
 package dlsms.integration.auth;
 
-import java.util.HexFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.value.UserId;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +34,7 @@ class CasSessionsTest {
         var exact = new CasSessions.Session(ADA.user(), ADA.signIn().plusNanos(7_000));
 
         assertThat(sessions.createName(exact).flatMap(sessions::verify)).contains(exact);
-        }
+    }
 
     @Test
     void sessionNameWithWholeSecondsIsRead() {

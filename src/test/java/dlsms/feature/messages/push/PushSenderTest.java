@@ -1,6 +1,5 @@
 package dlsms.feature.messages.push;
 
-import dlsms.feature.messages.SampleMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +15,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.CommandAnswer;
+import dlsms.feature.messages.SampleMessages;
 import dlsms.feature.messages.delivery.DeliveryResult;
 import dlsms.feature.messages.delivery.MessageDispatcher;
 import dlsms.feature.messages.delivery.MessageProducer;

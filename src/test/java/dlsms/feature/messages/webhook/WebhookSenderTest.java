@@ -1,6 +1,5 @@
 package dlsms.feature.messages.webhook;
 
-import dlsms.feature.messages.SampleMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
@@ -15,6 +14,7 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Library;
+import dlsms.feature.messages.SampleMessages;
 import dlsms.feature.messages.delivery.DeliveryResult;
 import dlsms.feature.messages.text.MessageContent;
 import java.io.IOException;
