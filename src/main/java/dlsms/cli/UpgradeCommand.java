@@ -17,8 +17,7 @@ import picocli.CommandLine.Mixin;
 
 /** The {@code upgrade} command: shows the cluster's level and controls when an upgrade becomes final. */
 @Command(
-        description =
-                "Shows the levels of the cluster and its nodes, and holds the cluster's level or" + " lets it rise.",
+        description = "Shows the levels of the cluster and its nodes, and holds the cluster's level or lets it rise.",
         synopsisSubcommandLabel = "COMMAND")
 final class UpgradeCommand {
 

@@ -3,7 +3,7 @@ package dlsms.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.process.FreePorts;
-import dlsms.process.LevelFiveData;
+import dlsms.process.LibrarySettingsData;
 import dlsms.process.NodeClient;
 import dlsms.process.OperatorCalls;
 import dlsms.process.ReleasedVersion;
@@ -95,7 +95,7 @@ class ReleasedClientsIT {
             client.awaitSampleData();
             String node = "http://127.0.0.1:" + ports.getLast();
             String token = Files.readString(data.resolve("operator-token")).strip();
-            LevelFiveData.addTo(new OperatorCalls(() -> node, token));
+            LibrarySettingsData.addTo(new OperatorCalls(() -> node, token));
             return run(RUN_EXAMPLES, node);
         }
     }

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Adds lockers, a loan, an allocation and an application to a cluster with sample data, at level 2 or later. */
+/** Adds lockers, a loan, an allocation and an application to a cluster with sample data. */
 final class FilledLoans {
 
     private static final String BRANCH = "Main Library";

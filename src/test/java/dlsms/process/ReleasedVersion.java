@@ -1,6 +1,5 @@
 package dlsms.process;
 
-import dlsms.server.exit.ExitCode;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -9,13 +8,13 @@ import org.junit.jupiter.api.Assumptions;
 
 /** A released version. */
 public enum ReleasedVersion {
-    FIRST("9b81a0e41cae72602d5953082d47153a04f16495", 0, ExitCode.DATA_UNREADABLE),
-    SECOND("882d21ad7d0b072ec7f89047c45b1d992e79a502", 1, ExitCode.NODE_TOO_OLD),
-    THIRD("b6fc068741045ef572587f1284ef1fe815e7f968", 2, ExitCode.NODE_TOO_OLD),
-    FOURTH("f5eb84ee56aebae2c39c8b97fddfcb1954c04eb5", 3, ExitCode.NODE_TOO_OLD),
-    FIFTH("ed8f78a41fb3b4553b563fa753f37a0ef54da80f", 4, ExitCode.NODE_TOO_OLD),
-    SIXTH("fe1f69eebda8726f9fe78bc3d53d0a9fcc6642a5", 5, ExitCode.NODE_TOO_OLD),
-    SEVENTH("9f65820ff767fde62c438176ffa956556e67b6c1", 6, ExitCode.NODE_TOO_OLD);
+    FIRST("9b81a0e41cae72602d5953082d47153a04f16495", 0),
+    SECOND("882d21ad7d0b072ec7f89047c45b1d992e79a502", 1),
+    THIRD("b6fc068741045ef572587f1284ef1fe815e7f968", 2),
+    FOURTH("f5eb84ee56aebae2c39c8b97fddfcb1954c04eb5", 3),
+    FIFTH("ed8f78a41fb3b4553b563fa753f37a0ef54da80f", 4),
+    SIXTH("fe1f69eebda8726f9fe78bc3d53d0a9fcc6642a5", 5),
+    SEVENTH("9f65820ff767fde62c438176ffa956556e67b6c1", 6);
 
     /** The only version that {@code bin/check --all} builds. Tests that need another belong to the release tier. */
     public static final ReleasedVersion NEWEST = values()[values().length - 1];
@@ -27,13 +26,9 @@ public enum ReleasedVersion {
     /** The highest level that this version supports. */
     public final int level;
 
-    /** The exit code of this version's nodes when they find data of a higher level. */
-    final ExitCode tooOldExitCode;
-
-    ReleasedVersion(String commit, int level, ExitCode tooOld) {
+    ReleasedVersion(String commit, int level) {
         this.commit = commit;
         this.level = level;
-        this.tooOldExitCode = tooOld;
     }
 
     /** Returns the built checkout of this version. Skips the calling test if this clone lacks the commit. */

@@ -35,7 +35,7 @@ class UpgradeIT {
                 SeatSettingsData data = SeatSettingsData.addTo(cluster);
                 upgradeUnderLoad(cluster, released);
                 data.assertKept();
-                LevelFiveData.addTo(OperatorCalls.ofLeader(cluster));
+                LibrarySettingsData.addTo(OperatorCalls.ofLeader(cluster));
                 addEmptyNode(cluster);
                 assertSameStates(cluster);
             } catch (RuntimeException | AssertionError e) {

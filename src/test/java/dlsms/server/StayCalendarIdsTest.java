@@ -3,21 +3,12 @@ package dlsms.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import biweekly.component.VEvent;
-import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Level;
-import dlsms.core.model.value.SeatId;
-import dlsms.core.model.value.Slot;
-import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.CommandAnswer;
 import dlsms.core.storage.StoppedFolder;
 import dlsms.server.tools.DataTools;
-import dlsms.service.Call;
 import dlsms.service.TestNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -32,13 +23,9 @@ class StayCalendarIdsTest {
     @Test
     void staysKeepTheirIdsThroughAnUpgradeAMoveARecoveryAndARestore() throws IOException {
         Path old = folder.resolve("old");
-        try (var node = TestNode.withSampleData(old)) {
-            Instant start = Instant.now().plus(Duration.ofDays(2)).truncatedTo(ChronoUnit.HOURS);
-            var reserve =
-                    new LibraryCommand.Reserve(new UserId(1), new SeatId(1), new Slot(start, start.plusSeconds(3_600)));
-            node.gateway
-                    .propose(Call.bySystem("", Duration.ofMinutes(1)), reserve, CommandAnswer::outcome)
-                    .join();
+        TestNode.withSampleData(old).close();
+        try (var node = DataFolderNode.start(old, Map.of())) {
+            node.reserve(1, 1);
         }
         StoppedFolder.setLevel(old, Level.TWO);
         String id;

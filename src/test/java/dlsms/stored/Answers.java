@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -83,8 +84,14 @@ final class Answers {
             3, List.of("/drawEntries"));
 
     /** Values that describe the moment of the call or the latest attempt to send a message, not the library. */
-    private static final Pattern VOLATILE =
-            Pattern.compile(".*/personalData \\.create_time|.*\\.(attempts|next_attempt_time|problem|mail_problem)");
+    private static final Pattern VOLATILE = Pattern.compile(String.join(
+            "|",
+            ".*/personalData \\.create_time",
+            ".*\\.free_periods\\[0]\\.start_time",
+            ".*\\.(attempts|next_attempt_time|problem|mail_problem)"));
+
+    /** An erased account has no data, and a node removes it in the background. */
+    private static final String ERASED_ID_PREFIX = "erased-";
 
     private final LibraryNode node;
     private final int level;
@@ -128,9 +135,10 @@ final class Answers {
 
     private void askHttpApi() {
         atLevel(PATHS).forEach(this::ask);
-        JsonObject users = node.call("GET /v1/users", "");
+        JsonArray users = node.call("GET /v1/users", "").getAsJsonArray("users");
+        users.asList().removeIf(user -> text(user, "student_id").startsWith(ERASED_ID_PREFIX));
         add("/v1/users ", users);
-        for (JsonElement user : users.getAsJsonArray("users")) {
+        for (JsonElement user : users) {
             String path = "/v1/users/" + user.getAsJsonObject().get("id");
             atLevel(USER_PATHS).forEach(suffix -> ask(path + suffix));
         }
@@ -174,6 +182,9 @@ final class Answers {
             case JsonObject object -> object.asMap().forEach((field, part) -> add(key + "." + field, part));
             case JsonArray array when key.endsWith(".audit_entries") -> addAuditEntries(key, array);
             case JsonArray array -> {
+                if (key.endsWith("messages")) { // the queue's order depends on the attempts
+                    array.asList().sort(Comparator.comparing(message -> text(message, "id")));
+                }
                 values.put(key + ".length", "" + array.size());
                 for (int i = 0; i < array.size(); i++) {
                     add(key + "[" + i + "]", array.get(i));
@@ -185,11 +196,10 @@ final class Answers {
 
     /** Keys the entries by their time, and leaves out those that reading the personal data has added. */
     private void addAuditEntries(String key, JsonArray entries) {
-        for (JsonElement each : entries) {
-            JsonObject entry = each.getAsJsonObject();
-            String event = entry.get("event").getAsString();
+        for (JsonElement entry : entries) {
+            String event = text(entry, "event");
             if (!event.equals("DataExported")) {
-                add(key + "[" + entry.get("create_time").getAsString() + " " + event + "]", entry);
+                add(key + "[" + text(entry, "create_time") + " " + event + "]", entry);
             }
         }
     }
@@ -197,7 +207,11 @@ final class Answers {
     private void addTable(String path, String text) {
         CSVFormat format = CSVFormat.DEFAULT.builder().setHeader().get();
         try (CSVParser table = CSVParser.parse(text.replace("\uFEFF", ""), format)) {
-            List<CSVRecord> rows = table.getRecords();
+            // As the upgrade notes advise, a row of opening hours without a day is skipped.
+            List<CSVRecord> rows = table.stream()
+                    .filter(row -> !row.toMap().getOrDefault("student_id", "").startsWith(ERASED_ID_PREFIX))
+                    .filter(row -> !"".equals(row.toMap().get("day")))
+                    .toList();
             values.put(path + " .length", "" + rows.size());
             for (int i = 0; i < rows.size(); i++) {
                 String row = path + " [" + i + "].";
@@ -220,9 +234,8 @@ final class Answers {
                     .map(line -> line.split(":", 2))
                     .filter(property -> property.length == 2)
                     .forEach(property -> properties.putIfAbsent(property[0], property[1]));
-            if (level < 4) { // these releases don't store when an entry has changed
-                properties.keySet().removeAll(List.of("DTSTAMP", "LAST-MODIFIED", "SEQUENCE"));
-            }
+            // An upgrade or restore marks every entry as changed.
+            properties.keySet().removeAll(List.of("DTSTAMP", "LAST-MODIFIED", "SEQUENCE"));
             properties.forEach(
                     (property, value) -> values.put(name + " [" + properties.get("UID") + "]." + property, value));
         }
@@ -247,5 +260,9 @@ final class Answers {
                 values.put(path, Base64.getEncoder().encodeToString(get(node.operatorToken(), path)));
             }
         }
+    }
+
+    private static String text(JsonElement object, String field) {
+        return object.getAsJsonObject().get(field).getAsString();
     }
 }

@@ -103,6 +103,9 @@ final class LibraryContent {
             addPlaces();
             addAccounts();
         }
+        // The last day's closure cancels these two. Nobody has an address yet, so no confirmation is left to expire.
+        reserve(CHEN, 7, 9, 10, 11);
+        reserve(DANA, 7, 9, 11, 12);
         checkIn(reserve(BEN, 1, 0, 10, 12));
         reserve(CHEN, 2, 0, 11, 13); // ends while the node is stopped
         // The 15 minutes for this check-in are almost over.
@@ -279,8 +282,6 @@ final class LibraryContent {
                 "{'user':'%d','reservations':[{'seat_id':6,%s}],'weeks':2}",
                 ADA,
                 period(5, 10, 11));
-        reserve(CHEN, 7, 6, 10, 11);
-        reserve(DANA, 7, 6, 11, 12);
         // The closure affects two people, which from level 2 is an announcement.
         node.call(
                 "PATCH /v1/seats/7",
@@ -290,7 +291,11 @@ final class LibraryContent {
         issued.put("code", text(node.call("POST /v1/users/" + addUser("with-code") + ":createCode", "{}"), "code"));
         addUser("signed-out");
         issued.put("ended-session", signIn("signed-out"));
-        node.call("POST /v1/users/student:signed-out:signOut", "{}");
+        // The tokens of early releases survive a sign-out in the same second.
+        await("the session has ended").atMost(TIMEOUT).until(() -> {
+            node.call("POST /v1/users/student:signed-out:signOut", "{}");
+            return node.sessionStatus(issued.get("ended-session")) == 401;
+        });
     }
 
     private void addLevelTwo() {

@@ -126,6 +126,10 @@ final class LibraryNode implements AutoCloseable {
                 .join();
     }
 
+    int sessionStatus(String token) {
+        return send(token, "GET /v1/sessions/current", "").statusCode();
+    }
+
     /** Returns the code that an authenticator app with this secret shows at the node's time. */
     String authenticatorCode(String base32Secret) {
         var generator = new TimeBasedOneTimePasswordGenerator();

@@ -162,7 +162,6 @@ class BootstrapTest {
     }
 
     private static void erase(TestNode one, int user) {
-        propose(one, new LibraryCommand.RaiseLevel(Level.ONE, 0)); // erasing requires level 1
         propose(one, new LibraryCommand.EraseUser(new UserId(user)));
     }
 

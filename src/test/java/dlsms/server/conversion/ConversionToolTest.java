@@ -13,6 +13,7 @@ import dlsms.server.exit.ExitCode;
 import dlsms.server.exit.FatalCondition;
 import dlsms.server.tools.DataTools;
 import dlsms.server.tools.RecoveryTool;
+import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ConversionToolTest {
 
@@ -86,6 +88,24 @@ class ConversionToolTest {
 
         assertThat(convert(POSITIONS)).contains("converted already");
         assertThat(StoppedFolder.read(folder)).isEqualTo(converted);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tier.All
+    void killedConversionLosesNothingAndCanBeRunAgain(FolderConversion.Step lastStep) {
+        StoppedFolder before = StoppedFolder.read(folder);
+
+        KilledConversion.run(folder, POSITIONS, lastStep);
+
+        assertThat(DataTools.verify(folder).isValid()).isTrue();
+        if (lastStep != FolderConversion.Step.SWITCHED) {
+            assertThat(StoppedFolder.read(folder)).isEqualTo(before);
+        }
+        assertThat(convert(POSITIONS)).contains("converted");
+        assertThat(StoppedFolder.read(folder).position()).hasToString("n2=5.9");
+        assertThat(cluster.reservationCount("n2")).isEqualTo(3);
+        assertThat(folder).isDirectoryNotContaining("glob:**/*.new");
     }
 
     @Test

@@ -23,8 +23,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the features of {@link LevelFiveData} after a restore and across a change of leader. */
-class LevelFiveOperationsTest {
+/** Tests the features of {@link LibrarySettingsData} after a restore and across a change of leader. */
+class LibrarySettingsOperationsTest {
 
     private static final Duration WAIT_MAX = Duration.ofMinutes(2);
 
@@ -41,7 +41,7 @@ class LevelFiveOperationsTest {
         Path backup = folder.resolve("library.backup");
         String before;
         try (var cluster = new EmbeddedCluster(folder.resolve("old"), 1, id -> Map.of())) {
-            LevelFiveData.addTo(operatorOf(cluster));
+            LibrarySettingsData.addTo(operatorOf(cluster));
             before = operatorOf(cluster).call(reservations, "");
             assertThat(cluster.dlsms("backup", backup.toString()).exitCode()).isZero();
         }
@@ -51,7 +51,7 @@ class LevelFiveOperationsTest {
         }
 
         try (var cluster = new EmbeddedCluster(folder.resolve("new"), 1, id -> Map.of())) {
-            LevelFiveData.assertKept(operatorOf(cluster));
+            LibrarySettingsData.assertKept(operatorOf(cluster));
             assertThat(operatorOf(cluster).call(reservations, "")).isEqualTo(before);
             assertThat(operatorOf(cluster).call("GET /metrics", "")).contains("/GetRoomTimes'");
         }
@@ -80,7 +80,7 @@ class LevelFiveOperationsTest {
             reserveBeforeReminder(operator, "S2021002", 2);
             await().atMost(WAIT_MAX).until(() -> smtp.getReceivedMessages().length >= 2);
             assertThat(smtp.getReceivedMessages())
-                    .extracting(LevelFiveOperationsTest::summary)
+                    .extracting(LibrarySettingsOperationsTest::summary)
                     .containsExactlyInAnyOrder("s2021001@uni.example Reminder", "s2021002@uni.example Reminder");
         } finally {
             smtp.stop();

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes the sample library use what level 5 adds: default channels, a turnover, a limit on the hours held, an own seat
+ * Gives the sample library settings beyond the usual: default channels, a turnover, a limit on the hours held, an own seat
  * feature, public free times, and a reservation every two weeks. The example clients see them in their first seat.
  */
-public final class LevelFiveData {
+public final class LibrarySettingsData {
 
-    /** The calls that need level 5, each with its body. */
-    static final List<Map.Entry<String, String>> SETTINGS = List.of(
+    /** The calls, each with its body. */
+    private static final List<Map.Entry<String, String>> SETTINGS = List.of(
             Map.entry(
                     "POST /v1/messageDefaults:set",
                     "{'choices':[{'topic':'RESERVATIONS','mail':true}],'early_reminder_hours':24}"),
@@ -23,7 +23,7 @@ public final class LevelFiveData {
             Map.entry("PATCH /v1/seats/1", "{'power':true,'own_features':{'own_dock':true}}"),
             Map.entry("PATCH /v1/branches/Main%20Library", "{'public_room_times':true}"));
 
-    private LevelFiveData() {}
+    private LibrarySettingsData() {}
 
     public static void addTo(OperatorCalls operator) {
         operator.call("POST /v1/branches/Main%20Library/seats", "{'area':'Rooms','features':['group_room']}");
