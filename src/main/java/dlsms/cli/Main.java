@@ -81,7 +81,6 @@ public final class Main {
 
     private static CommandLine createRootCommand() {
         var commandLine = new CommandLine(new Main());
-        // If there is no release name, --version prints a single line, as in the first release.
         Release.text().ifPresent(text -> commandLine.getCommandSpec().version(VERSION, text));
         return commandLine;
     }

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /**
  * Decides when a starting node prints READY. A node may be waiting for peers that a script starts only after seeing
  * READY, so after a timeout the node prints READY anyway, along with the unmet condition. The line begins with READY in
- * both cases, because existing scripts wait for that word.
+ * both cases, because scripts wait for that word.
  */
 final class ReadyWait {
 
