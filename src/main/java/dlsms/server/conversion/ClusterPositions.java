@@ -78,8 +78,8 @@ record ClusterPositions(Membership members, SortedMap<NodeId, NodePosition> posi
     }
 
     /**
-     * Returns the members after the conversion. At first the converted node is the only voter. It makes the other
-     * voters voters again once they have its state.
+     * Returns the members after the conversion. The others get new disk ids, which they have only once they have given
+     * up their old databases. So the converted node is not elected while a majority can still run the old release.
      *
      * @param diskId the disk id of the converted node
      */
@@ -88,8 +88,7 @@ record ClusterPositions(Membership members, SortedMap<NodeId, NodePosition> posi
         return new Membership(members.members().stream()
                 .map(member -> member.id().equals(converted)
                         ? member.withRole(Member.Role.VOTER).withDiskId(diskId)
-                        : member.withRole(member.isVoter() ? Member.Role.RETURNING : member.role())
-                                .withDiskId(positions.get(member.id()).placeholderDiskId()))
+                        : member.withDiskId(positions.get(member.id()).diskIdAfterConversion()))
                 .toList());
     }
 }

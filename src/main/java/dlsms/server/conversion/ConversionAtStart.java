@@ -33,7 +33,7 @@ public final class ConversionAtStart {
      */
     public static void run(ServerConfig config, IoLoop io) {
         var folder = StoppedFolder.read(config.dataDir());
-        if (folder.members().members().size() == 1) {
+        if (folder.members().members().size() == 1 && folder.members().contains(config.id())) {
             convertSingleNode(folder);
         } else {
             new ReturningMember(folder, config.peers(), io).rejoin(CONVERTED_NODE_WAIT_MAX);

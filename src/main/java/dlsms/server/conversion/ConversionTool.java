@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 /** The operator's steps for converting a stopped cluster. Failures are reported as {@link FatalCondition}. */
 public final class ConversionTool {
 
+    private static final String NOT_NEEDED = "this folder needs no conversion, or is converted already: start the node";
+
     private final StoppedFolder folder;
 
     /**
@@ -26,21 +28,17 @@ public final class ConversionTool {
 
     /** Returns this node's entry for {@code --positions}, followed by lines for the operator. */
     public List<String> describe() {
+        if (!needsConversion()) {
+            return List.of(NOT_NEEDED);
+        }
         return List.of(
                 folder.position().toString(),
                 "level " + folder.level().number() + ", members " + folder.members(),
-                needsConversion()
-                        ? "nothing was changed: give this first line and those of all other members to --positions,"
-                                + " with commas"
-                        : describeCurrent());
+                "nothing was changed: give this first line and those of all other members to --positions, with commas");
     }
 
     private boolean needsConversion() {
         return folder.level().isOutdated();
-    }
-
-    private String describeCurrent() {
-        return "this folder needs no conversion, or is converted already: start the node";
     }
 
     /**
@@ -56,7 +54,7 @@ public final class ConversionTool {
     /** Like {@link #convert(String, Consumer)}, and reports each step. */
     String convert(String positionsText, Consumer<List<String>> confirmation, Consumer<FolderConversion.Step> steps) {
         if (!needsConversion()) {
-            return describeCurrent();
+            return NOT_NEEDED;
         }
         var positions = ClusterPositions.parse(positionsText, folder.members(), folder.position());
         NodeId self = folder.position().node();

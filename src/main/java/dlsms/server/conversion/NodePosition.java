@@ -36,10 +36,10 @@ record NodePosition(NodeId node, long appliedIndex, LogPosition last) {
     }
 
     /**
-     * Returns the disk id under which the converted cluster lists this node until it returns. By finding this id, the
-     * node knows that the conversion was chosen with its true position, and so has everything that it had applied.
+     * Returns the disk id under which the converted cluster lists this node. By finding this id, the node knows that
+     * the conversion was chosen with its true position, and so has everything that it had applied.
      */
-    long placeholderDiskId() {
+    long diskIdAfterConversion() {
         byte[] hash = Sha256.digest().digest(toString().getBytes(StandardCharsets.US_ASCII));
         return ByteBuffer.wrap(hash).getLong() >>> 1 | 1; // a disk id is above 0
     }

@@ -3,12 +3,12 @@ package dlsms.server.conversion;
 import dlsms.core.model.value.Level;
 import dlsms.core.storage.FolderFiles;
 import dlsms.core.storage.NodeMetadata;
-import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksFolder;
 import dlsms.core.storage.RocksOptions;
 import dlsms.engine.port.DataTooOldException;
 import dlsms.engine.raft.HardState;
 import dlsms.engine.raft.LogBase;
+import dlsms.engine.raft.Member;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.MembershipAt;
 import dlsms.engine.raft.NodeId;
@@ -19,7 +19,7 @@ import dlsms.server.folder.KnownMembers;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member with an outdated folder, in a cluster of which another node was converted. It sets its database aside, and
- * returns like a node that has lost its disk: it gets a snapshot, and votes only after that.
+ * A member with an outdated folder, in a cluster of which another node was converted. It sets its database aside,
+ * votes for the converted node, and gets its snapshot.
  */
 public final class ReturningMember {
 
@@ -62,51 +62,51 @@ public final class ReturningMember {
 
     /** @throws DataTooOldException unless a running member shows that a conversion listed this folder's position */
     void rejoin(Duration waitMax) {
-        MemberSurvey.Answer answer = awaitAnswer(waitMax)
-                .filter(each -> each.level() >= Level.OLDEST.number())
-                .orElseThrow(() -> new DataTooOldException(explainConversion()));
-        Membership members = answer.members().membership();
-        long expectedDiskId = folder.position().placeholderDiskId();
-        if (members.member(self).filter(each -> each.disk() == expectedDiskId).isEmpty()) {
-            throw new DataTooOldException(explainUnknownPosition(answer.level()));
+        List<MemberSurvey.Answer> answers = awaitAnswers(waitMax);
+        if (answers.stream().allMatch(each -> each.level() < Level.OLDEST.number())) {
+            throw new DataTooOldException(explainConversion());
         }
+        long diskId = folder.position().diskIdAfterConversion();
+        Membership members = answers.stream()
+                .map(each -> each.members().membership())
+                .filter(each -> each.member(self).map(Member::disk).equals(Optional.of(diskId)))
+                .findFirst()
+                .orElseThrow(() -> new DataTooOldException(explainUnexpectedPosition()));
         replaceDatabase(members);
         LOG.info("event=conversion-joined node={} from={}", self, folder.level().number());
     }
 
-    private Optional<MemberSurvey.Answer> awaitAnswer(Duration waitMax) {
+    private List<MemberSurvey.Answer> awaitAnswers(Duration waitMax) {
         long endNanos = System.nanoTime() + waitMax.toNanos();
-        Optional<MemberSurvey.Answer> answer = ask();
-        if (answer.isEmpty()) {
+        List<MemberSurvey.Answer> answers = ask();
+        if (answers.isEmpty()) {
             LOG.warn("event=conversion-waiting node={} why=\"{}\"", self, explainConversion());
         }
-        while (answer.isEmpty() && System.nanoTime() - endNanos < 0) {
+        while (answers.isEmpty() && System.nanoTime() - endNanos < 0) {
             LockSupport.parkNanos(RETRY_DELAY.toNanos());
-            answer = ask();
+            answers = ask();
         }
-        return answer;
+        return answers;
     }
 
-    /** Returns the newest answer of the running members. */
-    private Optional<MemberSurvey.Answer> ask() {
+    private List<MemberSurvey.Answer> ask() {
         return survey.ask(others).values().stream()
                 .filter(each -> folder.summary().cluster().equals(Optional.of(each.cluster())))
-                .max(Comparator.comparingInt(MemberSurvey.Answer::level)
-                        .thenComparingLong(each -> each.members().index()));
+                .toList();
     }
 
     private String explainConversion() {
-        return describeFolder() + ", so the cluster can't be upgraded node by node. Nothing was changed, and the old"
-                + " release still runs on it. Stop all nodes, and run 'dlsms convert --data DIR' on each, which prints"
-                + " its position. Run it again with --positions on the node that has applied the most. Then start that"
-                + " node, and after it the others (docs/running/upgrading.md)";
+        return describeFolder() + ", so the cluster can't be upgraded node by node. The folder is unchanged. If a node"
+                + " is converted already, start it. Otherwise stop all nodes, and run 'dlsms convert --data DIR' on"
+                + " each, which prints its position. Run it again with --positions on the node that has applied the"
+                + " most. Then start that node, and after it the others (docs/running/upgrading.md)";
     }
 
-    private String explainUnknownPosition(int clusterLevel) {
-        return describeFolder() + ". The cluster has level " + clusterLevel + ", but no conversion listed this node as "
-                + folder.position() + ". If the node has run since the conversion, or its position was mistyped, the"
-                + " folder may hold writes that the cluster lacks, so keep a copy. Then run 'dlsms rebuild --data "
-                + folder.dataDir() + "', and start the node again (docs/running/upgrading.md)";
+    private String explainUnexpectedPosition() {
+        return describeFolder() + ". The other nodes have a newer level, and don't expect this one at "
+                + folder.position() + ". Its position was mistyped, it has run since, or it was removed. The folder may"
+                + " hold writes that the cluster lacks, so keep a copy. If the node is a member, run 'dlsms rebuild"
+                + " --data " + folder.dataDir() + "', and start it with --peers (docs/running/upgrading.md)";
     }
 
     private String describeFolder() {
@@ -115,19 +115,17 @@ public final class ReturningMember {
     }
 
     // The empty database knows the members from the start. Otherwise a node without --peers would found a new cluster.
+    // In them it is no voter, so that it can't be elected before it has the snapshot.
     private void replaceDatabase(Membership members) {
+        Member own = members.member(self).orElseThrow();
+        var initialMembers = new MembershipAt(0, members.with(own.withRole(Member.Role.RETURNING)));
         folder.change(folders -> {
             Path oldData = folder.dataDir().resolve(OLD_DATA_FOLDER);
             FolderFiles.discard(oldData);
             folders.copyLiveInto(oldData);
             FolderFiles.discard(folders.staged());
             try (RocksFolder staged = RocksFolder.open(folders.staged(), new RocksOptions())) {
-                new NodeMetadata(
-                                Optional.of(self.value()),
-                                RocksDatabase.newDiskId(),
-                                HardState.INITIAL,
-                                LogBase.NONE,
-                                new MembershipAt(0, members))
+                new NodeMetadata(Optional.of(self.value()), own.disk(), HardState.INITIAL, LogBase.NONE, initialMembers)
                         .writeTo(staged);
             }
             folders.switchOver();

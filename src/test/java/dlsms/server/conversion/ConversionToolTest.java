@@ -64,15 +64,26 @@ class ConversionToolTest {
     }
 
     @Test
-    void convertedNodeIsTheOnlyVoterAndHasNoCommandInItsLog() {
+    void oldDatabasesCanNeitherElectTheConvertedNodeNorBeOutvotedByIt() {
+        Membership before = StoppedFolder.read(folder).members();
+
+        convert(POSITIONS);
+
+        Membership after = StoppedFolder.read(folder).members();
+        assertThat(after.voters()).isEqualTo(before.voters());
+        assertThat(before.members())
+                .filteredOn(member -> after.isVoterOnDisk(member.id(), member.disk()))
+                .extracting(Member::id)
+                .containsExactly(new NodeId("n2"));
+    }
+
+    @Test
+    void convertedNodeHasNoCommandInItsLog() {
         convert("n1=9.3+1,n2=4.5+2,n3=4.4+3");
 
         StoppedFolder converted = StoppedFolder.read(folder);
         assertThat(converted.level()).isEqualTo(Level.OLDEST);
         assertThat(converted.position()).hasToString("n2=10.9");
-        assertThat(converted.members().members())
-                .extracting(Member::role)
-                .containsExactly(Member.Role.RETURNING, Member.Role.VOTER, Member.Role.RETURNING);
         try (var database = cluster.open("n2")) {
             assertThat(new RocksLogStore(database).read(new LogReadRequest(1, Integer.MAX_VALUE)))
                     .isEmpty();
@@ -87,6 +98,7 @@ class ConversionToolTest {
         StoppedFolder converted = StoppedFolder.read(folder);
 
         assertThat(convert(POSITIONS)).contains("converted already");
+        assertThat(new ConversionTool(folder).describe().getFirst()).contains("converted already");
         assertThat(StoppedFolder.read(folder)).isEqualTo(converted);
     }
 
