@@ -89,6 +89,10 @@ public record KnownMembers(
         return text.toString();
     }
 
+    public KnownMembers withClusterId(String id) {
+        return new KnownMembers(self, Optional.of(id), addresses, tls);
+    }
+
     public KnownMembers withAddresses(SortedMap<NodeId, HostPort> newAddresses) {
         return new KnownMembers(self, clusterId, newAddresses, tls);
     }

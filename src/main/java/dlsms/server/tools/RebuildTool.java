@@ -38,6 +38,9 @@ public final class RebuildTool {
     private final Path dataDir;
     private final Optional<KnownMembers> knownMembers;
 
+    /** Whether the node stopped before it applied a cluster's first command. It then belongs to the others' cluster. */
+    private final boolean hasNoLibrary;
+
     /**
      * Reads the stopped node's information about the other members.
      *
@@ -47,7 +50,13 @@ public final class RebuildTool {
      */
     public RebuildTool(Path dataDir, Optional<String> peers, Optional<Path> tls) {
         this.dataDir = dataDir;
-        Optional<KnownMembers> localMembers = FailureExplainer.run(() -> readKnownMembers(dataDir));
+        Optional<StoppedNodeSummary> node = FailureExplainer.run(() -> readNode(dataDir));
+        this.hasNoLibrary = node.filter(each -> each.cluster().isEmpty()).isPresent();
+        Optional<KnownMembers> localMembers = KnownMembers.read(dataDir)
+                .or(() -> node.filter(each -> !each.node().isEmpty()).map(KnownMembers::of))
+                .map(each -> node.flatMap(StoppedNodeSummary::cluster)
+                        .map(each::withClusterId)
+                        .orElse(each));
         Optional<KnownMembers> configuredMembers = peers.map(ConfigReader::parsePeers)
                 .map(addresses -> localMembers
                         .map(each -> each.withAddresses(addresses))
@@ -58,14 +67,12 @@ public final class RebuildTool {
                 .map(each -> tls.map(each::withTlsFolder).orElse(each));
     }
 
-    private static Optional<KnownMembers> readKnownMembers(Path dataDir) {
-        Optional<KnownMembers> membersFromFile = KnownMembers.read(dataDir);
+    /** Returns empty if the database is unreadable, and fails if a node is running on it. */
+    private static Optional<StoppedNodeSummary> readNode(Path dataDir) {
         try {
-            StoppedNodeSummary node = StoppedNodeSummary.of(dataDir); // fails if a node is running there
-            return membersFromFile.or(() ->
-                    Optional.of(node).filter(each -> !each.node().isEmpty()).map(KnownMembers::of));
+            return Optional.of(StoppedNodeSummary.of(dataDir));
         } catch (CorruptDataException e) {
-            return membersFromFile;
+            return Optional.empty();
         }
     }
 
@@ -85,10 +92,15 @@ public final class RebuildTool {
         if (otherNodes.isEmpty()) {
             return Optional.of("no other node is known that holds this library");
         }
-        Optional<SecurePorts> securePorts = localMembers.tls().map(folder -> createSecurePorts(folder, localMembers));
+        Optional<SecurePorts> securePorts =
+                localMembers.tls().map(folder -> createSecurePorts(folder, knownMembers.get()));
         try (var io = new IoLoop(securePorts)) {
             var survey = new MemberSurvey(localMembers.self(), localMembers.clusterId(), io);
             SortedMap<NodeId, Answer> answers = survey.ask(otherNodes);
+            if (hasNoLibrary && !answers.isEmpty()) {
+                localMembers = localMembers.withClusterId(
+                        answers.firstEntry().getValue().cluster());
+            }
             answers.putAll(survey.ask(findUnqueriedVoters(localMembers, otherNodes, answers)));
             return findUnsafeReason(localMembers, answers);
         } finally {

@@ -14,6 +14,7 @@ import dlsms.server.Server;
 import dlsms.server.exit.ExitCode;
 import dlsms.server.exit.FailureExplainer;
 import dlsms.server.exit.FatalCondition;
+import dlsms.server.tools.RebuildTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,13 +74,41 @@ class ConversionAtStartTest {
     }
 
     @Test
+    void nodeThatStoppedAtItsFirstCommandsCanBeRebuilt() {
+        var cluster = new PreparedFolders(root, "n1", "n2", "n3");
+        cluster.write("n1", Level.OLDEST, 7, 7);
+        cluster.write("n2", Level.OLDEST, 7, 7);
+        Path folder = cluster.write("n3", Level.ZERO, 0, 7);
+
+        try (Server _ = cluster.start("n1");
+                Server _ = cluster.start("n2")) {
+            assertThat(new RebuildTool(folder, Optional.empty(), Optional.empty()).findUnsafeReason())
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void removedNodeDoesNotConvertItself() {
+        var cluster = new PreparedFolders(root, "n1");
+        cluster.write("n1", Level.TWO, 7, 7);
+        StoppedFolder before = StoppedFolder.read(cluster.write("n2", Level.TWO, 7, 7));
+
+        try (Server _ = cluster.start("n1")) {
+            assertThatThrownBy(() -> cluster.start("n2"))
+                    .isInstanceOf(FatalCondition.class)
+                    .hasMessageContaining("or it was removed");
+        }
+        assertThat(StoppedFolder.read(before.dataDir())).isEqualTo(before);
+    }
+
+    @Test
     void memberOfAnUnconvertedClusterSaysWhatToDo() {
         var cluster = new PreparedFolders(root, "n1", "n2");
         StoppedFolder before = StoppedFolder.read(cluster.write("n2", Level.FIVE, 4, 5));
 
         assertThatThrownBy(() -> rejoin(before.dataDir()))
                 .isInstanceOf(DataTooOldException.class)
-                .hasMessageContainingAll("has level 5", "Stop all nodes", "dlsms convert");
+                .hasMessageContainingAll("has level 5", "stop all nodes", "dlsms convert");
         assertThat(StoppedFolder.read(before.dataDir())).isEqualTo(before);
     }
 
@@ -109,7 +138,7 @@ class ConversionAtStartTest {
             assertThatThrownBy(() -> cluster.start("n2"))
                     .isInstanceOfSatisfying(
                             FatalCondition.class, e -> assertThat(e.exitCode()).isEqualTo(ExitCode.DATA_TOO_OLD))
-                    .hasMessageContainingAll("no conversion listed this node as n2=4.7", "dlsms rebuild");
+                    .hasMessageContainingAll("don't expect this one at n2=4.7", "dlsms rebuild");
         }
         assertThat(StoppedFolder.read(before.dataDir())).isEqualTo(before);
     }
