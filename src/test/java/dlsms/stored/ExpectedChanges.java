@@ -14,12 +14,14 @@ final class ExpectedChanges {
     private static final List<Change> CHANGES = List.of(
             // Reports no longer count a no-show as reserved, and round differently.
             new Change(1, ".*/report\\?.*\\.(reserved|used)_minutes"),
+            // The export says "closed" where it had an empty cell.
+            new Change(1, "/v1/openingHours:export.* \\[7]\\.opens"),
             // Calendar entries use the places' current names, and say "Seat".
             new Change(2, "calendar .*\\.(SUMMARY|LOCATION)"),
             // An invitation names its host instead of whoever made the reservation.
             new Change(2, ".*\\.notices\\[\\d+]\\.reason"),
             // The text of an audit entry lists more fields.
-            new Change(2, ".*\\.audit_entries\\[.* Reserved]\\.text"),
+            new Change(2, ".*\\.audit_entries\\[.* (Reserved|SatDown|ReservationImported)]\\.text"),
             // Calendar entries say how to check in.
             new Change(5, "calendar .*\\.DESCRIPTION"));
 
