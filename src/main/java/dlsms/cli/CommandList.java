@@ -7,13 +7,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 
-/**
- * All commands by name, in the order in which the help lists them.
- *
- * <p>Most commands use the current API. The exceptions are status, upgrade, submit, transfer, member, backup and
- * projection status, which use the original system's OperatorService. These commands must work during an upgrade from
- * commit 9b81a0e, and nodes of that version don't offer the current API.
- */
+/** All commands by name, in the order in which the help lists them. */
 final class CommandList {
 
     private static final Map<String, Class<?>> COMMANDS_BY_NAME = new LinkedHashMap<>();

@@ -71,7 +71,7 @@ class AccountLinkOverHttpTest {
         HttpResponse<String> sent = node.send(node.request("/sign-in?to=" + page));
         URI back = URI.create(location(node.send(HttpRequest.newBuilder(URI.create(location(sent))))));
         String path = back.getRawPath() + "?" + back.getRawQuery();
-        return node.send(node.request(path).header("Cookie", cookie(sent, "dlsms_visit")));
+        return node.send(node.request(path).header("Cookie", cookie(sent, "dlsms_visit_")));
     }
 
     private static String location(HttpResponse<String> answer) {

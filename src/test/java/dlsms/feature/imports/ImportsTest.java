@@ -117,8 +117,13 @@ class ImportsTest {
         ImportReport excel = take(Imports.Kind.PEOPLE, SheetWriter.writeXlsx("People", rows), false);
         assertThat(excel.counts().changed()).isEqualTo(1);
         assertThat(excel.changes().getFirst())
-                .isEqualTo(
-                        new ImportReport.Change(9, ImportReport.Kind.CHANGED, "0000007", "group: bachelor → master"));
+                .isEqualTo(new ImportReport.Change(
+                        9,
+                        ImportReport.Kind.CHANGED,
+                        "0000007",
+                        "group: bachelor → master",
+                        "",
+                        List.of(new ImportReport.Field("group", "bachelor", "master"))));
     }
 
     @Test

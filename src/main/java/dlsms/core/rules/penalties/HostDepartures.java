@@ -61,7 +61,7 @@ public final class HostDepartures {
                 ? !passage.entered()
                 : removal.hostLeft().isEmpty();
         return hasHostLeft
-                        && KnownPresence.isDuringStay(context, room, passage)
+                        && KnownPresence.isDuringStay(room, passage)
                         && passage.time().isBefore(removal.time())
                 ? removal.withHostLeft(Optional.of(passage.time()))
                 : removal;

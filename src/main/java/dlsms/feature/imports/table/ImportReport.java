@@ -6,7 +6,6 @@ import dlsms.integration.sheet.SheetFile;
 import dlsms.service.Recipients;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.stream.Stream;
 
@@ -142,24 +141,6 @@ public record ImportReport(
 
         public Change(int row, Kind kind, String key, String description) {
             this(row, kind, key, description, "", List.of());
-        }
-
-        /**
-         * Ignores {@code remark} and {@code fields}, which were added after release 0.4 and only repeat {@code
-         * details}.
-         */
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Change change
-                    && row == change.row
-                    && kind == change.kind
-                    && key.equals(change.key)
-                    && details.equals(change.details);
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(row, kind, key, details);
         }
     }
 
