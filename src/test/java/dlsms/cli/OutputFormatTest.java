@@ -104,8 +104,8 @@ class OutputFormatTest {
     @Test
     void statusJsonEscapesQuotesAndNewlines() {
         assertThat(Json.format(StatusJson.of(List.of(SILENT))))
-                .isEqualTo("[{\"address\":\"127.0.0.1:9091\",\"reachable\":false,"
-                        + "\"error\":\"un\\\"reach\\nable\"}]");
+                .isEqualTo(
+                        "[{\"address\":\"127.0.0.1:9091\",\"reachable\":false," + "\"error\":\"un\\\"reach\\nable\"}]");
     }
 
     @Test

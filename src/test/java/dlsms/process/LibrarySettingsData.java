@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Gives the sample library settings beyond the usual: default channels, a turnover, a limit on the hours held, an own seat
- * feature, public free times, and a reservation every two weeks. The example clients see them in their first seat.
+ * Gives the sample library settings beyond the usual: default channels, a turnover, a limit on the hours held, an own
+ * seat feature, public free times, and a reservation every two weeks. The example clients see them in their first seat.
  */
 public final class LibrarySettingsData {
 
