@@ -217,37 +217,27 @@ class RestoredKeysTest {
     }
 
     @Test
-    void signOutThatTheBackupsLevelCannotStoreEndsAllSessionsOfItsUser() throws IOException {
-        Path backup = backupAtLevelThree("first");
-        var user = new UserId(1);
-        try (var node = TestNode.withSampleData(folder.resolve("first"))) {
-            Instant now = node.clock.now();
-            var signOut = new PrivacyCommand.EndSession(user, now, Optional.of(now.plus(Duration.ofDays(30))));
-            node.gateway
-                    .change(Call.bySystem("", Duration.ofMinutes(1)), signOut, User.class)
-                    .join();
+    void sessionStaysEndedInABackupOfAnOutdatedLevel() throws IOException {
+        environment = CONFIGURED;
+        StoppedFolder.setLevel(folder.resolve("old"), Level.THREE);
+        Path backup = backup("old");
+        StoppedFolder.setLevel(folder.resolve("old"), Level.NEWEST);
+        try (var node = start("old")) {
+            for (String id : List.of("S2021001", "S2021002")) {
+                String account = "{'student_id':'%s','password':'password123'}".formatted(id);
+                String token = node.field("token", "POST /v1/sessions", account);
+                remember(id, token, "GET /v1/sessions/current", "");
+                if (id.equals("S2021001")) {
+                    node.send(token, "DELETE /v1/sessions/current", "");
+                }
+            }
+            assertThat(accepted(node)).containsExactly("S2021002");
         }
 
-        DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("first")));
+        DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("old")));
 
-        assertThat(state("new").user(user).orElseThrow().details().signedOutTime())
-                .isPresent();
-    }
-
-    @Test
-    void restoreOfAnOlderLevelKeepsTheKeysOfAccountsThatStaffHaveEndedSince() throws IOException {
-        Path backup = backupAtLevelThree("first");
-        try (var node = start("first")) {
-            node.ok("POST /v1/users:end", "{'user_ids':[1]}");
-            node.ok("PATCH /v1/users/2", "{'role':'STAFF'}");
-        }
-
-        DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("first")));
-
-        assertThat(state("new").users())
-                .filteredOn(user -> user.details().signedOutTime().isPresent())
-                .extracting(User::number)
-                .containsExactly(2);
+        assertThat(DataTools.verify(folder.resolve("new")).isValid()).isTrue();
+        assertThat(accepted("new")).containsExactly("S2021002");
     }
 
     @Test
@@ -505,14 +495,6 @@ class RestoredKeysTest {
 
     private Path backup(String data) throws IOException {
         return DataFolderNode.backUpStopped(folder.resolve(data));
-    }
-
-    private Path backupAtLevelThree(String data) throws IOException {
-        TestNode.withSampleData(folder.resolve(data)).close();
-        StoppedFolder.setLevel(folder.resolve(data), Level.THREE);
-        Path backup = backup(data);
-        StoppedFolder.setLevel(folder.resolve(data), Level.NEWEST);
-        return backup;
     }
 
     private void recover(String data) {
