@@ -13,6 +13,7 @@ import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.rules.administration.ReimportProperties;
 import dlsms.core.rules.administration.ReportErasureProperties;
 import dlsms.core.rules.context.Decision;
@@ -39,8 +40,9 @@ import net.jqwik.api.Provide;
 class LibraryProperties {
 
     private static final int STEPS_MAX = 300;
-    private static final int SAMPLES = 1_000;
-    private static final int RARE_SAMPLES_MAX = 50 * SAMPLES;
+
+    /** Searches end at their first hit. The rarest injected fault shows in about one sample of 200. */
+    private static final int SAMPLES_MAX = 50_000;
 
     /**
      * Most lists begin by raising the level to the newest. A quarter start at the oldest and are upgraded at random.
@@ -92,19 +94,18 @@ class LibraryProperties {
         RuleInvariants.offeredSeatCanBeTaken(steps, rules -> rules::decide);
     }
 
-    /** Injected fault: a seat is held at once for whoever waits for it, regardless of their limits. */
+    /** Injected fault: whoever joins a waitlist is offered the requested period, regardless of their limits. */
     @Example
     void propertyDetectsAnOfferThatCannotBeTaken() {
         assertFound(steps -> RuleInvariants.offeredSeatCanBeTaken(steps, rules -> (state, actor, now, command) -> {
             Decision right = rules.decide(state, actor, now, command);
             if (right.outcome() instanceof Outcome.WaitlistJoined(WaitlistEntry entry)
                     && !right.events().isEmpty()
-                    && entry.seat().isPresent()
                     && entry.requestedPeriod().isPresent()) {
-                var offer =
-                        new Offer(entry.seat().get(), entry.requestedPeriod().get(), now.plusSeconds(900), true);
+                SeatId seat = entry.seat().orElse(new SeatId(1));
+                var offer = new Offer(seat, entry.requestedPeriod().get(), now.plusSeconds(900), true);
                 WaitlistEntry notified = entry.withNotifiedAt(now).with(Optional.of(offer));
-                return right.with(LibraryEvent.WaiterNotified.of(entry, notified, offer.seat(), ""));
+                return right.with(LibraryEvent.WaiterNotified.of(entry, notified, seat, ""));
             }
             return right;
         }));
@@ -166,7 +167,7 @@ class LibraryProperties {
         causes.addAll(EnumSet.range(Cause.SEAT_REPORTED, Cause.PICTURE_SET)); // TermTest covers these
         // Sample until all are seen: some are so rare that a fixed number of samples would sometimes miss one.
         steps().sampleStream()
-                .limit(RARE_SAMPLES_MAX)
+                .limit(SAMPLES_MAX)
                 .takeWhile(next -> !seen.containsAll(wanted) || causes.size() < Cause.values().length)
                 .forEach(steps -> {
                     Library library = RuleInvariants.libraryWith(Limits.forProperties(), rules -> rules::decide);
@@ -255,7 +256,8 @@ class LibraryProperties {
     }
 
     private void assertFound(Consumer<List<Step>> check) {
-        assertThat(samples().anyMatch(steps -> fails(check, steps))).isTrue();
+        assertThat(steps().sampleStream().limit(SAMPLES_MAX).anyMatch(steps -> fails(check, steps)))
+                .isTrue();
     }
 
     private static boolean fails(Consumer<List<Step>> check, List<Step> steps) {
@@ -265,10 +267,6 @@ class LibraryProperties {
         } catch (AssertionError found) {
             return true;
         }
-    }
-
-    private Stream<List<Step>> samples() {
-        return Step.lists(STEPS_MAX).sampleStream().limit(SAMPLES);
     }
 
     private static String name(Object fact) {
