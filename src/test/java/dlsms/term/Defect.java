@@ -23,6 +23,7 @@ import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.context.Decision;
+import dlsms.core.rules.presence.CarriedBreaks;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.integration.auth.ActionLink;
 import java.time.Instant;
@@ -60,9 +61,9 @@ public enum Defect {
     SILENT_LOSS_OF_ACCESS,
     /** Every break ends after a minute. */
     SHORT_BREAKS,
-    /** A break ends with its reservation. */
+    /** Only a minute of a break carries over to the next reservation. */
     UNCARRIED_BREAKS,
-    /** The end of a closure frees no time. */
+    /** The end of a closure or a report frees no time. */
     UNNOTICED_REOPENINGS,
     /** An offer that is not accepted at once blocks its seat. */
     KEPT_OFFERS,
@@ -147,19 +148,12 @@ public enum Defect {
                                                     changed.before().orElseThrow(),
                                                     away.withCheckInDeadline(Optional.of(now.plusSeconds(60))))
                                             : changed);
-                case UNCARRIED_BREAKS ->
-                    mapChanges(
-                            right,
-                            changed -> changed.cause() == Cause.COMPLETED
-                                            && changed.before().orElseThrow() instanceof Reservation away
-                                            && away.isAway()
-                                    ? LibraryEvent.Changed.updated(
-                                            changed.cause(), away.with(Reservation.Status.COMPLETED), changed.record())
-                                    : changed);
+                case UNCARRIED_BREAKS -> followedBy(right, shortenedBreaks(state, now, right));
                 case UNNOTICED_REOPENINGS ->
                     mapChanges(
                             right,
                             changed -> changed.cause() == Cause.CLOSURE_ENDED
+                                            || changed.cause() == Cause.SEAT_REPORT_ENDED
                                     ? LibraryEvent.Changed.updated(changed.cause(), changed.record(), changed.record())
                                     : changed);
                 case KEPT_OFFERS ->
@@ -266,6 +260,21 @@ public enum Defect {
                         new SeatRequirements(preference.features(), wish.party().people(), true)));
         return new Decision(
                 new Outcome.WaitlistJoined(entry), List.of(LibraryEvent.Changed.added(Cause.WAITLIST_JOINED, entry)));
+    }
+
+    private static Stream<LibraryEvent> shortenedBreaks(LibraryState state, Instant now, Decision decision) {
+        Optional<Instant> deadline = Optional.of(now.plusSeconds(60));
+        return decision.events().stream()
+                .flatMap(event -> event.recordChange().stream())
+                .filter(changed -> changed.cause() == Cause.COMPLETED)
+                .map(changed -> (Reservation) changed.before().orElseThrow())
+                .filter(Reservation::isAway)
+                .flatMap(away -> state.reservationsOf(away.user()).stream()
+                        .filter(next -> next.status() == Reservation.Status.CONFIRMED
+                                && next.seat().equals(away.seat())
+                                && next.slot().start().equals(away.slot().end())))
+                .flatMap(next ->
+                        CarriedBreaks.events(next, next.checkedInAt(now).withCheckInDeadline(deadline)).stream());
     }
 
     private static Stream<LibraryEvent> forgottenLosses(LibraryState state) {
