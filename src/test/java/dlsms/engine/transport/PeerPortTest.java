@@ -190,11 +190,12 @@ class PeerPortTest {
 
     @Test
     void newStreamFromAPeerReplacesTheOldOne() {
+        var append = AppendEntriesRequest.newBuilder().setTerm(1).setLeaderId("n3");
         var older = new Ending<AppendEntriesResponse>();
-        asyncStub().appendEntries(older);
+        asyncStub().appendEntries(older).onNext(append.build());
+        older.first.orTimeout(20, TimeUnit.SECONDS).join(); // otherwise the streams may arrive in either order
         var newer = new Ending<AppendEntriesResponse>();
         StreamObserver<AppendEntriesRequest> stream = asyncStub().appendEntries(newer);
-        var append = AppendEntriesRequest.newBuilder().setTerm(1).setLeaderId("n3");
         stream.onNext(append.build());
 
         assertThat(newer.first.orTimeout(20, TimeUnit.SECONDS).join().getSuccess())
