@@ -78,8 +78,8 @@ record ClusterPositions(Membership members, SortedMap<NodeId, NodePosition> posi
     }
 
     /**
-     * Returns the members after the conversion. The others get new disk ids, which they have only once they have given
-     * up their old databases. So the converted node is not elected while a majority can still run the old release.
+     * Returns the members after the conversion. The other nodes get new disk ids, and adopt them when they replace
+     * their old databases. The converted node therefore can't be elected while a majority still has its old data.
      *
      * @param diskId the disk id of the converted node
      */

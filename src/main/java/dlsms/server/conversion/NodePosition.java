@@ -36,8 +36,8 @@ record NodePosition(NodeId node, long appliedIndex, LogPosition last) {
     }
 
     /**
-     * Returns the disk id under which the converted cluster lists this node. By finding this id, the node knows that
-     * the conversion was chosen with its true position, and so has everything that it had applied.
+     * Returns this node's disk id in the converted cluster, which is a hash of its position. A match proves that the
+     * operator gave the node's real position, so the converted node has applied at least as much.
      */
     long diskIdAfterConversion() {
         byte[] hash = Sha256.digest().digest(toString().getBytes(StandardCharsets.US_ASCII));

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member with an outdated folder, in a cluster of which another node was converted. It sets its database aside,
- * votes for the converted node, and gets its snapshot.
+ * Rejoins a cluster after another node was converted. This node sets its outdated database aside, votes for the
+ * converted node, and receives a snapshot from it.
  */
 public final class ReturningMember {
 
@@ -114,8 +114,8 @@ public final class ReturningMember {
                 + folder.level().number() + ", and this release has no rules below level " + Level.OLDEST.number();
     }
 
-    // The empty database knows the members from the start. Otherwise a node without --peers would found a new cluster.
-    // In them it is no voter, so that it can't be elected before it has the snapshot.
+    // The new database stores the members, because a node without --peers would otherwise create a new cluster.
+    // It lists this node as a non-voter, so that it doesn't campaign before it has the snapshot.
     private void replaceDatabase(Membership members) {
         Member own = members.member(self).orElseThrow();
         var initialMembers = new MembershipAt(0, members.with(own.withRole(Member.Role.RETURNING)));

@@ -38,7 +38,7 @@ public final class RebuildTool {
     private final Path dataDir;
     private final Optional<KnownMembers> knownMembers;
 
-    /** Whether the node stopped before it applied a cluster's first command. It then belongs to the others' cluster. */
+    /** Whether the database has no cluster id yet. If so, the other nodes' cluster id is assumed. */
     private final boolean hasNoLibrary;
 
     /**

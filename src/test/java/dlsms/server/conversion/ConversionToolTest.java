@@ -64,7 +64,7 @@ class ConversionToolTest {
     }
 
     @Test
-    void oldDatabasesCanNeitherElectTheConvertedNodeNorBeOutvotedByIt() {
+    void conversionKeepsAllVotersButIgnoresTheirOldDisks() {
         Membership before = StoppedFolder.read(folder).members();
 
         convert(POSITIONS);
