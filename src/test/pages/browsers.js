@@ -18,7 +18,7 @@ const optional = [
   'CanvasImageSmoothing.imageSmoothingQuality', // a picture is scaled down less smoothly
   'TouchEvent.touches',
   'TouchList.length', // only used on touch devices
-  // student/messages/phone.js checks for PushManager first, and no other script creates notifications.
+  // student/messages/phone.js and shared/api/push.js check for PushManager first, and no other script uses these.
   'Notification',
   'Notification.permission',
   'Notification.requestPermission',
@@ -27,6 +27,7 @@ const optional = [
   'PushManager.subscribe',
   'PushManager.getSubscription',
   'ServiceWorkerRegistration.pushManager',
+  'ServiceWorkerRegistration.getNotifications',
   'PushSubscription.toJSON',
   'PushSubscription.unsubscribe',
   'PushSubscription.endpoint',

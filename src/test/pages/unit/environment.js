@@ -8,10 +8,23 @@ import { mock } from 'node:test';
 
 register('./hooks.js', import.meta.url);
 
-class Storage extends Map {
-  getItem = (key) => this.get(key) ?? null;
-  setItem = (key, value) => this.set(key, String(value));
-  removeItem = (key) => this.delete(key);
+/** As in a browser, the keys are the object's own properties. */
+class Storage {
+  getItem(key) {
+    return Object.hasOwn(this, key) ? this[key] : null;
+  }
+
+  setItem(key, value) {
+    this[key] = String(value);
+  }
+
+  removeItem(key) {
+    delete this[key];
+  }
+
+  clear() {
+    Object.keys(this).forEach((key) => this.removeItem(key));
+  }
 }
 
 const ignore = () => {};

@@ -52,7 +52,7 @@ for await (const line of createInterface({ input: process.stdin })) {
     return new Response(await response.text(), { status: response.status });
   };
   setNow(now);
-  selection.clear();
+  selection.chooseStart(undefined);
   place.chooseBranch(branch);
   const overview = (await askOverview({ branch }, true)).place;
   useZone(overview.open_days.time_zone);

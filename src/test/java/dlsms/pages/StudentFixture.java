@@ -69,7 +69,7 @@ public final class StudentFixture implements AutoCloseable {
     public void signOut() {
         browser.find(".sign-out");
         browser.awaitResponses();
-        browser.press(".sign-out");
+        browser.awaitNavigation(() -> browser.press(".sign-out"));
     }
 
     /** Clears the browser's cache and bypasses the service worker, as on a first visit. */

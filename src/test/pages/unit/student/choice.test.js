@@ -22,7 +22,7 @@ const ids = (found) => found?.map(({ seat }) => seat.id).sort();
 
 beforeEach(() => {
   localStorage.clear();
-  selection.clear();
+  selection.clearFilters();
   selection.toggleFeature('power');
   place.chooseBranch('Main');
   place.chooseArea('Hall');

@@ -1,19 +1,20 @@
 /**
  * A public kiosk at which users check in, take a free seat or check out. Sign-in is temporary: the token is kept only
- * in memory, and everything is cleared after 15 seconds without input.
+ * in memory, and everything is cleared after 15 seconds without input, or when somebody scans a card.
+ * Other pages end a session by loading a new document. The kiosk can't, because it would miss the scanner's keys, so
+ * all of a user's state must be in the `KioskVisit`.
  */
 
 import { html, nothing, render } from '../lib/lit-html.js';
-import { ask, Problem } from '../shared/api/api.js';
+import { abandonRequests, ask, Problem } from '../shared/api/api.js';
 import { refusalText } from '../shared/api/refusals.js';
-import { signInMethods, universityLinks, watchActivity } from '../shared/api/session.js';
+import { discardStoredSession, signInMethods, universityLinks } from '../shared/api/session.js';
 import { language, say, switchLanguage } from '../shared/base/words.js';
 import { languageButtons } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
+import { ScanDetector } from './scanner.js';
 import { isServerReachable, reloadIfChanged } from './version.js';
 import { KioskVisit } from './visit.js';
-
-watchActivity();
 
 const idleSecondsMax = 15;
 const warnSeconds = 5;
@@ -47,6 +48,7 @@ export class Kiosk {
     this.notice = '';
     this.isBusy = false;
     this.hasCookie = false;
+    this.scanDetector = new ScanDetector();
     this.touchedAt = Date.now();
     this.renewedAt = Date.now();
     root.classList.add('kiosk');
@@ -63,6 +65,7 @@ export class Kiosk {
         true,
       );
     }
+    addEventListener('keydown', (event) => this.onKey(event), true);
     setInterval(() => this.tick(), 1000);
     const parameters = new URLSearchParams(location.search);
     const savedQuery = sessionStorage.getItem(queryStorageKey);
@@ -81,8 +84,9 @@ export class Kiosk {
     this.show();
     this.focus();
     this.hasCookie = true;
+    discardStoredSession();
     if (parameters.has('signed-in')) {
-      await this.attempt(() => new KioskVisit(undefined, this.branch).refresh());
+      await this.attempt(() => new KioskVisit(undefined, this.branch).begin());
     } else {
       // End any session that staff left behind when they set up the kiosk, so that students can't use it.
       await this.signOut();
@@ -116,21 +120,47 @@ export class Kiosk {
     }
   }
 
-  /** Resets the kiosk and clears the previous user's data. */
-  resetVisit() {
+  /**
+   * Starts anew when the next person scans a card, wherever the focus is.
+   * @param {KeyboardEvent} event
+   */
+  onKey(event) {
+    const scannedId = this.scanDetector.read(event);
+    if (scannedId) {
+      event.preventDefault();
+      event.stopPropagation();
+      this.endVisit();
+      const [idField, passwordField] = this.root.querySelectorAll('input');
+      idField.value = scannedId;
+      passwordField.focus();
+    } else if (/^\S$/.test(event.key) && !event.ctrlKey && !event.metaKey && !document.querySelector('input')) {
+      // The visit has no field, so this key starts an ID, however slowly it is typed. It goes to the new form.
+      this.endVisit();
+    }
+  }
+
+  /** Discards the user's token, data, requests, dialogs and input, and shows an empty sign-in form. */
+  endVisit() {
+    const needsNewForm = this.visit || !this.isUntouched();
+    abandonRequests();
     this.touchedAt = Date.now();
     this.visit = undefined;
-    findOpenDialog()?.dispatchEvent(new Event('cancel'));
+    this.notice = '';
+    this.isBusy = false;
+    document.querySelectorAll('dialog[open]').forEach((each) => each.dispatchEvent(new Event('cancel')));
     if (this.hasCookie) {
       this.signOut();
     }
-    this.notice = '';
-    this.isBusy = false;
-    if (!this.isUntouched()) {
+    if (needsNewForm) {
       render(nothing, this.root); // discards the fields and their input
-      this.show();
     }
+    this.show();
     this.focus();
+  }
+
+  /** Ends the visit, and returns to the kiosk's own language. */
+  resetVisit() {
+    this.endVisit();
     const defaultLanguage = sessionStorage.getItem(defaultLanguageKey) ?? language;
     if (defaultLanguage !== language) {
       isServerReachable().then((isReachable) => isReachable && switchLanguage(defaultLanguage));
@@ -144,7 +174,7 @@ export class Kiosk {
 
   isUntouched() {
     const fields = [...this.root.querySelectorAll('input')];
-    return fields.length > 0 && !this.root.querySelector('[role=alert]') && fields.every((each) => !each.value);
+    return !this.root.querySelector('[role=alert]') && fields.every((each) => !each.value);
   }
 
   show() {
@@ -181,6 +211,7 @@ export class Kiosk {
     return html`
       <main>
         <h1>${say('kiosk-title')}</h1>
+        <p class="who"><bdi>${visit.userName}</bdi></p>
         ${visit.view(this.isBusy, (work) => this.attempt(work))}
         ${this.errorAlert()}
         <button class="wide done" @click=${() => this.resetVisit()}>${say('kiosk-done')}</button>
@@ -203,9 +234,7 @@ export class Kiosk {
     const body = Object.fromEntries(new FormData(form));
     this.attempt(async () => {
       const { token } = await ask('/v1/sessions', { verb: 'POST', body, token: '' });
-      const visit = new KioskVisit(token, this.branch);
-      await visit.refresh();
-      return visit;
+      return new KioskVisit(token, this.branch).begin();
     });
   }
 
@@ -229,7 +258,11 @@ export class Kiosk {
       if (!(error instanceof Problem)) {
         throw error;
       }
-      if (!isAbandoned()) {
+      if (!isAbandoned() && error.isSignedOut) {
+        this.endVisit();
+        this.notice = error.message;
+        this.show();
+      } else if (!isAbandoned()) {
         this.notice = error.message;
         error.afterOutage(() => {
           this.notice = this.notice === error.message ? '' : this.notice;

@@ -1,4 +1,4 @@
-/** Shows the actions available to the signed-in kiosk user. The user's name is never shown. */
+/** Shows the actions available to the signed-in kiosk user. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { ask, Problem } from '../shared/api/api.js';
@@ -48,6 +48,7 @@ export class KioskVisit {
   constructor(token, branch) {
     this.token = token;
     this.branch = branch;
+    this.userName = '';
     /** @type {{reservation: Reservation, label: string, actions: SeatActions}[]} */
     this.mine = [];
     /** @type {Seat[]} */
@@ -72,6 +73,12 @@ export class KioskVisit {
   /** @param {string} path @param {object} [body] @returns {Promise<any>} */
   ask(path, body) {
     return ask(path, { token: this.token, ...(body && { verb: 'POST', body }) });
+  }
+
+  async begin() {
+    const user = await this.ask('/v1/users/me');
+    this.userName = user.name || user.student_id;
+    return this.refresh();
   }
 
   /**

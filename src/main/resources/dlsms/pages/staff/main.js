@@ -2,7 +2,7 @@
 
 import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../shared/api/api.js';
-import { handleSignInRedirect, signOutOfUniversity, mayHaveSession, watchActivity } from '../shared/api/session.js';
+import { handleSignInRedirect, mayHaveSession, signOut, watchSession } from '../shared/api/session.js';
 import { formatClock } from '../shared/base/times.js';
 import { languages, language, say, switchLanguage } from '../shared/base/words.js';
 import { openDialog } from '../shared/ui/dialog.js';
@@ -28,7 +28,6 @@ import {
   awaitPendingReads,
   may,
   show,
-  clearSession,
   switchPage,
   markSlow,
   markKnown,
@@ -42,7 +41,7 @@ import { attentionCount } from './reservations/needs.js';
 import { todayPage } from './reservations/today.js';
 import { firstStepsPage, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
 
-watchActivity();
+watchSession();
 setPersonOpener(openPerson);
 
 /** @typedef {import('./common/desk.js').Page} Page */
@@ -263,13 +262,7 @@ setRenderer(() => {
 const loadingPage = () => html`
   <main class="sign-in"><h1>${say('staff.desk')}</h1><p role="status">${say('slow')}</p></main>`;
 
-const signOut = () =>
-  attempt(async () => {
-    await awaitPendingReads();
-    await ask('/v1/sessions/current', { verb: 'DELETE' });
-    clearSession();
-    signOutOfUniversity();
-  });
+const onSignOut = () => attempt(() => awaitPendingReads().then(() => signOut()));
 
 /** @param {import('./common/desk.js').User} user */
 async function onSignedIn(user) {
@@ -282,7 +275,7 @@ const accessDeniedPage = () => html`
     <h1>${say('staff.desk')}</h1>
     <p>${say('staff.only-staff')}</p>
     <p><a href="/">${say('staff.find-a-seat')}</a></p>
-    <button @click=${signOut}>${say('staff.sign-out')}</button>
+    <button @click=${onSignOut}>${say('staff.sign-out')}</button>
   </main>`;
 
 const welcome = () => html`
@@ -403,7 +396,7 @@ const workspace = () => html`
           ([id, name]) => html`
           <option value=${id} lang=${id} ?selected=${id === language}>${name}</option>`,
         )}</select>
-      <button class="quiet" @click=${signOut}>${say('staff.sign-out')}</button>
+      <button class="quiet" @click=${onSignOut}>${say('staff.sign-out')}</button>
     </footer>
   </aside>
   <main id="content" tabindex="-1" class=${visiblePage === 'today' && desk.branch ? 'at-today' : nothing}>
@@ -440,11 +433,10 @@ async function start() {
       if (!(error instanceof Problem)) {
         throw error;
       }
+      forgetUser(); // user data is incomplete
       if (!error.isOutage) {
-        clearSession();
         break;
       }
-      forgetUser(); // user data is incomplete
       await new Promise((resolve) => setTimeout(resolve, slowResponseMillis));
     }
   }

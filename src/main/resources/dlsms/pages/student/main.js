@@ -2,7 +2,7 @@
 
 import { html, nothing, render } from '../lib/lit-html.js';
 import { Problem } from '../shared/api/api.js';
-import { handleSignInRedirect, watchActivity } from '../shared/api/session.js';
+import { handleSignInRedirect, watchSession } from '../shared/api/session.js';
 import { sayCount, say } from '../shared/base/words.js';
 import { loadLibrary } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
@@ -35,7 +35,7 @@ import * as route from './state/route.js';
 import * as session from './state/session.js';
 import { newsCount } from './state/unread-notices.js';
 
-watchActivity();
+watchSession(() => !feedback.isBusy); // see `refresh`
 setViewLoader(() => import('./extras.js'));
 
 const minute = 60_000;

@@ -36,7 +36,7 @@ class StaySignedInPageTest {
             alice.browser.find(".sign-out");
         }
 
-        alice.browser.awaitNavigation(alice::signOut); // it returns from the university's sign-out
+        alice.signOut(); // it returns from the university's sign-out
         alice.browser.find(".stay input:not(:checked)");
         assertThat(alice.browser.ask("return document.cookie")).isEqualTo("");
     }

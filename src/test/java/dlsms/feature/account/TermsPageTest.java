@@ -90,7 +90,8 @@ class TermsPageTest {
 
     private void chooseSeatAtKiosk() {
         browser.fill("[name=student_id]", "S2021001");
-        browser.fill("[name=password]", "password123\n");
+        browser.fill("[name=password]", "password123");
+        browser.press("form button");
         browser.press(".free-seats button");
         browser.await("dialog", "https://library.example/terms");
     }

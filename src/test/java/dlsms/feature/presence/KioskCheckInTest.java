@@ -75,7 +75,7 @@ class KioskCheckInTest {
         assertThat(node.send(node.by(WebNode.ALICE, "/v1/users/me/reservations"))
                         .body())
                 .containsPattern("\"end_time\":\\s*\"[^\"]*:(00|15|30|45):00Z");
-        assertThat(browser.text()).doesNotContain("Alice", "S2021001");
+        assertThat(browser.text()).contains("Alice Johnson").doesNotContain("S2021001");
         browser.press("[data-action=END]");
         browser.await("[role=status]", "You have checked out");
         browser.goDark();

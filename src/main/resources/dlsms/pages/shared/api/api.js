@@ -139,6 +139,23 @@ export function onFailedWrite(handler) {
   failedWriteHandler = handler;
 }
 
+/** @type {(problem: Problem) => void} */
+let signedOutHandler = () => {};
+
+/** Sets the handler for every refusal of the browser's session. @param {typeof signedOutHandler} handler */
+export function onSignedOut(handler) {
+  signedOutHandler = handler;
+}
+
+/** Counts the calls of {@link abandonRequests}. */
+let generation = 0;
+
+/** Makes all pending requests fail, so that none is retried, opens a prompt or delivers its response. */
+export function abandonRequests() {
+  generation += 1;
+  unansweredWrite = undefined;
+}
+
 /**
  * Sends a request and retries if there is no response. A retried write keeps its idempotency key, so the API executes
  * it only once. A write that fails goes to the handler of {@link onFailedWrite}.
@@ -207,14 +224,24 @@ export function ask(path, options = {}) {
  */
 async function sendWithRetries(path, request, millisMax, isPersistent = false) {
   const deadlineMillis = Date.now() + (isPersistent ? persistentRetryMillisMax : millisMax);
+  const ownGeneration = generation;
+  const failIfAbandoned = () => {
+    if (generation !== ownGeneration) {
+      throw new Problem(401, { reason: 'TOKEN_REQUIRED' });
+    }
+  };
   for (let attempt = 1; ; attempt++) {
     const { status, answer } = await send(path, request, Math.min(millisMax, deadlineMillis - Date.now()));
+    failIfAbandoned();
     if (status >= 200 && status < 300) {
       return useLocalNames(answer);
     }
     // An unknown outcome makes no sense for a read, so report the node's timeout as temporary unavailability.
     const isSlowRead = request.method === 'GET' && answer.reason === 'OUTCOME_UNKNOWN';
     const problem = isSlowRead ? new Problem(503, { reason: 'NOT_LEADER' }) : new Problem(status, answer);
+    if (problem.isSignedOut && request.credentials !== 'omit') {
+      signedOutHandler(problem);
+    }
     if (problem.reason === 'DRAW_UNDER_WAY') {
       // reusing the idempotency key would replay this refusal
       request.headers = { ...request.headers, 'Idempotency-Key': newIdempotencyKey() };
@@ -231,6 +258,7 @@ async function sendWithRetries(path, request, millisMax, isPersistent = false) {
       throw problem;
     }
     await new Promise((resolve) => setTimeout(resolve, pauseMillis));
+    failIfAbandoned();
   }
 }
 

@@ -1,11 +1,23 @@
-/** Tracks this browser's sign-in state. The session itself is in a cookie that scripts can't read. */
+/**
+ * Tracks this browser's sign-in state. The session itself is in a cookie that scripts can't read.
+ *
+ * This module alone ends a session. It clears the browser's storage and replaces the document, in every tab, so no
+ * other module needs to reset its state.
+ */
 
 import { html } from '../../lib/lit-html.js';
+import { discardPersonalKeys } from '../base/storage.js';
+import { isWriting } from '../base/taps.js';
 import { say } from '../base/words.js';
-import { ask, Problem } from './api.js';
+import { abandonRequests, ask, newIdempotencyKey, onSignedOut, Problem } from './api.js';
+import { removeSubscription } from './push.js';
 import { refusalText } from './refusals.js';
 
+/** Storage key for a random value that tells one sign-in from the next. It is absent while nobody is signed in. */
 const signedInKey = 'dlsms.signed-in';
+
+/** Storage key for the refusal that ended the session, which the next document shows. */
+const endReasonKey = 'dlsms.ended';
 
 /** Storage key, set when the user signed in through the university's service and may still have a session there. */
 const fromUniversityKey = 'dlsms.from-university';
@@ -35,20 +47,125 @@ let isUnlinked = false;
 
 export const needsAccountLink = () => isUnlinked;
 
+/**
+ * The value of `signedInKey` for the session whose data this page holds.
+ * @type {string | undefined}
+ */
+let heldSession;
+
+/** Whether the page is being replaced, because its session has ended. */
+let isLeaving = false;
+
+/** Notes that the page holds personal data from now on, so that it must be replaced when the session ends. */
+export function holdSession() {
+  if (!heldSession) {
+    heldSession = localStorage.getItem(signedInKey) ?? newIdempotencyKey();
+    localStorage.setItem(signedInKey, heldSession);
+  }
+}
+
+/** Notes that the server has accepted the session. */
 export function markSignedIn() {
   isUnlinked = false;
-  localStorage.setItem(signedInKey, 'yes');
+  holdSession();
   if (idleMinutes()) {
     localStorage.setItem(lastActivityKey, String(Date.now()));
   }
 }
 
-export function markSignedOut() {
-  localStorage.removeItem(signedInKey);
-  localStorage.removeItem(lastActivityKey);
-  document.cookie = 'dlsms_stays=; Path=/; Max-Age=0';
-  document.cookie = 'dlsms_idle=; Path=/; Max-Age=0';
-  document.cookie = 'dlsms_kept=; Path=/; Max-Age=0';
+/** Starts a new session. The previous one may have ended while no page was open, or still be open in another tab. */
+function beginSession() {
+  [localStorage, sessionStorage].forEach(discardPersonalKeys);
+  heldSession = undefined;
+  markSignedIn();
+}
+
+/** Removes what a session has stored in the browser. The other tabs notice this, and discard their pages. */
+export function discardStoredSession() {
+  for (const name of ['stays', 'idle', 'kept']) {
+    document.cookie = `dlsms_${name}=; Path=/; Max-Age=0`;
+  }
+  [localStorage, sessionStorage].forEach(discardPersonalKeys);
+}
+
+/**
+ * Empties the page at once, and loads a new document.
+ * @param {string} [address] by default the current one
+ */
+function leavePage(address) {
+  isLeaving = true;
+  abandonRequests();
+  document.body.replaceChildren();
+  if (address) {
+    location.replace(address);
+  } else {
+    location.reload();
+  }
+}
+
+/**
+ * Discards everything of a session that has ended on the server.
+ * @param {string} [reason] the refusal to show above the sign-in form
+ */
+export function endSession(reason = '') {
+  if (!isLeaving) {
+    discardStoredSession();
+    sessionStorage.setItem(endReasonKey, reason);
+    leavePage();
+  }
+}
+
+/**
+ * Signs the user out, also of the university's service, which redirects back to this page. Otherwise the next person at
+ * this computer would be signed in as the same user.
+ * @param {boolean} [isEverywhere] whether the sessions on all other devices end too
+ */
+export async function signOut(isEverywhere = false) {
+  await removeSubscription().catch(() => {}); // sign out even if this fails
+  try {
+    await (isEverywhere
+      ? ask('/v1/users/me:signOut', { verb: 'POST', body: {} })
+      : ask('/v1/sessions/current', { verb: 'DELETE' }));
+  } catch (error) {
+    if (isEverywhere || !(error instanceof Problem && error.isSignedOut)) {
+      throw error;
+    }
+  }
+  const address = isFromUniversity() ? `/sign-out?to=${encodeURIComponent(location.pathname)}` : undefined;
+  localStorage.removeItem(fromUniversityKey);
+  discardStoredSession();
+  leavePage(address);
+}
+
+/** Fails if the session has ended. This read doesn't renew a session with an idle timeout. */
+export const checkSession = () => ask('/v1/users/me');
+
+let isConfirmingEnd = false;
+
+/**
+ * Ends the session after a refusal, unless a second request succeeds: a new password or second factor replaces the
+ * session, and a request with the old one may be refused meanwhile.
+ * @param {Problem} refusal
+ */
+async function confirmEnd(refusal) {
+  if (!heldSession) {
+    discardStoredSession(); // the page is only starting, and must keep the link or scan that opened it
+  } else if (!isConfirmingEnd) {
+    isConfirmingEnd = true;
+    do {
+      await new Promise((resolve) => setTimeout(resolve, 50));
+    } while (isWriting());
+    await checkSession().catch(() => endSession(refusal.reason));
+    isConfirmingEnd = false;
+  }
+}
+
+/** Discards the page if another tab has ended or replaced its session. The local storage is no longer this page's. */
+function followOtherTabs() {
+  if (heldSession && !isLeaving && localStorage.getItem(signedInKey) !== heldSession) {
+    discardPersonalKeys(sessionStorage);
+    leavePage();
+  }
 }
 
 export const isFromUniversity = () => localStorage.getItem(fromUniversityKey) !== null;
@@ -71,24 +188,24 @@ function reportActivity() {
   }
 }
 
-/** Keeps a session with an idle timeout alive while the user is active. Pages that show a session's data call this. */
-export function watchActivity() {
+/**
+ * Notices the end of the session, and keeps one with an idle timeout alive while the user is active. Every page that
+ * shows a session's data calls this.
+ * @param {() => boolean} [isPolling] whether the page sends a request every minute anyway
+ */
+export function watchSession(isPolling = () => false) {
   ['pointerdown', 'keydown', 'wheel'].forEach((type) => addEventListener(type, reportActivity, { capture: true }));
-
-  // Once the server has ended an idle session, reload the page so that the user's data leaves the screen.
+  onSignedOut(confirmEnd);
+  addEventListener('storage', followOtherTabs);
+  addEventListener('pageshow', followOtherTabs); // the Back button can restore a page that has missed the event
+  // A warning about unsaved changes would let the next person keep the page.
+  addEventListener('beforeunload', (event) => isLeaving && event.stopImmediatePropagation(), { capture: true });
   setInterval(() => {
-    if (idleMinutes() && idleMillis() > (idleMinutes() + 2) * minute) {
-      localStorage.setItem(lastActivityKey, String(Date.now()));
-      location.reload();
+    const isIdle = idleMinutes() && idleMillis() > (idleMinutes() + 2) * minute;
+    if (heldSession && (isIdle || !isPolling())) {
+      checkSession().catch(() => isIdle && endSession('TOKEN_EXPIRED')); // an idle session also ends offline
     }
   }, minute);
-
-  // Also reload when another tab ends that session. `markSignedOut` removes the key; only other tabs get the event.
-  addEventListener('storage', ({ key, newValue }) => {
-    if (key === lastActivityKey && !newValue) {
-      location.reload();
-    }
-  });
 }
 
 /**
@@ -102,35 +219,27 @@ export const newPasswordOptions = (methods) =>
  * Handles the redirect back from the university's sign-in service. An invalid ID token is not reported if the user is
  * already signed in. That happens, for example, when the user has signed in from another tab, or returns here with the
  * back button.
- * @returns {string} the refusal message, or an empty string if there is none
+ * @returns {string} why the sign-in was refused or the last session ended, or an empty string if there is none
  */
 export function handleSignInRedirect() {
   const parameters = new URLSearchParams(location.search);
   const refusalReason = parameters.get('refused');
-  const reason = refusalReason === 'ID_TOKEN_INVALID' && mayHaveSession() ? '' : refusalReason;
+  const signInReason = refusalReason === 'ID_TOKEN_INVALID' && mayHaveSession() ? '' : refusalReason;
+  const reason = signInReason || sessionStorage.getItem(endReasonKey);
+  const returnFragment = sessionStorage.getItem(returnFragmentKey);
+  sessionStorage.removeItem(endReasonKey);
   if (parameters.has('signed-in')) {
-    markSignedIn();
+    beginSession();
   }
   isUnlinked = refusalReason === 'LINK_NEEDS_PASSWORD';
   if (parameters.has('signed-in') || isUnlinked) {
     localStorage.setItem(fromUniversityKey, 'yes');
   }
   if (parameters.has('signed-in') || refusalReason) {
-    history.replaceState(null, '', location.pathname + (sessionStorage.getItem(returnFragmentKey) || location.hash));
+    history.replaceState(null, '', location.pathname + (returnFragment || location.hash));
     sessionStorage.removeItem(returnFragmentKey);
   }
   return reason ? refusalText({ reason }) : '';
-}
-
-/**
- * Signs the user out of the university's service after the local session has ended. Otherwise the next person at this
- * computer would be signed in as the same user. The service redirects back to this page.
- */
-export function signOutOfUniversity() {
-  if (localStorage.getItem(fromUniversityKey)) {
-    localStorage.removeItem(fromUniversityKey);
-    location.assign(`/sign-out?to=${encodeURIComponent(location.pathname)}`);
-  }
 }
 
 /** The latest sign-in form input as JSON. Empty unless a request is pending. */
@@ -147,6 +256,7 @@ async function sendLatestInput() {
         if (!isUnlinked) {
           localStorage.removeItem(fromUniversityKey); // an earlier session may have ended without a sign-out
         }
+        beginSession();
         return user;
       }
     } catch (error) {

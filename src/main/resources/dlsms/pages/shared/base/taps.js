@@ -132,6 +132,8 @@ addEventListener('click', onTap, true);
 addEventListener('keydown', onKeyPress, true);
 addEventListener('input', () => (lastTap = undefined), true); // after typing, the next tap is deliberate
 
+export const isWriting = () => pendingWrites > 0;
+
 /**
  * Runs a write request and attributes it to the last tap.
  * @template T

@@ -2,7 +2,7 @@
 
 import { html, nothing, render } from '../../lib/lit-html.js';
 import { ask, Problem } from '../api/api.js';
-import { isFromUniversity, signOutOfUniversity, markSignedOut, staysSignedIn } from '../api/session.js';
+import { isFromUniversity, signOut, staysSignedIn } from '../api/session.js';
 import { loadTexts, say } from '../base/words.js';
 import { closeDialog, openDialog } from './dialog.js';
 
@@ -111,11 +111,7 @@ export async function signInAgain() {
     await showForm(
       accountText('again.title'),
       html`<p>${accountText('again.university')}</p>`,
-      async () => {
-        await ask('/v1/sessions/current', { verb: 'DELETE' });
-        markSignedOut();
-        signOutOfUniversity();
-      },
+      () => signOut(),
       say('sign-out'),
     );
     return false;

@@ -13,7 +13,6 @@ import { say } from '../base/words.js';
  * @typedef {object} Host
  * @property {(request: () => Promise<void>) => Promise<void>} run runs the request, and renders the page
  * @property {() => boolean} isShown whether the read is still needed, so that a transient failure is retried
- * @property {(error: unknown) => void} escalate handles the end of the session, or a bug
  */
 
 const retryMillis = 3_000;
@@ -43,9 +42,10 @@ export class Read {
           Object.assign(this, { value, isLoaded: true, problem: '' });
         }
       } catch (error) {
-        if (!(error instanceof Problem) || error.isSignedOut) {
-          this.host.escalate(error);
-        } else if (isLatest()) {
+        if (!(error instanceof Problem)) {
+          throw error;
+        }
+        if (isLatest()) {
           this.problem = error.message;
           setTimeout(() => error.isOutage && isLatest() && this.host.isShown() && this.start(), retryMillis);
         }

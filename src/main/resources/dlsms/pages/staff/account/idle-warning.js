@@ -1,8 +1,7 @@
 /** Warns staff before the idle timeout ends their session, and notices when it has. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { ask } from '../../shared/api/api.js';
-import { idleMillis, idleMinutes } from '../../shared/api/session.js';
+import { checkSession, idleMillis, idleMinutes } from '../../shared/api/session.js';
 import { say } from '../../shared/base/words.js';
 import { desk, refreshInBackground, show } from '../common/desk.js';
 
@@ -17,8 +16,7 @@ let isShown = false;
 
 function check() {
   if (millisLeft() < 0) {
-    // This read doesn't renew the session. Its refusal signs out this tab, and with it all others.
-    refreshInBackground(() => ask('/v1/users/me'));
+    refreshInBackground(checkSession); // its refusal ends the session
   }
   if (isShown !== millisLeft() < warningMillis) {
     isShown = !isShown;

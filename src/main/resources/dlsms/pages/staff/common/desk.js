@@ -3,7 +3,7 @@
 import { ask, Problem } from '../../shared/api/api.js';
 import { loadOwnFeatures } from '../../shared/api/features.js';
 import { LiveSeats } from '../../shared/api/live.js';
-import { markSignedIn, markSignedOut } from '../../shared/api/session.js';
+import { markSignedIn } from '../../shared/api/session.js';
 import { useZone, currentZone } from '../../shared/base/times.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
 import { textContext, isRoom, seatLabel } from '../../shared/domain/availability.js';
@@ -247,9 +247,6 @@ export function showRefusal(error) {
   if (!(error instanceof Problem)) {
     throw error;
   }
-  if (error.isSignedOut) {
-    clearSession();
-  }
   feedback.showProblem(error.message);
 }
 
@@ -314,14 +311,6 @@ export async function startSession(user) {
 
 export function forgetUser() {
   state.user = undefined;
-}
-
-export function clearSession() {
-  forgetUser();
-  state.dialog = undefined;
-  markSignedOut();
-  desk.live?.close();
-  state.live = undefined;
 }
 
 /** Loads the branches in which the user has rights, and the features that their seats can have. */

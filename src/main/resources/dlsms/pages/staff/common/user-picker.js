@@ -6,7 +6,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
 import { whenLoaded, Read } from '../../shared/ui/view-state.js';
 import { findPeople, moreMatchesHint, inputValue } from './components.js';
-import { desk, loadOptional, may, showRefusal, show } from './desk.js';
+import { desk, loadOptional, may, show } from './desk.js';
 
 /** @typedef {import('./desk.js').User} User */
 
@@ -48,7 +48,7 @@ function onInput(event) {
           state.people = people;
         }
       },
-      { run: loadOptional, isShown: () => search === state.search && Boolean(desk.dialog), escalate: showRefusal },
+      { run: loadOptional, isShown: () => search === state.search && Boolean(desk.dialog) },
     );
     state.search = search;
     state.next = setTimeout(() => {

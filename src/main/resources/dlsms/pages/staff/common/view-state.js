@@ -5,7 +5,7 @@
 
 import { nothing } from '../../lib/lit-html.js';
 import { whenLoaded, loading, Read } from '../../shared/ui/view-state.js';
-import { desk, loadOptional, refreshInBackground, showRefusal, show } from './desk.js';
+import { desk, loadOptional, refreshInBackground, show } from './desk.js';
 import * as feedback from './feedback.js';
 
 export { loading };
@@ -37,7 +37,7 @@ function run(request) {
  */
 export function loadPageData(work) {
   /** @type {Read<void>} */
-  const read = new Read(work, { run, isShown: () => read === currentRead(), escalate: showRefusal });
+  const read = new Read(work, { run, isShown: () => read === currentRead() });
   latestRead = { read, page: desk.page, branch: desk.branch, user: desk.user?.id };
   return read.start();
 }

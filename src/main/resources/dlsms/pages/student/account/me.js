@@ -4,7 +4,8 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import {
   isFromUniversity,
-  signOutOfUniversity,
+  endSession,
+  signOut,
   newPasswordOptions,
   signInMethods,
   staysSignedIn,
@@ -17,7 +18,7 @@ import { nameAndLogo, legalLinks, loadLibrary } from '../../shared/ui/library.js
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { attempt } from '../actions/attempt.js';
 import { messageSettings, settingsRead, setEmailLanguage } from '../messages/messages.js';
-import { isPushOn, turnOffPush, pushSettings } from '../messages/phone.js';
+import { isPushOn, pushSettings } from '../messages/phone.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { areaOf, locationText } from '../state/names.js';
@@ -27,7 +28,6 @@ import { createReader, loadingStatus } from '../state/reads.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
 import * as session from '../state/session.js';
-import { clearSession } from '../state/sign-in-and-out.js';
 import { suspensionTexts } from './barred.js';
 import { hoursLeft, quotasRead } from './hours-left.js';
 import { currentRulesView, laterRulesView, laterRulesRead } from './later-rules.js';
@@ -35,21 +35,6 @@ import { setting } from './setting.js';
 import { termsCard, termsRead } from './terms-card.js';
 
 /** @typedef {Partial<import('../state/types.js').Schemas['User']>} User */
-
-const signOut = () =>
-  attempt(async () => {
-    await turnOffPush().catch(() => {}); // sign out even if this fails
-    await ask('/v1/sessions/current', { verb: 'DELETE' });
-    clearSession();
-    signOutOfUniversity();
-  });
-
-const signOutEverywhere = () =>
-  attempt(async () => {
-    await ask('/v1/users/me:signOut', { verb: 'POST', body: {} });
-    clearSession();
-    signOutOfUniversity();
-  });
 
 /** @param {SubmitEvent} event */
 function setPassword(event) {
@@ -91,7 +76,7 @@ const setUpSecondFactor = () =>
 const removeSecondFactor = () =>
   attempt(async () => {
     await ask('/v1/users/me:removeSecondFactor', { verb: 'POST', body: {} });
-    clearSession();
+    endSession();
   });
 
 /**
@@ -179,8 +164,8 @@ export function accountTab() {
       </div>
       ${loadingStatus(quotasRead(), laterRulesRead(), settingsRead(), termsRead())}
       ${feedback.statusMessage ? html`<p class="done">${feedback.statusMessage}</p>` : nothing}
-      <button class="sign-out" @click=${signOut}>${say('sign-out')}</button>
-      <button class="quiet" @click=${signOutEverywhere}>${say('me.everywhere')}</button>
+      <button class="sign-out" @click=${() => attempt(signOut)}>${say('sign-out')}</button>
+      <button class="quiet" @click=${() => attempt(() => signOut(true))}>${say('me.everywhere')}</button>
       ${legalLinks()}
     </main>`;
 }

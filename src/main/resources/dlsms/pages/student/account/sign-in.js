@@ -6,7 +6,6 @@ import {
   accountLinkForm,
   needsAccountLink,
   newPasswordOptions,
-  markSignedIn,
   signInMethods,
   signInWith,
   universityLinks,
@@ -18,7 +17,6 @@ import { createPasswordReset } from '../../shared/ui/password-reset.js';
 import { attempt } from '../actions/attempt.js';
 import * as feedback from '../state/feedback.js';
 import { loadFirstViewWithRetries } from '../state/load.js';
-import { clearOfflineData } from '../state/offline.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
 import { chosenRoomText, freeByArea, totalFreeText, welcomeTitle } from './welcome.js';
@@ -51,19 +49,11 @@ function submit(event) {
     methodForms[selectedMethod].path,
     { ...body, stay_signed_in: wantsToStaySignedIn || undefined },
     attempt,
-    () => {
-      selectedMethod = 'password';
-      wantsToStaySignedIn = false;
-      return enterAfterSignIn();
-    },
+    enter,
   );
 }
 
-function enterAfterSignIn() {
-  clearOfflineData(); // it may be another user's
-  markSignedIn();
-  return loadFirstViewWithRetries();
-}
+const enter = () => loadFirstViewWithRetries();
 
 /** @param {Way} method @param {string} text */
 const methodButton = (method, text) => html`
@@ -80,7 +70,7 @@ const startPasswordReset = (methods) =>
       ways: methods,
       idLabel: say('me.student-id'),
       attempt,
-      enter: enterAfterSignIn,
+      enter,
       leave: () => {
         renderPasswordReset = undefined;
       },

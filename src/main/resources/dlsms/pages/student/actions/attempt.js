@@ -4,7 +4,6 @@ import { Problem } from '../../shared/api/api.js';
 import * as feedback from '../state/feedback.js';
 import { show } from '../state/render.js';
 import * as session from '../state/session.js';
-import { clearSession } from '../state/sign-in-and-out.js';
 
 /** @type {Element | null} the control that was pressed last */
 let lastPressedControl = null;
@@ -54,9 +53,6 @@ async function run(work, card) {
       throw error;
     }
     feedback.showProblem(error);
-    if (error.isSignedOut) {
-      clearSession();
-    }
   } finally {
     feedback.endAction();
     show();

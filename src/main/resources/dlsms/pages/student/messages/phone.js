@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
+import { dropSubscription, removeSubscription, subscriberKey, subscriptionsPath } from '../../shared/api/push.js';
 import { say } from '../../shared/base/words.js';
 import { attempt } from '../actions/attempt.js';
 import * as feedback from '../state/feedback.js';
@@ -10,11 +11,6 @@ import { startWorker } from '../state/offline.js';
 import { show } from '../state/render.js';
 import * as session from '../state/session.js';
 import { syncMessageLanguage, topicSwitches } from './messages.js';
-
-/** Storage key for the user who enabled push notifications here. The next user to sign in must not receive them. */
-const subscriberKey = 'dlsms.notified';
-
-const subscriptionsPath = '/v1/users/me/pushSubscriptions';
 
 const pushState = {
   /**
@@ -79,16 +75,6 @@ async function subscribe(key, registeredKeys = []) {
   pushState.isOn = true;
 }
 
-/** @returns {Promise<string | undefined>} the endpoint of the removed subscription */
-async function dropSubscription() {
-  localStorage.removeItem(subscriberKey);
-  pushState.isOn = false;
-  const registration = await navigator.serviceWorker?.getRegistration();
-  const subscription = await registration?.pushManager?.getSubscription();
-  await subscription?.unsubscribe();
-  return subscription?.endpoint;
-}
-
 const turnOn = () =>
   attempt(async () => {
     if ((await Notification.requestPermission()) !== 'granted') {
@@ -109,13 +95,11 @@ const turnOn = () =>
     feedback.confirm(say('phone.is-on'));
   });
 
-/** Turns off push notifications in this browser. */
-export async function turnOffPush() {
-  const endpoint = await dropSubscription();
-  if (endpoint) {
-    await ask(`${subscriptionsPath}:remove`, { verb: 'POST', body: { endpoint } });
-  }
-}
+const turnOff = () =>
+  attempt(() => {
+    pushState.isOn = false;
+    return removeSubscription();
+  });
 
 const sendTestNotification = () =>
   attempt(async () => {
@@ -158,7 +142,7 @@ function pushControls() {
     <p>${say('phone.is-on')}</p>
     ${topicSwitches('phone')}
     <button @click=${sendTestNotification}>${say('phone.test')}</button>
-    <button class="quiet" @click=${() => attempt(turnOffPush)}>${say('phone.off')}</button>`
+    <button class="quiet" @click=${turnOff}>${say('phone.off')}</button>`
     : html`
     <p>${say('phone.why')}</p>
     <button class="main" @click=${turnOn}>${say('phone.on')}</button>`;

@@ -2,10 +2,12 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { fetchPersonalData, savePersonalData } from '../../shared/api/personal-file.js';
+import { checkSession } from '../../shared/api/session.js';
 import { formatClock, formatEnd, formatMinutes, parseTime, currentZone, weekdayList } from '../../shared/base/times.js';
 import { languageName, loadTexts, locale, say } from '../../shared/base/words.js';
 import { noticeText } from '../../shared/domain/notice-texts.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
+import { attempt } from '../actions/attempt.js';
 import { seatTextValues, rememberSeatName } from '../state/names.js';
 import * as place from '../state/place.js';
 import { createReader } from '../state/reads.js';
@@ -42,7 +44,7 @@ function storedDataView(data) {
   return html`
     <p>${dataText('intro')}</p>
     ${data.incomplete?.length ? html`<p class="alert">${dataText('incomplete')}</p>` : nothing}
-    <button class="main save" @click=${() => savePersonalData(data)}>${dataText('save')}</button>
+    <button class="main save" @click=${() => save(data)}>${dataText('save')}</button>
     <h2>${dataText('account')}</h2>
     <dl>${facts(data)
       .filter(([, value]) => value)
@@ -297,3 +299,6 @@ const messageLists = (data) => [
     joinParts(dataText(`cause-${/** @type {'self'} */ (each.by)}`), each.reason),
   ]),
 ];
+
+/** Saves the data, unless the session has ended since it was loaded. @param {PersonalData} data */
+const save = (data) => attempt(() => checkSession().then(() => savePersonalData(data)));

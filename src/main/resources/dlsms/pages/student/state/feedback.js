@@ -106,10 +106,3 @@ export function leaveView() {
   suggestion = undefined;
   actionCard = '';
 }
-
-/** Removes what belongs to a user who has signed out. The notice stays, because it says why. */
-export function clear() {
-  undo = undefined;
-  suggestion = undefined;
-  announcement = '';
-}

@@ -3,14 +3,14 @@
 import { ask, Problem } from '../../shared/api/api.js';
 import { useOwnFeatures } from '../../shared/api/features.js';
 import { LiveSeats } from '../../shared/api/live.js';
-import { mayHaveSession } from '../../shared/api/session.js';
+import { markSignedIn, mayHaveSession } from '../../shared/api/session.js';
 import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { availability, hasOffer, isRoom, offersFingerprint, isStillWaiting } from '../../shared/domain/availability.js';
 import { noticeText } from '../../shared/domain/notice-texts.js';
 import { linkedRoom } from '../../shared/domain/room-link.js';
 import { slotAt } from '../../shared/domain/slots.js';
-import { useLibraryExceptLogo } from '../../shared/ui/library.js';
+import { rememberLanguage, useLibraryExceptLogo } from '../../shared/ui/library.js';
 import { useDays } from './days.js';
 import * as feedback from './feedback.js';
 import * as mine from './mine.js';
@@ -30,7 +30,6 @@ import { adjustStart, endForSeat, notBeforeNow, requestedPeriod, rulesForStart }
 import * as route from './route.js';
 import * as selection from './selection.js';
 import * as session from './session.js';
-import { startSession } from './sign-in-and-out.js';
 import { currentNotices } from './unread-notices.js';
 
 /** @typedef {import('./types.js').Reservation} Reservation */
@@ -105,7 +104,9 @@ export async function loadFirstView() {
     if (link) {
       finishRoomLink(link, room);
     }
-    startSession(user);
+    session.setUser(user);
+    markSignedIn();
+    rememberLanguage(user);
     saveForOffline();
   } finally {
     runningEnterCalls -= 1;

@@ -72,12 +72,3 @@ export function setNotices(all) {
 export function countRefresh() {
   refreshes += 1;
 }
-
-export function clear() {
-  reservations = [];
-  invitations = [];
-  waiting = [];
-  notices = [];
-  overview = undefined;
-  cachedAt = undefined;
-}

@@ -1,6 +1,6 @@
 /** Saves the pages and the user's reservations for offline use. */
 
-import { staysSignedIn } from '../../shared/api/session.js';
+import { holdSession, mayHaveSession, staysSignedIn } from '../../shared/api/session.js';
 import { textsAddress } from '../../shared/base/language.js';
 import * as mine from './mine.js';
 import { seatName, rememberSeatName, areasByBranch, rememberSeatNames, rememberAreas } from './names.js';
@@ -14,6 +14,9 @@ const offlineDataKey = 'dlsms.kept';
 const browserSessionCookie = 'dlsms_kept=yes';
 
 export function saveForOffline() {
+  if (!mayHaveSession()) {
+    return; // another tab has just ended the session
+  }
   document.cookie = `${browserSessionCookie}; Path=/; SameSite=Strict`;
   const seatNames = mine.reservations.map((each) => [each.seat_id, seatName(each.seat_id)]);
   const areas = [...areasByBranch].map(([branch, branchAreas]) => [
@@ -33,8 +36,6 @@ export function saveForOffline() {
   );
 }
 
-export const clearOfflineData = () => localStorage.removeItem(offlineDataKey);
-
 /**
  * Shows the saved reservations.
  * @returns {boolean} whether anything was saved
@@ -45,6 +46,7 @@ export function showOfflineData() {
     return false;
   }
   const { user, mine: reservations, called: savedSeatNames, branches = [], areas = [], asOf } = JSON.parse(text);
+  holdSession();
   reservations.forEach(rememberSeatName);
   rememberSeatNames(savedSeatNames);
   for (const [branch, branchAreas] of areas) {

@@ -2,37 +2,22 @@
 
 import { nothing } from '../../lib/lit-html.js';
 import { whenLoaded, Read } from '../../shared/ui/view-state.js';
-import * as feedback from './feedback.js';
 import * as mine from './mine.js';
 import { show } from './render.js';
 import * as route from './route.js';
-import * as session from './session.js';
-import { clearSession } from './sign-in-and-out.js';
-
-/** @param {unknown} error */
-function escalate(error) {
-  const problem = /** @type {import('../../shared/api/api.js').Problem} */ (error);
-  if (!problem.isSignedOut) {
-    throw error;
-  }
-  if (session.user) {
-    feedback.showProblem(problem);
-    clearSession();
-  }
-}
 
 /**
  * Creates a reader: a function that a view calls on every render to get its `Read`. The reader starts the request if
- * necessary. If its `subject` argument or the signed-in user changes, the last response is discarded. If only its
+ * necessary. If its `subject` argument changes, the last response is discarded. If only its
  * `version` argument changes, the last response stays visible until the new one arrives.
  * @template T
  * @param {(subject: string) => Promise<T>} work
  * @returns {(key: {subject?: string, version?: unknown}) => Read<T>}
  */
 export function createReader(work) {
-  /** @type {{read: Read<T>, owner: string, version: unknown, occasion: string} | undefined} */
+  /** @type {{read: Read<T>, subject: string, version: unknown, occasion: string} | undefined} */
   let latestEntry;
-  const currentViewKey = () => [session.user?.id, route.visit, mine.refreshes].join();
+  const currentViewKey = () => [route.visit, mine.refreshes].join();
 
   /** @param {string} subject */
   function create(subject) {
@@ -44,17 +29,15 @@ export function createReader(work) {
       },
       isShown: () =>
         latestEntry?.read === read && latestEntry.occasion === currentViewKey() && !mine.cachedAt && !document.hidden,
-      escalate,
     });
     return read;
   }
 
   return ({ subject = '', version }) => {
-    const ownerKey = [session.user?.id, subject].join();
-    const previousEntry = latestEntry?.owner === ownerKey ? latestEntry : undefined;
+    const previousEntry = latestEntry?.subject === subject ? latestEntry : undefined;
     latestEntry = {
       read: previousEntry?.read ?? create(subject),
-      owner: ownerKey,
+      subject,
       version,
       occasion: currentViewKey(),
     };

@@ -151,14 +151,6 @@ export function leaveView() {
   }
 }
 
-/** Forgets the choices of a user who has signed out. */
-export function clear() {
-  resetTime();
-  clearFilters();
-  clearSeat();
-  finishReserving();
-}
-
 function resetTime() {
   change(undefined);
   start = undefined;
