@@ -123,7 +123,7 @@ public final class ClaimMapping {
     private enum Grant {
         YES,
         NO,
-        /** The claim is missing. */
+        /** The claim is missing, which grants nothing. Entra ID and Keycloak omit a claim that has no values. */
         NOTHING,
         /** The claim is too long for the token, so the service sends only a reference to it. */
         LEFT_OUT
@@ -174,13 +174,10 @@ public final class ClaimMapping {
                 resolveAssignment(claims, studentId));
     }
 
-    /** Returns the staff role that the claims grant, or empty if a claim that could grant one is missing. */
+    /** Returns the staff role that the claims grant, or empty if a claim that could grant one is left out. */
     private Optional<Assignment> resolveAssignment(Map<String, Object> claims, String studentId) {
-        List<Grant> grants = roleGroups.groups().stream()
-                .map(group -> evaluateCondition(claims, group.name()))
-                .toList();
-        if (grants.contains(Grant.LEFT_OUT) || grants.contains(Grant.NOTHING) && !grants.contains(Grant.YES)) {
-            logUnchanged("staff_role", grants.contains(Grant.LEFT_OUT), studentId);
+        if (roleGroups.groups().stream().anyMatch(group -> evaluateCondition(claims, group.name()) == Grant.LEFT_OUT)) {
+            logLeftOut("staff_role", studentId);
             return Optional.empty();
         }
         return roleGroups.assignment(group -> evaluateCondition(claims, group.name()) == Grant.YES);
@@ -215,15 +212,16 @@ public final class ClaimMapping {
             return Optional.empty();
         }
         Optional<List<String>> groups = claimValues(claims, claim);
-        if (groups.isEmpty()) {
-            logUnchanged("group", isDistributedClaim(claims, claim), studentId);
+        if (groups.isEmpty() && isDistributedClaim(claims, claim)) {
+            logLeftOut("group", studentId);
+            return Optional.empty();
         }
-        return groups.map(list -> list.stream().findFirst().orElse(""));
+        return Optional.of(groups.orElse(List.of()).stream().findFirst().orElse(""));
     }
 
     /**
      * Returns the role that the claims grant. Returns empty, so that the user keeps the current role, if a claim that
-     * could grant a role is missing.
+     * could grant a role is left out.
      */
     private Optional<Role> resolveRole(Map<String, Object> claims, String studentId) {
         if (ROLE_KEYS.stream().noneMatch(settingsByKey::containsKey)) {
@@ -234,27 +232,19 @@ public final class ClaimMapping {
         if (staff == Grant.YES) {
             return Optional.of(Role.STAFF);
         }
-        boolean isDistributed = staff == Grant.LEFT_OUT || operator == Grant.LEFT_OUT;
-        // A missing claim leaves the user's role unchanged. However, a missing operator claim is ignored if a staff
-        // claim is configured. Otherwise a user whom the staff claim no longer lists as staff would keep that role.
-        boolean isMissing = staff == Grant.NOTHING || operator == Grant.NOTHING && !settingsByKey.containsKey(STAFF);
-        if (isDistributed || isMissing) {
-            logUnchanged("role", isDistributed, studentId);
+        if (staff == Grant.LEFT_OUT || operator == Grant.LEFT_OUT) {
+            logLeftOut("role", studentId);
             return Optional.empty();
         }
         return Optional.of(Role.of(false, operator == Grant.YES));
     }
 
-    private static void logUnchanged(String field, boolean isDistributed, String studentId) {
-        if (isDistributed) {
-            LOG.warn(
-                    "event=claim-left-out studentId={} keeps={} why=\"the person has too many groups for a token:"
-                            + " let the service send only the library's\"",
-                    studentId,
-                    field);
-        } else {
-            LOG.info("event=claim-missing studentId={} keeps={}", studentId, field);
-        }
+    private static void logLeftOut(String field, String studentId) {
+        LOG.warn(
+                "event=claim-left-out studentId={} keeps={} why=\"the person has too many groups for a token:"
+                        + " let the service send only the library's\"",
+                studentId,
+                field);
     }
 
     /** Returns whether the claims grant a role. A role without a configured claim is never granted. */

@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Determines a person's role in the library from their groups in the directory. */
+/**
+ * Determines a person's role in the library from their groups in the directory. A group that shows no members grants
+ * nothing, because that is how a directory shows a group whose last member has left.
+ */
 final class DirectoryRoleResolver {
 
     /**
@@ -44,7 +47,7 @@ final class DirectoryRoleResolver {
     }
 
     /**
-     * Returns the person's role, or empty if the directory gives no clear answer. The person then keeps their current
+     * Returns the person's role, or empty if the directory reports an error. The person then keeps their current
      * role.
      *
      * @param connection a connection that may read the groups
@@ -57,13 +60,13 @@ final class DirectoryRoleResolver {
             return Optional.of(Role.of(
                     isMember(connection, entry, mapping.staffGroup()),
                     isMember(connection, entry, mapping.operatorGroup())));
-        } catch (LDAPException | AmbiguousIdentityException e) {
+        } catch (LDAPException e) {
             LOG.warn("event=directory-group-unclear why=\"{}\"", e.getMessage());
             return Optional.empty();
         }
     }
 
-    /** Returns the person's staff role, or empty if none is configured or the directory gives no clear answer. */
+    /** Returns the person's staff role, or empty if none is configured or the directory reports an error. */
     Optional<Assignment> resolveAssignment(LDAPConnection connection, SearchResultEntry entry) {
         List<RoleGroups.Group> memberships = new ArrayList<>();
         try {
@@ -72,7 +75,7 @@ final class DirectoryRoleResolver {
                     memberships.add(group);
                 }
             }
-        } catch (LDAPException | AmbiguousIdentityException e) {
+        } catch (LDAPException e) {
             LOG.warn("event=directory-group-unclear why=\"{}\"", e.getMessage());
             return Optional.empty();
         }
@@ -80,7 +83,7 @@ final class DirectoryRoleResolver {
     }
 
     private boolean isMember(LDAPConnection connection, SearchResultEntry entry, Optional<String> group)
-            throws LDAPException, AmbiguousIdentityException {
+            throws LDAPException {
         if (group.isEmpty()) {
             return false;
         }
@@ -91,11 +94,7 @@ final class DirectoryRoleResolver {
         }
         var request = new SearchRequest(
                 groupDn.toString(), SearchScope.BASE, memberFilter(entry), SearchRequest.NO_ATTRIBUTES);
-        if (connection.searchForEntry(request) != null) {
-            return true;
-        }
-        requireVisibleMembers(connection, groupDn);
-        return false;
+        return connection.searchForEntry(request) != null;
     }
 
     private static boolean isSameDn(DN groupDn, String other) {
@@ -118,23 +117,5 @@ final class DirectoryRoleResolver {
                 .map(Attribute::getValue)
                 .ifPresent(uid -> filters.add(Filter.createEqualityFilter(MEMBER_UID, uid)));
         return Filter.createORFilter(filters);
-    }
-
-    /** Throws if the group appears to have no members, because the cause may be a lack of read access. */
-    private static void requireVisibleMembers(LDAPConnection connection, DN group)
-            throws LDAPException, AmbiguousIdentityException {
-        var request = new SearchRequest(
-                group.toString(),
-                SearchScope.BASE,
-                Filter.createPresenceFilter("objectClass"),
-                MEMBER_ATTRIBUTES.getFirst(),
-                MEMBER_ATTRIBUTES.getLast(),
-                MEMBER_UID);
-        request.setTypesOnly(true);
-        SearchResultEntry groupEntry = connection.searchForEntry(request);
-        if (groupEntry == null || groupEntry.getAttributes().isEmpty()) {
-            throw new AmbiguousIdentityException("the group " + group + " "
-                    + (groupEntry == null ? "doesn't exist, or may not be read" : "shows no members"));
-        }
     }
 }

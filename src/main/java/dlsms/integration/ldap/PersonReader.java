@@ -96,12 +96,12 @@ final class PersonReader {
     }
 
     /**
-     * Returns the person's group. Returns empty if the attribute has several values, because LDAP values have no order
-     * that would say which to use.
+     * Returns the person's group, which is an empty string if the entry lacks the attribute. Returns empty if it has
+     * several values, because LDAP values have no order that would say which to use.
      */
     private Optional<String> readGroup(SearchResultEntry entry) {
         return mapping.groupAttribute()
-                .flatMap(name -> firstAttribute(entry, List.of(name)))
+                .map(name -> firstAttribute(entry, List.of(name)).orElseGet(() -> new Attribute(name, "")))
                 .filter(value -> value.size() == 1)
                 .map(Attribute::getValue);
     }

@@ -3,6 +3,7 @@ package dlsms.integration.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.ExternalIdentity;
 import dlsms.core.model.value.Role;
 import java.util.HashMap;
@@ -73,11 +74,20 @@ class ClaimMappingTest {
         assertThat(role("name=name", Map.of("groups", List.of("librarians")))).isEmpty();
     }
 
+    /** Entra ID and Keycloak omit a claim that has no values. */
     @Test
-    void missingOrTruncatedClaimChangesNothing() throws Exception {
+    void missingClaimRevokes() throws Exception {
+        Person person = person("group=groups,staff=roles:Librarian,desk=roles:Desk", Map.of());
+
+        assertThat(person.role()).contains(Role.STUDENT);
+        assertThat(person.assignment()).contains(Assignment.NONE);
+        assertThat(person.group()).contains("");
+    }
+
+    @Test
+    void truncatedClaimChangesNothing() throws Exception {
         String options = "group=groups,staff=groups:librarians,operator=groups:admins";
         for (Map<String, Object> told : List.<Map<String, Object>>of(
-                Map.of(),
                 Map.of("hasgroups", true),
                 Map.of("_claim_names", Map.of("groups", "src1"), "_claim_sources", Map.of()))) {
             assertThat(role(options, told)).isEmpty();
@@ -91,7 +101,7 @@ class ClaimMappingTest {
     void staffRoleIsRevokedEvenIfTheOperatorClaimIsMissing() throws Exception {
         String options = "staff=groups:librarians,operator=roles:admin";
         assertThat(role(options, Map.of("groups", List.of()))).contains(Role.STUDENT);
-        assertThat(role(options, Map.of("roles", List.of("admin")))).isEmpty();
+        assertThat(role(options, Map.of("roles", List.of("admin")))).contains(Role.OPERATOR);
         assertThat(role(options, Map.of("groups", List.of(), "_claim_names", Map.of("roles", "src1"))))
                 .isEmpty();
     }
