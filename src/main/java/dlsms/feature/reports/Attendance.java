@@ -4,6 +4,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationFigures;
 import dlsms.core.model.value.UserId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,9 @@ public final class Attendance {
     /** The maximum number of user groups that a report lists. */
     static final int GROUPS_MAX = 50;
 
+    /** A group with fewer people than this is not listed, because its figures would describe individuals. */
+    static final int GROUP_PEOPLE_MIN = 5;
+
     private static final int FREQUENT_NO_SHOWS_MIN = 3;
     private final Map<UserId, Counts> countsByUser = new HashMap<>();
     private final Map<Integer, Long> freedSecondsByDeadline = new HashMap<>();
@@ -31,7 +35,7 @@ public final class Attendance {
         }
     }
 
-    /** @param name the group's name; empty for users without a group */
+    /** @param name the group's name; empty for the users who are in no listed group */
     public record Group(String name, Counts counts) {}
 
     /**
@@ -90,15 +94,39 @@ public final class Attendance {
                 .map(Map.Entry::getValue);
     }
 
-    /** Returns the counts by user group, ordered by descending number of no-shows. */
+    /**
+     * Returns the counts by user group, ordered by descending number of no-shows. Small groups are merged with the
+     * users who have no group. If those are still too few, the next smallest group joins them, because subtracting the
+     * listed groups from the total would reveal them.
+     */
     List<Group> countsByGroup(Function<UserId, String> groupOf) {
-        Map<String, Counts> groups = new TreeMap<>();
-        countsByUser.forEach((user, counts) -> groups.merge(groupOf.apply(user), counts, Counts::plus));
-        return groups.entrySet().stream()
-                .map(each -> new Group(each.getKey(), each.getValue()))
+        Map<String, List<Counts>> membersByGroup = new TreeMap<>();
+        countsByUser.forEach((user, counts) -> membersByGroup
+                .computeIfAbsent(groupOf.apply(user), name -> new ArrayList<>())
+                .add(counts));
+        List<Counts> others = membersByGroup.computeIfAbsent("", name -> new ArrayList<>());
+        List<String> smallestFirst = membersByGroup.keySet().stream()
+                .filter(name -> !name.isEmpty())
+                .sorted(Comparator.comparingInt(name -> membersByGroup.get(name).size()))
+                .toList();
+        for (String name : smallestFirst) {
+            if (isSmall(membersByGroup.get(name)) || isSmall(others)) {
+                others.addAll(membersByGroup.remove(name));
+            }
+        }
+        return membersByGroup.entrySet().stream()
+                .flatMap(each ->
+                        each.getValue().stream()
+                                .reduce(Counts::plus)
+                                .map(sum -> new Group(each.getKey(), sum))
+                                .stream())
                 .sorted(Comparator.comparingInt(each -> -each.counts().noShows()))
                 .limit(GROUPS_MAX)
                 .toList();
+    }
+
+    private static boolean isSmall(List<Counts> members) {
+        return !members.isEmpty() && members.size() < GROUP_PEOPLE_MIN;
     }
 
     /** Returns the effect of each alternative check-in deadline, shortest deadline first. */

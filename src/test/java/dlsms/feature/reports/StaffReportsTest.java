@@ -132,15 +132,14 @@ class StaffReportsTest {
         assertThat(texts("where", "h3 + p").getFirst()).startsWith("The busiest library was Lane (24%)");
     }
 
-    /** Each of the four no-shows blocked its seat for 15 minutes. */
+    /** Each of the four no-shows blocked its seat for 15 minutes. The only group is too small to list. */
     @Test
-    void reportShowsNoShowsByAreaAndGroup() {
+    void reportShowsNoShowsByArea() {
         openTab("/no-shows");
         assertThat(answer("away"))
                 .isEqualTo("No-shows accounted for 21% of reservations (4 of 19), wasting 1 seat hour.");
         assertThat(texts("away", "dd")).containsExactly("2", "1", "1", "3");
-        assertThat(texts("away", "tbody tr"))
-                .containsExactly(ATTIC + " 67% 4 6 1", "Hall 0% 0 13 0", "law 27% 3 11", "No group 13% 1 8");
+        assertThat(texts("away", "tbody tr")).containsExactly(ATTIC + " 67% 4 6 1", "Hall 0% 0 13 0");
     }
 
     /** In the hall, one seat was reserved for 18 hours, two seats for 8 hours, three for 6, and all four for 2. */
