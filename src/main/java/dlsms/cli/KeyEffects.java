@@ -1,15 +1,37 @@
 package dlsms.cli;
 
+import dlsms.client.LibraryClient;
+import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.ListUsersRequest;
 import dlsms.wire.v1.User;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Says what creating an API key has done to the program's account. */
+/** Says how a command affects programs and their API keys. */
 final class KeyEffects {
 
+    private static final int PROGRAMS_LISTED_MAX = 1_000;
+
     private KeyEffects() {}
+
+    /** Names the programs that would lose rights together with this user. Returns whether there are any. */
+    static boolean warnOfOwnedKeys(LibraryClient client, Output output, String studentId) {
+        var request = ListUsersRequest.newBuilder()
+                .setKeyIssuer(ReservationCommand.userReference(studentId))
+                .setPageSize(PROGRAMS_LISTED_MAX);
+        List<String> programs =
+                client.call(AccountServiceGrpc.getListUsersMethod(), request.build()).getUsersList().stream()
+                        .filter(program -> program.getPermissionsCount() > 0)
+                        .map(User::getStudentId)
+                        .toList();
+        if (!programs.isEmpty()) {
+            output.printNote("These programs have keys that lose every right that " + studentId + " loses: "
+                    + String.join(", ", programs) + ". To keep one running, use: dlsms user adopt-keys PROGRAM");
+        }
+        return !programs.isEmpty();
+    }
 
     /** @param accountsBefore accounts as they were before; the program's is among them unless it is new */
     static List<String> describe(List<User> accountsBefore, User after) {

@@ -61,23 +61,14 @@ final class RetentionCommand implements Callable<Integer> {
                     : client.call(OperatorServiceGrpc.getGetSettingsMethod(), GetSettingsRequest.getDefaultInstance());
             var json = new JsonObject();
             json.addProperty("retention_days", settings.getRetentionDays());
-            if (showsNameRetention(settings)) {
-                json.addProperty("keep_names_days", settings.getKeepNamesDays());
-            }
+            json.addProperty("keep_names_days", settings.getKeepNamesDays());
             output.print(() -> format(settings), () -> json);
             return ExitCode.OK.number();
         }
     }
 
-    // Returns whether to print the retention period for names. It is printed only if it is set or being changed. For
-    // libraries that don't use this setting, the output thus stays as existing scripts expect it.
-    private boolean showsNameRetention(Settings settings) {
-        return settings.getKeepNamesDays() > 0 || !nameRetentionDays.isEmpty();
-    }
-
-    private String format(Settings settings) {
-        return format(settings.getRetentionDays())
-                + (showsNameRetention(settings) ? "\nnames: " + format(settings.getKeepNamesDays()) : "");
+    private static String format(Settings settings) {
+        return format(settings.getRetentionDays()) + "\nnames: " + format(settings.getKeepNamesDays());
     }
 
     private static String format(int days) {

@@ -321,7 +321,14 @@ final class TableFiles {
                         report.getProblemCount(),
                         formatOutcome(report));
         return table + "\n" + formatConflicts(report) + formatSkippedRows(report) + formatSideEffects(report)
-                + counts.strip();
+                + formatEndedPasswords(report) + counts.strip();
+    }
+
+    private static String formatEndedPasswords(ImportReport report) {
+        return report.getEndedPasswordCount() == 0
+                ? ""
+                : "self-registered accounts that get a code instead of their password: "
+                        + report.getEndedPasswordCount() + "\n";
     }
 
     private static String formatSkippedRows(ImportReport report) {

@@ -5,6 +5,7 @@ import dlsms.core.model.value.MachineAccountIds;
 import dlsms.server.exit.ExitCode;
 import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.AdoptKeysRequest;
 import dlsms.wire.v1.ApiKey;
 import dlsms.wire.v1.CreateApiKeyRequest;
 import dlsms.wire.v1.CreateCodeRequest;
@@ -159,14 +160,25 @@ final class UserCommand {
             @Parameters(paramLabel = "STUDENT_ID", description = "the user whose account is changed")
                     String studentId) {
         try (LibraryClient client = cluster.open()) {
-            User user = client.call(
-                    AccountServiceGrpc.getUpdateUserMethod(),
-                    changes.toRequest(ReservationCommand.userReference(studentId)));
+            UpdateUserRequest request = changes.toRequest(ReservationCommand.userReference(studentId));
+            if (mayRemoveRights(request)
+                    && KeyEffects.warnOfOwnedKeys(client, output, studentId)
+                    && Confirmation.canAsk(output)
+                    && !Confirmation.ask(output, "Change the account now? Type yes: ")) {
+                return ExitCode.OK.number();
+            }
+            User user = client.call(AccountServiceGrpc.getUpdateUserMethod(), request);
             if (user.getRemovedCredentialsCount() > 0) {
                 output.printNote(describeRemovedCredentials(user));
             }
             return print(output, user);
         }
+    }
+
+    private static boolean mayRemoveRights(UpdateUserRequest request) {
+        return request.getBlocked()
+                || request.hasStaffOf()
+                || request.hasRole() && request.getRole() != User.Role.STAFF;
     }
 
     private static String describeRemovedCredentials(User user) {
@@ -223,13 +235,17 @@ final class UserCommand {
             @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP)
                     String reason,
             @Parameters(paramLabel = "STUDENT_ID", description = "the user to erase") String studentId) {
-        if (!yes && !Confirmation.ask(output, "Erase " + studentId + " for good? Type yes: ")) {
-            return ExitCode.OK.number();
+        if (!yes) {
+            Confirmation.requireTerminal(output);
         }
         var request = EraseUserRequest.newBuilder()
                 .setUser(ReservationCommand.userReference(studentId))
                 .setReason(reason);
         try (LibraryClient client = cluster.open()) {
+            KeyEffects.warnOfOwnedKeys(client, output, studentId);
+            if (!yes && !Confirmation.ask(output, "Erase " + studentId + " for good? Type yes: ")) {
+                return ExitCode.OK.number();
+            }
             User erased = client.call(AccountServiceGrpc.getEraseUserMethod(), request.build());
             output.print(
                     () -> studentId + " is erased, and is " + erased.getStudentId() + " now", () -> Json.of(erased));
@@ -265,7 +281,7 @@ final class UserCommand {
     /** The options that set the role of an API key. Without them, the node chooses the role. */
     static final class KeyRoleOptions {
 
-        @Option(names = "--staff", description = "give the key staff rights; by default it has a student's rights")
+        @Option(names = "--staff", description = "give the key staff rights; a new program has a student's")
         private boolean staff;
 
         @Option(names = "--operator", description = "give the key operator rights, for example to make backups")
@@ -280,7 +296,7 @@ final class UserCommand {
             name = "key",
             description = {
                 "Creates an API key, a long-lived token for a program. The key is shown only once.",
-                "'user key api:NAME' renews a key, and keeps the program's rights. 'user sign-out api:NAME' revokes all"
+                "An existing program keeps its rights, unless you name others. 'user sign-out api:NAME' revokes all"
                         + " keys of the program. Devices get their keys on the staff page \"Screens and gates\"."
             })
     int createApiKey(
@@ -335,21 +351,21 @@ final class UserCommand {
                 && Collections.disjoint(before.getKeysList(), after.getKeysList());
     }
 
-    @Command(name = "keys", description = "Lists the valid keys of programs and devices that a person has created.")
+    @Command(name = "keys", description = "Lists the valid keys of programs and devices that a person owns.")
     int listKeys(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin PageReader pages,
             @Parameters(paramLabel = "USER", description = ReservationCommand.USER_HELP) String user) {
         try (LibraryClient client = cluster.open()) {
-            int issuerId = client.call(
+            int ownerId = client.call(
                             AccountServiceGrpc.getGetUserMethod(),
                             GetUserRequest.newBuilder()
                                     .setUser(ReservationCommand.userReference(user))
                                     .build())
                     .getId();
             var request = ListUsersRequest.newBuilder()
-                    .setKeyIssuer(Integer.toString(issuerId))
+                    .setKeyIssuer(Integer.toString(ownerId))
                     .setPageSize(pages.pageSize());
             List<User> programs = pages.read(
                     token -> client.call(
@@ -359,7 +375,7 @@ final class UserCommand {
                     ListUsersResponse::getNextPageToken);
             List<List<String>> rows = programs.stream()
                     .flatMap(program -> program.getKeysList().stream()
-                            .filter(key -> key.getIssuerId() == issuerId)
+                            .filter(key -> key.getOwnerId() == ownerId)
                             .map(key -> List.of(
                                     program.getStudentId(),
                                     formatRole(program),
@@ -371,6 +387,20 @@ final class UserCommand {
                     () -> TextTable.of(List.of("PROGRAM", "ROLE", "KIND", "CREATED", "UNTIL"), rows, row -> row),
                     () -> Json.list(programs, Json::of));
             return ExitCode.OK.number();
+        }
+    }
+
+    @Command(
+            name = "adopt-keys",
+            description = "Makes you the owner of a program's API keys, so that they keep their rights when their"
+                    + " creator loses them.")
+    int adoptKeys(
+            @Mixin ClusterOptions cluster,
+            @Mixin Output output,
+            @Parameters(paramLabel = "PROGRAM", description = "the program's account, api:NAME") String program) {
+        var request = AdoptKeysRequest.newBuilder().setUser(ReservationCommand.userReference(program));
+        try (LibraryClient client = cluster.open()) {
+            return print(output, client.call(AccountServiceGrpc.getAdoptKeysMethod(), request.build()));
         }
     }
 

@@ -57,11 +57,7 @@ public final class DoctorSetup {
         external.backupFolder()
                 .ifPresent(folder -> checks.add(HealthCheck.local(CheckTopic.BACKUPS, () -> checkBackup(folder))));
         checks.addAll(checkSignIn(config.access().signInChecks()));
-        checks.add(HealthCheck.fixed(
-                config.access().isStrict()
-                        ? CheckTopic.SECURITY.ok("The installation is strict.")
-                        : CheckTopic.SECURITY.warning(
-                                "Without --strict, passwords may be weak and staff need no second factor.")));
+        checks.add(HealthCheck.local(CheckTopic.SECURITY, () -> checkAccess(config.access())));
         checks.add(external.mail()
                 .map(mail -> mailServerCheck(mail, queues))
                 .orElse(HealthCheck.fixed(CheckTopic.EMAIL.off("--mail-server is not set."))));
@@ -76,6 +72,19 @@ public final class DoctorSetup {
         external.outgoingProxy().map(DoctorSetup::outgoingProxyCheck).ifPresent(checks::add);
         checks.add(HealthCheck.local(CheckTopic.POSTGRESQL, () -> checkProjection(projections)));
         return new Doctor(gateway, checks, peers);
+    }
+
+    private static List<Finding> checkAccess(ServerConfig.Access access) {
+        Finding signIn = switch (access.strictness()) {
+            case TRIAL ->
+                CheckTopic.SECURITY.warning(
+                        "This is a trial (--sample-data), which accepts weak passwords. Keep real data out.");
+            case DEFAULT -> CheckTopic.SECURITY.ok("Staff need strong passwords.");
+            case STRICT -> CheckTopic.SECURITY.ok("The installation is strict.");
+        };
+        Finding tokenless = CheckTopic.SECURITY.warning("With --allow-unauthenticated, anybody who reaches the node can"
+                + " read and change all reservations through the original system's methods.");
+        return access.allowUnauthenticated() ? List.of(signIn, tokenless) : List.of(signIn);
     }
 
     private static List<Finding> checkTokenSecrets(Set<String> mismatchedNodes) {

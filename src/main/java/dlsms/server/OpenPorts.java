@@ -47,7 +47,9 @@ record OpenPorts(ServerConfig config, HostPort grpc, Optional<HostPort> peer, Ho
                     formatPeerAddress());
         }
         if (config.access().allowUnauthenticated()) {
-            LOG.warn("event=unauthenticated-allowed callers without a token act as staff on {}", grpc);
+            LOG.warn(
+                    "event=unauthenticated-allowed callers without a token act as staff in the original API on {}",
+                    grpc);
         }
     }
 }

@@ -69,7 +69,7 @@ public final class SignInSettings {
                 config.cas(),
                 config.proxy(),
                 config.passwordScope(),
-                config.isStrict());
+                config.strictness());
     }
 
     /** Logs a warning for each problem found in a sign-in service. The node starts even if nobody can sign in. */

@@ -1,7 +1,6 @@
 package dlsms.service;
 
 import dlsms.core.model.Actor;
-import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.UserId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,12 +16,11 @@ public final class DeskLookups {
     private DeskLookups() {}
 
     /**
-     * Logs a lookup by desk staff. Other lookups aren't logged: students see no names, and managers may list all users
-     * anyway.
+     * Logs a lookup by staff who may not list all accounts. Students' lookups aren't logged, because they see no names.
      */
     public static UserId logLookup(Actor caller, UserId target) {
         if (!caller.rights().isNone()
-                && !caller.rights().has(Permission.MANAGE)
+                && !caller.rights().mayListAllAccounts()
                 && !caller.user().equals(target)) {
             LOG.info("event=person-looked-up user={} by={}", target, caller.user());
         }

@@ -13,7 +13,9 @@ import dlsms.client.NodeAddress;
 import dlsms.core.model.value.Times;
 import dlsms.wire.v1.AccountServiceGrpc;
 import dlsms.wire.v1.CreateApiKeyRequest;
+import dlsms.wire.v1.CreateSessionRequest;
 import dlsms.wire.v1.SetPasswordRequest;
+import dlsms.wire.v1.User;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -383,10 +385,36 @@ class LibraryCommandsTest {
         assertThat(first.out().lines()).hasSize(2).last().asString().startsWith("for api:signage until");
         assertThat(first.err()).contains("Created the account api:signage.", "rights of full staff.");
         assertThat(node.type("user", "key", "api:signage").err()).contains("existed already", "full staff, as before");
-        assertThat(node.type("user", "key", "signage").err()).contains("of a student, no longer of full staff");
+        assertThat(node.type("user", "key", "signage").err()).contains("full staff, as before");
         assertThat(node.type("user", "key", "signage", "--staff-role", "desk", "--staff-of", "Main Library")
                         .err())
                 .contains("the role desk in Main Library");
+    }
+
+    @Test
+    void demotionNamesTheKeysOfThePersonUntilTheyAreAdopted() throws IOException {
+        Path password = Files.writeString(folder.resolve("password"), "password123");
+        json("staff", "add", "leaver", "--password-file", password.toString());
+        var settings = ClientSettings.of(List.of(NodeAddress.parse(node.address())));
+        var signIn = CreateSessionRequest.newBuilder().setStudentId("leaver").setPassword("password123");
+        try (var anybody = new LibraryClient(settings)) {
+            String token = anybody.call(AccountServiceGrpc.getCreateSessionMethod(), signIn.build())
+                    .getToken();
+            try (var leaver = new LibraryClient(settings.withToken(() -> Optional.of(token)))) {
+                leaver.call(
+                        AccountServiceGrpc.getCreateApiKeyMethod(),
+                        CreateApiKeyRequest.newBuilder()
+                                .setName("catalogue")
+                                .setRole(User.Role.STAFF)
+                                .build());
+            }
+        }
+
+        assertThat(node.type("user", "change", "leaver", "--role", "operator").err())
+                .contains("lose every right that leaver loses: api:catalogue.");
+        json("user", "adopt-keys", "api:catalogue");
+        assertThat(node.type("user", "change", "leaver", "--role", "student").err())
+                .isEmpty();
     }
 
     @Test

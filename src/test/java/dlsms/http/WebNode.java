@@ -11,6 +11,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.account.Access;
+import dlsms.feature.account.SignInConfigs;
 import dlsms.feature.cluster.Backups;
 import dlsms.feature.seats.SeatFeed;
 import dlsms.http.signin.SignInRoutes;
@@ -77,7 +78,7 @@ public final class WebNode implements AutoCloseable {
     private final HttpClient client = HttpClient.newHttpClient();
 
     public WebNode(TestNode one) throws IOException {
-        this(one, 0, Access.SignInConfig.PASSWORD_ONLY);
+        this(one, 0, SignInConfigs.TRIAL);
     }
 
     public WebNode(TestNode one, int listen, Access.SignInConfig ways) throws IOException {
@@ -164,7 +165,7 @@ public final class WebNode implements AutoCloseable {
     /** Starts a node at which students sign in with their university account. */
     public static WebNode of(Path folder, int listen, OidcClientConfig university) throws IOException {
         var accounts = Optional.of(new OidcAuthenticator(university));
-        return of(folder, listen, new Access.SignInConfig(accounts, Optional.empty(), PasswordSignInScope.STAFF));
+        return of(folder, listen, SignInConfigs.trial(accounts, Optional.empty(), PasswordSignInScope.STAFF));
     }
 
     public static WebNode of(Path folder, int listen, Access.SignInConfig ways) throws IOException {

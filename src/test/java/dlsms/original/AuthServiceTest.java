@@ -10,6 +10,7 @@ import dlsms.service.grpc.Caller;
 import dlsms.service.grpc.GrpcTestNode;
 import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.AddStaffRequest;
+import dlsms.wire.library.BackupRequest;
 import dlsms.wire.library.GetBranchesRequest;
 import dlsms.wire.library.GetStatusRequest;
 import dlsms.wire.library.GetUserReservationsRequest;
@@ -189,7 +190,7 @@ class AuthServiceTest {
     }
 
     @Test
-    void callsWithoutATokenAreServedIfConfigured(@TempDir Path folder) {
+    void originalMethodsAreServedWithoutATokenIfConfigured(@TempDir Path folder) {
         try (var open = GrpcTestNode.allowingUnauthenticated(folder)) {
             var branches = GetBranchesRequest.getDefaultInstance();
 
@@ -203,6 +204,13 @@ class AuthServiceTest {
                     .isNotNull();
             RefusedCall.of(() -> open.anonymous().withToken("a.b.c").seats().getBranches(branches))
                     .assertMatches(Code.UNAUTHENTICATED, "TOKEN_INVALID", "Invalid token");
+            RefusedCall.of(() -> open.anonymous().operator().addStaff(AddStaffRequest.getDefaultInstance()))
+                    .assertMatches(Code.UNAUTHENTICATED, "TOKEN_REQUIRED", "Authentication token required");
+            RefusedCall.of(() -> open.anonymous()
+                            .operator()
+                            .backup(BackupRequest.getDefaultInstance())
+                            .next())
+                    .assertMatches(Code.UNAUTHENTICATED, "TOKEN_REQUIRED", "Authentication token required");
         }
     }
 

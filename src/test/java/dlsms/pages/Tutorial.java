@@ -5,12 +5,14 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonPrimitive;
 import dlsms.browser.Browser;
+import dlsms.feature.account.AuthenticatorApp;
 import dlsms.server.config.NodeOption;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -36,6 +38,7 @@ final class Tutorial {
             "\\*\\*(?<button>.+?)\\*\\*",
             "\"(?<text>.+?)\"",
             "(?<note>Write down the code)",
+            "(?<scan>Scan the QR code)",
             "\\(\\.\\./pictures/(?<picture>[a-z-]+)\\.webp\\)"));
 
     /** A script that finds an element by a selector and a label, which are inserted as JSON strings. */
@@ -117,6 +120,8 @@ final class Tutorial {
             browser.await("body", step.group("text"));
         } else if (step.group("note") != null) {
             code = browser.texts(".codes strong").getFirst();
+        } else if (step.group("scan") != null) {
+            code = AuthenticatorApp.code(browser.find("dialog code").getText(), Instant.now());
         } else {
             pictures.handle(step.group("picture"));
         }

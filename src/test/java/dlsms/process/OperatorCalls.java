@@ -37,6 +37,13 @@ public record OperatorCalls(Supplier<String> server, String token) {
 
     /** @param call the HTTP method and the path, separated by a space */
     String call(String call, String body) {
+        HttpResponse<String> response = send(call, body);
+        assertThat(response.statusCode()).as("%s: %s", call, response.body()).isEqualTo(200);
+        return response.body().replace('"', '\'');
+    }
+
+    /** Like {@link #call}, but also returns a refusal. */
+    HttpResponse<String> send(String call, String body) {
         String[] parts = call.split(" ");
         var request = HttpRequest.newBuilder(URI.create(server.get() + parts[1]))
                 .header("Authorization", "Bearer " + token)
@@ -44,12 +51,8 @@ public record OperatorCalls(Supplier<String> server, String token) {
                 .method(parts[0], HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
         try (var client =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            HttpResponse<String> response = client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+            return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
                     .join();
-            assertThat(response.statusCode())
-                    .as("%s: %s", call, response.body())
-                    .isEqualTo(200);
-            return response.body().replace('"', '\'');
         }
     }
 }

@@ -294,9 +294,10 @@ final class Staff {
             if (dice.chance(50)) {
                 service.send(new CredentialCommand.RemoveSecondFactor(librarian.id()));
             }
-            state.userByStudentId("api:campus app")
-                    .ifPresent(program -> service.send(
-                            new CredentialCommand.IssueKey(program.id(), IssuedKey.API, librarian.id(), 2)));
+            state.userByStudentId("api:campus app").ifPresent(program -> {
+                service.send(new CredentialCommand.IssueKey(program.id(), IssuedKey.API, librarian.id(), 2));
+                service.send(new CredentialCommand.AdoptKeys(program.id(), new UserId(0)));
+            });
         });
     }
 

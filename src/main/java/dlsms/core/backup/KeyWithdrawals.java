@@ -127,7 +127,7 @@ final class KeyWithdrawals {
         // If the account that created a key is not in the backup, the restored cluster may give that account's number
         // to somebody else, who would then appear to be the key's issuer.
         boolean hasUnknownIssuer = newer.security().keys().stream()
-                .map(key -> key.issuer().value())
+                .map(key -> Math.max(key.issuer().value(), key.owner().value()))
                 .anyMatch(issuer -> issuer
                         > backup.users().keySet().stream()
                                 .mapToInt(number -> number)
@@ -169,8 +169,12 @@ final class KeyWithdrawals {
     /** Merges in the security data recorded after the backup: ended sessions, used codes, keys and their origins. */
     private AccountSecurity mergeRevocations(AccountSecurity security, AccountSecurity newer) {
         return security.with(security.revokedSessions().merge(newer.revokedSessions(), now))
-                .withKeys(Stream.concat(security.keys().stream(), newer.keys().stream())
-                        .distinct()
+                .withKeys(Stream.concat(
+                                security.keys().stream(),
+                                newer.keys().stream()
+                                        .filter(key -> security.keys().stream()
+                                                .noneMatch(known -> known.withOwner(key.owner())
+                                                        .equals(key))))
                         .toList())
                 .withKnownToAdministrator(security.knownToAdministrator() || newer.knownToAdministrator())
                 .withSecondFactor(security.secondFactor()

@@ -2,11 +2,13 @@ package dlsms.core.codec;
 
 import dlsms.core.model.AccountSecurity;
 import dlsms.core.model.IssuedKey;
+import dlsms.core.model.Ownership;
 import dlsms.core.model.RevokedSessions;
 import dlsms.core.model.SecondFactor;
 import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.UserId;
+import dlsms.wire.command.AdoptKeys;
 import dlsms.wire.command.Command;
 import dlsms.wire.command.EndSession;
 import dlsms.wire.command.IssueKey;
@@ -31,18 +33,28 @@ final class CredentialCodec {
                 .forEach(each -> record.addRevokedSessions(EndSession.newBuilder()
                         .setSignIn(Micros.of(each.signIn()))
                         .setUntil(Micros.of(each.expiresAt()))));
-        security.keys()
-                .forEach(key -> record.addKeysBuilder()
-                        .setKind(key.kind())
-                        .setIssuerId(key.issuer().value())
-                        .setCreated(Micros.of(key.created()))
-                        .setUntil(Micros.of(key.expiresAt())));
+        security.keys().forEach(key -> record.addKeys(encode(key)));
+        if (security.ownership() != Ownership.UNRECORDED) {
+            record.setOwnership(security.ownership().name());
+        }
         security.secondFactor()
                 .ifPresent(factor -> record.getSecondFactorBuilder()
                         .setSeed(factor.seed())
                         .setLastStep(factor.lastStep())
                         .setFailures(factor.failures())
                         .setLockedUntil(Micros.of(factor.lockedUntil())));
+        return record.build();
+    }
+
+    private static dlsms.wire.command.AccountSecurity.Key encode(IssuedKey key) {
+        var record = dlsms.wire.command.AccountSecurity.Key.newBuilder()
+                .setKind(key.kind())
+                .setIssuerId(key.issuer().value())
+                .setCreated(Micros.of(key.created()))
+                .setUntil(Micros.of(key.expiresAt()));
+        if (key.isAdopted()) {
+            record.setOwnerId(key.owner().value());
+        }
         return record.build();
     }
 
@@ -63,10 +75,12 @@ final class CredentialCodec {
                         .map(key -> new IssuedKey(
                                 key.getKind(),
                                 new UserId(key.getIssuerId()),
+                                new UserId(key.hasOwnerId() ? key.getOwnerId() : key.getIssuerId()),
                                 Micros.toInstant(key.getCreated()),
                                 Micros.toInstant(key.getUntil())))
                         .toList(),
-                record.hasSecondFactor() ? Optional.of(decode(record.getSecondFactor())) : Optional.empty());
+                record.hasSecondFactor() ? Optional.of(decode(record.getSecondFactor())) : Optional.empty(),
+                record.getOwnership().isEmpty() ? Ownership.UNRECORDED : Ownership.valueOf(record.getOwnership()));
     }
 
     private static SecondFactor decode(dlsms.wire.command.AccountSecurity.SecondFactor factor) {
@@ -86,6 +100,10 @@ final class CredentialCodec {
                         .setKind(key.kind())
                         .setIssuerId(key.issuer().value())
                         .setDays(key.days()));
+            case CredentialCommand.AdoptKeys adopt ->
+                target.setAdoptKeys(AdoptKeys.newBuilder()
+                        .setUserId(user)
+                        .setOwnerId(adopt.owner().value()));
             case CredentialCommand.AddSecondFactor add ->
                 target.setAddSecondFactor(encodeCode(user, add.seed(), add.step()));
             case CredentialCommand.UseSecondFactor use ->
@@ -103,6 +121,10 @@ final class CredentialCodec {
                 new UserId(key.getUserId()), key.getKind(), new UserId(key.getIssuerId()), key.getDays());
     }
 
+    static CredentialCommand decode(AdoptKeys adopt) {
+        return new CredentialCommand.AdoptKeys(new UserId(adopt.getUserId()), new UserId(adopt.getOwnerId()));
+    }
+
     static CredentialCommand decodeAdd(SecondFactorCode code) {
         return new CredentialCommand.AddSecondFactor(new UserId(code.getUserId()), code.getSeed(), code.getStep());
     }
@@ -114,6 +136,7 @@ final class CredentialCodec {
     static String describe(CredentialCommand command) {
         return switch (command) {
                     case CredentialCommand.IssueKey _ -> "issue a key for user ";
+                    case CredentialCommand.AdoptKeys _ -> "adopt the keys of user ";
                     case CredentialCommand.AddSecondFactor _ -> "add a second factor for user ";
                     case CredentialCommand.UseSecondFactor _ -> "check the second factor of user ";
                     case CredentialCommand.RemoveSecondFactor _ -> "remove the second factor of user ";

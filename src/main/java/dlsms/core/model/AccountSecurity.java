@@ -20,33 +20,41 @@ public record AccountSecurity(
         boolean knownToAdministrator,
         boolean renamedByAdministrator,
         List<IssuedKey> keys,
-        Optional<SecondFactor> secondFactor) {
+        Optional<SecondFactor> secondFactor,
+        Ownership ownership) {
 
     public static final AccountSecurity NONE =
-            new AccountSecurity(RevokedSessions.NONE, false, false, List.of(), Optional.empty());
+            new AccountSecurity(RevokedSessions.NONE, false, false, List.of(), Optional.empty(), Ownership.UNRECORDED);
 
     public AccountSecurity {
         keys = List.copyOf(keys);
     }
 
     public AccountSecurity with(RevokedSessions value) {
-        return new AccountSecurity(value, knownToAdministrator, renamedByAdministrator, keys, secondFactor);
+        return new AccountSecurity(value, knownToAdministrator, renamedByAdministrator, keys, secondFactor, ownership);
     }
 
     public AccountSecurity withKnownToAdministrator(boolean value) {
-        return new AccountSecurity(revokedSessions, value, renamedByAdministrator, keys, secondFactor);
+        return new AccountSecurity(revokedSessions, value, renamedByAdministrator, keys, secondFactor, ownership);
     }
 
     public AccountSecurity withRenamedByAdministrator(boolean value) {
-        return new AccountSecurity(revokedSessions, knownToAdministrator, value, keys, secondFactor);
+        return new AccountSecurity(revokedSessions, knownToAdministrator, value, keys, secondFactor, ownership);
     }
 
     public AccountSecurity withKeys(List<IssuedKey> value) {
-        return new AccountSecurity(revokedSessions, knownToAdministrator, renamedByAdministrator, value, secondFactor);
+        return new AccountSecurity(
+                revokedSessions, knownToAdministrator, renamedByAdministrator, value, secondFactor, ownership);
     }
 
     public AccountSecurity withSecondFactor(Optional<SecondFactor> value) {
-        return new AccountSecurity(revokedSessions, knownToAdministrator, renamedByAdministrator, keys, value);
+        return new AccountSecurity(
+                revokedSessions, knownToAdministrator, renamedByAdministrator, keys, value, ownership);
+    }
+
+    public AccountSecurity with(Ownership value) {
+        return new AccountSecurity(
+                revokedSessions, knownToAdministrator, renamedByAdministrator, keys, secondFactor, value);
     }
 
     /** Returns a copy without the session and key records, because signing out on all devices invalidates them all. */
@@ -65,13 +73,21 @@ public record AccountSecurity(
             return;
         }
         revokedSessions.hashInto(hash.add("security").add(knownToAdministrator).add(renamedByAdministrator));
-        keys.forEach(key -> hash.add(key.kind())
-                .add(key.issuer().value())
-                .add(Micros.of(key.created()))
-                .add(Micros.of(key.expiresAt())));
+        for (IssuedKey key : keys) {
+            hash.add(key.kind())
+                    .add(key.issuer().value())
+                    .add(Micros.of(key.created()))
+                    .add(Micros.of(key.expiresAt()));
+            if (key.isAdopted()) {
+                hash.add("owner").add(key.owner().value());
+            }
+        }
         secondFactor.ifPresent(factor -> hash.add(factor.seed())
                 .add(factor.lastStep())
                 .add(factor.failures())
                 .add(Micros.of(factor.lockedUntil())));
+        if (ownership != Ownership.UNRECORDED) {
+            hash.add(ownership.name());
+        }
     }
 }

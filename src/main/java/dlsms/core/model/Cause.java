@@ -294,7 +294,8 @@ public enum Cause {
     /** A standing offer ends earlier or later, because the seat's free time has changed. */
     OFFER_ADJUSTED,
     /** The description of a seat's report was removed, because an account was erased. The report stays open. */
-    REPORT_TEXT_ERASED;
+    REPORT_TEXT_ERASED,
+    ACCESS_KEYS_ADOPTED;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String auditName() {

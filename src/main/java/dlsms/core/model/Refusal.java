@@ -315,13 +315,13 @@ public enum Refusal {
             "The code from the authenticator app is wrong, or was already used. Check the phone's clock"),
     /** Too many wrong codes were entered. Reports when the next attempt is allowed. */
     SECOND_FACTOR_LOCKED(Kind.PERMISSION, "Too many wrong codes from the authenticator app"),
-    /** With {@code --strict}, staff who have a local password must set up a second factor. */
+    /** The user's role needs a second factor beside the local password. */
     SECOND_FACTOR_MISSING(Kind.PERMISSION, "Staff must set up an authenticator app before they sign in"),
     SECOND_FACTOR_EXISTS(Kind.EXISTS, "The account already has an authenticator app"),
     NO_LOCAL_PASSWORD(Kind.PRECONDITION, "The account has no password of the library"),
     /** With {@code --strict}, this call requires a recent sign-in. */
     SIGN_IN_AGAIN(Kind.PERMISSION, "Sign in again, and repeat the call"),
-    /** The password doesn't meet the requirements that apply with {@code --strict}. Reports the minimum length. */
+    /** The password is too weak for staff, or for a strict installation. Reports the minimum length. */
     PASSWORD_TOO_WEAK(
             Kind.INVALID,
             "The password must have %s characters or more, and must not be easy to guess",
@@ -334,7 +334,12 @@ public enum Refusal {
      */
     SEAT_TURNOVER(Kind.EXISTS, "The seat stays free for %3$s minutes between two users", "turnover_minutes"),
     /** The settings no longer have the revision that the caller expects. */
-    SETTINGS_CHANGED(Kind.PRECONDITION, "The settings have changed since they were read");
+    SETTINGS_CHANGED(Kind.PRECONDITION, "The settings have changed since they were read"),
+    /** A member of staff has signed in with a password that is too weak. Reports the minimum length. */
+    PASSWORD_MUST_CHANGE(
+            Kind.PERMISSION,
+            "Staff need a password that has %s characters or more and is hard to guess. Sign in with a new_password",
+            "passwordCharsMin");
 
     private final Kind kind;
     private final String text;

@@ -85,6 +85,10 @@ public record User(
         return with(details.with(details.access().with(value)));
     }
 
+    public User with(Ownership value) {
+        return with(security().with(value));
+    }
+
     public User with(AccountHistory value) {
         return with(details.with(value));
     }
@@ -133,6 +137,21 @@ public record User(
      */
     public boolean isStaffWithPassword() {
         return !passwordHash.isEmpty() && details.identities().isEmpty() && isPrivileged();
+    }
+
+    /** Returns whether somebody has registered the account, and the library has yet to check that the ID is theirs. */
+    public boolean isSelfRegistered() {
+        if (passwordHash.isEmpty() || isPrivileged() || !details.identities().isEmpty()) {
+            return false;
+        }
+        // An older account shows its origin indirectly: setting a password in any other way records a sign-out, and
+        // only
+        // the library can enter a card or a group.
+        return security().ownership().isClaimed()
+                || security().ownership() == Ownership.UNRECORDED
+                        && details.signedOutTime().isEmpty()
+                        && details.card().isEmpty()
+                        && details.group().isEmpty();
     }
 
     /** Returns a copy with a new password hash. Any one-time code is removed. */

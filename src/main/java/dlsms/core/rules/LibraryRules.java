@@ -334,6 +334,7 @@ public final class LibraryRules {
             case ImportReservations importCommand -> reservationImport.decide(context, importCommand);
             case PrivacyCommand privacy -> PrivacyRules.decide(context, privacy);
             case CredentialCommand.IssueKey key -> CredentialRules.issueKey(context, key);
+            case CredentialCommand.AdoptKeys adopt -> CredentialRules.adoptKeys(context, adopt);
             case CredentialCommand.AddSecondFactor add -> SecondFactorRules.add(context, add);
             case CredentialCommand.UseSecondFactor use -> SecondFactorRules.checkCode(context, use);
             case CredentialCommand.RemoveSecondFactor(UserId user) -> SecondFactorRules.remove(context, user);

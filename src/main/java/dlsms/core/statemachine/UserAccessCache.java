@@ -1,6 +1,7 @@
 package dlsms.core.statemachine;
 
 import dlsms.core.model.EndedSessions;
+import dlsms.core.model.IssuedKey;
 import dlsms.core.model.LibraryEvent.Changed;
 import dlsms.core.model.MessageDefaults;
 import dlsms.core.model.MessagePreferences;
@@ -8,11 +9,15 @@ import dlsms.core.model.RevokedSessions;
 import dlsms.core.model.User;
 import dlsms.core.model.value.MachineAccountIds;
 import dlsms.core.model.value.Rights;
+import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +40,8 @@ public final class UserAccessCache {
 
     private volatile Map<Integer, RevokedSessions> revokedSessions = new ConcurrentHashMap<>();
 
-    private volatile Set<Integer> blockedOrErasedUsers = ConcurrentHashMap.newKeySet();
+    /** The keys of the programs that have an adopted key, by user number. */
+    private volatile Map<Integer, List<IssuedKey>> keysByProgram = new ConcurrentHashMap<>();
 
     /** The privileged users who sign in with a password. */
     private volatile Set<Integer> staffWithPassword = Set.of();
@@ -51,7 +57,9 @@ public final class UserAccessCache {
         var signOutTimes = new ConcurrentHashMap<Integer, Instant>();
         var ended = new ConcurrentHashMap<Integer, EndedSessions>();
         var loadedRevocations = new ConcurrentHashMap<Integer, RevokedSessions>();
+        var keys = new ConcurrentHashMap<Integer, List<IssuedKey>>();
         for (User user : users) {
+            keys.compute(user.number(), (_, _) -> keysIfAdoptedOrNull(user));
             if (!user.rights().isNone()) {
                 loadedRights.put(user.number(), user.rights());
             }
@@ -63,10 +71,7 @@ public final class UserAccessCache {
         signOutTimesByUser = signOutTimes;
         endedSessions = ended;
         revokedSessions = loadedRevocations;
-        blockedOrErasedUsers = users.stream()
-                .filter(UserAccessCache::isBlockedOrErased)
-                .map(User::number)
-                .collect(Collectors.toCollection(ConcurrentHashMap::newKeySet));
+        keysByProgram = keys;
         staffWithPassword = userNumbersMatching(users, User::isStaffWithPassword);
         ownActionSubscribers = userNumbersMatching(users, UserAccessCache::wantsOwnActionMessages);
         staffUserNumbers = userNumbersMatching(users, UserAccessCache::isStaffPerson);
@@ -90,6 +95,11 @@ public final class UserAccessCache {
         return sessions.equals(RevokedSessions.NONE) ? null : sessions;
     }
 
+    private static List<IssuedKey> keysIfAdoptedOrNull(User user) {
+        List<IssuedKey> keys = user.security().keys();
+        return keys.stream().anyMatch(IssuedKey::isAdopted) ? keys : null;
+    }
+
     private static boolean wantsOwnActionMessages(User user) {
         return !MessagePreferences.channelsFor(user, MessagePreferences.Group.RESERVATIONS, MessageDefaults.BUILT_IN)
                 .isEmpty();
@@ -107,11 +117,7 @@ public final class UserAccessCache {
             endedSessions.compute(user.number(), (_, _) -> exists ? endedSessionsOrNull(user) : null);
             revokedSessions.compute(user.number(), (_, _) -> exists ? revokedSessionsOrNull(user) : null);
             staffWithPassword = withUserAddedOrRemoved(staffWithPassword, user, exists && user.isStaffWithPassword());
-            if (exists && isBlockedOrErased(user)) {
-                blockedOrErasedUsers.add(user.number());
-            } else {
-                blockedOrErasedUsers.remove(user.number());
-            }
+            keysByProgram.compute(user.number(), (_, _) -> exists ? keysIfAdoptedOrNull(user) : null);
             ownActionSubscribers =
                     withUserAddedOrRemoved(ownActionSubscribers, user, exists && wantsOwnActionMessages(user));
             staffUserNumbers = withUserAddedOrRemoved(staffUserNumbers, user, exists && isStaffPerson(user));
@@ -151,12 +157,25 @@ public final class UserAccessCache {
         return ownActionSubscribers.contains(user.value());
     }
 
-    public boolean isBlockedOrErased(UserId user) {
-        return blockedOrErasedUsers.contains(user.value());
+    /**
+     * Returns the {@linkplain IssuedKey#owner owner} of a program's API key. A key doesn't name its record, so this
+     * takes the record of its issuer that is closest in time.
+     */
+    public UserId keyOwner(UserId program, UserId issuer, Instant signedAt) {
+        List<IssuedKey> keys = keysByProgram.get(program.value());
+        return keys == null
+                ? issuer
+                : keys.stream()
+                        .filter(key -> key.isApiKey() && key.issuer().equals(issuer))
+                        .min(Comparator.comparing(
+                                key -> Duration.between(key.created(), signedAt).abs()))
+                        .map(IssuedKey::owner)
+                        .orElse(issuer);
     }
 
-    private static boolean isBlockedOrErased(User user) {
-        return user.details().isBlocked() || user.isErased();
+    /** Returns the most that this person's API keys may do. User 0 stands for the operator token. */
+    public Rights rightsOfKeyOwner(UserId owner) {
+        return owner.value() == 0 ? Rights.of(Role.STAFF) : rightsOf(owner);
     }
 
     public RevokedSessions revokedSessions(UserId user) {

@@ -42,7 +42,10 @@ public final class AppliedRecords {
                 new Retention(
                         record.getRetentionDays(),
                         Math.max(1, record.getNextKeptReservationId()),
-                        new NameRetention(record.getKeepNamesDays(), Micros.toInstant(record.getNamesDroppedBefore()))),
+                        new NameRetention(
+                                record.getKeepNamesDays(),
+                                Micros.toInstant(record.getNamesDroppedBefore()),
+                                record.getKeepNamesForever())),
                 LevelCodec.decode(record.getLevel()),
                 UpgradeHold.decode(record.getUpgradeHold()),
                 new LatestTimeReset(record.getSetBackIndex(), record.getSetBackStamp()),
@@ -74,6 +77,7 @@ public final class AppliedRecords {
                 .setKeepNamesDays(appliedState.retention().names().days())
                 .setNamesDroppedBefore(
                         Micros.of(appliedState.retention().names().droppedBefore()))
+                .setKeepNamesForever(appliedState.retention().names().isForeverChosen())
                 .setLevel(appliedState.level().number())
                 .setUpgradeHold(appliedState.upgradeHold().encode())
                 .setSetBackIndex(appliedState.setBack().index())

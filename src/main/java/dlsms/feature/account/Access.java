@@ -6,7 +6,7 @@ import dlsms.integration.auth.OidcAuthenticator;
 import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.SignInProxy;
-import dlsms.integration.auth.StrictMode;
+import dlsms.integration.auth.Strictness;
 import dlsms.integration.auth.Tokens;
 import dlsms.integration.ldap.UniversityDirectory;
 import dlsms.service.AccountOwnerMailer;
@@ -27,7 +27,6 @@ public record Access(CallGuard guard, SignInFlow logIns, Accounts accounts, Toke
      * @param cas the university's CAS server, if any
      * @param proxy a web server that signs people in, if any
      * @param passwords who may use a password that the library stores
-     * @param isStrict whether the limits of {@link StrictMode} apply
      */
     public record SignInConfig(
             Optional<OidcAuthenticator> university,
@@ -35,16 +34,10 @@ public record Access(CallGuard guard, SignInFlow logIns, Accounts accounts, Toke
             Optional<CasServer> cas,
             Optional<SignInProxy> proxy,
             PasswordSignInScope passwords,
-            boolean isStrict) {
+            Strictness strictness) {
 
-        public static final SignInConfig PASSWORD_ONLY =
-                new SignInConfig(Optional.empty(), Optional.empty(), PasswordSignInScope.EVERYBODY);
-
-        public SignInConfig(
-                Optional<OidcAuthenticator> university,
-                Optional<UniversityDirectory> directory,
-                PasswordSignInScope passwords) {
-            this(university, directory, Optional.empty(), Optional.empty(), passwords, false);
+        public boolean isStrict() {
+            return strictness == Strictness.STRICT;
         }
 
         /** Returns whether any service of the university signs people in. */
@@ -63,15 +56,8 @@ public record Access(CallGuard guard, SignInFlow logIns, Accounts accounts, Toke
         }
     }
 
-    /** Creates an instance that supports only password sign-in. */
-    public static Access of(Gateway gateway, Tokens tokens, Passwords passwords, boolean allowUnauthenticated) {
-        return of(
-                gateway, tokens, passwords, SignInConfig.PASSWORD_ONLY, AccountOwnerMailer.NONE, allowUnauthenticated);
-    }
-
     /**
-     * @param allowUnauthenticated whether a caller without a token may do everything; only for clients of the original
-     *     system
+     * @param allowUnauthenticated whether a caller without a token may call the original system's methods as staff
      */
     public static Access of(
             Gateway gateway,
@@ -81,9 +67,9 @@ public record Access(CallGuard guard, SignInFlow logIns, Accounts accounts, Toke
             AccountOwnerMailer mailer,
             boolean allowUnauthenticated) {
         var attempts = new AttemptLimiter(System::nanoTime);
-        var accounts = new Accounts(gateway, passwords, mailer, signIn.isStrict());
-        var guard = new CallGuard(gateway, tokens, attempts, allowUnauthenticated, signIn.isStrict());
-        var secondFactors = new SecondFactors(gateway, guard, mailer, signIn.isStrict());
+        var accounts = new Accounts(gateway, passwords, mailer, signIn.strictness());
+        var guard = new CallGuard(gateway, tokens, attempts, allowUnauthenticated, signIn.strictness());
+        var secondFactors = new SecondFactors(gateway, guard, mailer);
         var logIns = new SignInFlow(accounts, secondFactors, passwords, attempts, tokens, guard.sessions(), signIn);
         return new Access(guard, logIns, accounts, tokens, attempts);
     }

@@ -12,6 +12,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.QrCodes;
 import dlsms.integration.auth.StrictMode;
+import dlsms.integration.auth.Strictness;
 import dlsms.service.Call;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
@@ -22,6 +23,7 @@ import dlsms.service.grpc.Page;
 import dlsms.service.grpc.Replies;
 import dlsms.service.grpc.UpdateMasks;
 import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.AdoptKeysRequest;
 import dlsms.wire.v1.ApiKey;
 import dlsms.wire.v1.BeginSecondFactorRequest;
 import dlsms.wire.v1.Branches;
@@ -90,9 +92,11 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                                 incoming.read(),
                                 incoming.origin(),
                                 request.getStudentId(),
-                                request.getPassword(),
-                                new SecondFactors.Input(
-                                        request.getSecondFactorCode(), request.getSecondFactorSetupId()))
+                                new SignInFlow.PasswordInput(
+                                        request.getPassword(),
+                                        request.getNewPassword(),
+                                        new SecondFactors.Input(
+                                                request.getSecondFactorCode(), request.getSecondFactorSetupId())))
                         : signInFlow.signInAtUniversity(
                                 incoming.read(),
                                 incoming.origin(),
@@ -117,6 +121,9 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 .setNeedsFirstAccount(accounts.needsFirstStaff());
         if (signInFlow.signInMethods().isStrict()) {
             methods.setStrict(true);
+        }
+        if (signInFlow.signInMethods().strictness() == Strictness.TRIAL) {
+            methods.setTrial(true);
         }
         to.onNext(methods.build());
         to.onCompleted();
@@ -162,6 +169,9 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                             var session = Session.newBuilder().setUser(user(user));
                             if (incoming.requireRecentSignIn().isRefusal()) {
                                 session.setNeedsRecentSignIn(true);
+                            }
+                            if (accounts.isAskedAboutRetention(user)) {
+                                session.setRetentionUndecided(true);
                             }
                             return session.build();
                         }));
@@ -393,6 +403,19 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     }
 
     @Override
+    public void adoptKeys(AdoptKeysRequest request, StreamObserver<User> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.withUser(
+                        incoming.read(),
+                        request.getUser(),
+                        program -> incoming.requireRecentSignIn()
+                                .then(recentSignIn ->
+                                        accounts.adoptKeys(incoming.call(""), program, incoming.responsibleUser()))),
+                AccountApi::user);
+    }
+
+    @Override
     public void requestPasswordReset(RequestPasswordResetRequest request, StreamObserver<Empty> to) {
         Replies.send(
                 to,
@@ -432,10 +455,10 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
             return accounts.withUser(
                     call,
                     request.getKeyIssuer(),
-                    issuer -> accounts.lists().findByKeyIssuer(call, issuer, afterId, limit));
+                    owner -> accounts.lists().findByKeyOwner(call, owner, afterId, limit));
         }
         return request.getSharedCards()
-                ? accounts.findWithSharedCard(call, afterId, limit)
+                ? accounts.lists().findWithSharedCard(call, afterId, limit)
                 : accounts.lists()
                         .find(
                                 call,
@@ -482,6 +505,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                 .forEach(key -> message.addKeysBuilder()
                         .setKind(key.kind())
                         .setIssuerId(key.issuer().value())
+                        .setOwnerId(key.owner().value())
                         .setCreateTime(Convert.timestamp(key.created()))
                         .setExpireTime(Convert.timestamp(key.expiresAt())));
         user.details().profile().bouncedAt().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);

@@ -37,16 +37,16 @@ final class AccountSearch {
 
     /**
      * @param query words that must all match, in any order; an empty query matches every user
-     * @param cardHolder a user who is included even if the query doesn't match
+     * @param named a user who is included even if the query doesn't match
      */
-    List<User> find(Collection<User> users, String query, Optional<User> cardHolder, UserId afterId, int limit) {
+    List<User> find(Collection<User> users, String query, Optional<User> named, UserId afterId, int limit) {
         List<String> words = Stream.of(SearchText.normalize(query).split(" "))
                 .filter(word -> !word.isEmpty())
                 .toList();
         return users.stream()
                 .filter(user -> user.id().compareTo(afterId) > 0)
                 .filter(user -> words.isEmpty()
-                        || cardHolder.orElse(null) == user
+                        || named.orElse(null) == user
                         || words.stream().allMatch(searchText(user)::contains))
                 .limit(limit)
                 .toList();

@@ -10,7 +10,7 @@ public enum CheckTopic {
     KEYS("runbook.md#key-expiry"),
     BACKUPS("runbook.md#backup-failed"),
     SIGN_IN("running/sign-in.md#testing-the-settings"),
-    SECURITY("running/security.md#a-strict-installation"),
+    SECURITY("running/security.md#who-can-sign-in"),
     EMAIL("running/messages.md#troubleshooting-email"),
     MESSAGES("running/messages.md#troubleshooting-email"),
     PROXIES("running/messages.md#outgoing-proxy"),

@@ -62,7 +62,7 @@ final class ClusterChecks {
             return List.of(
                     CheckTopic.KEYS.warning("The node is too busy to read the keys. Try again.", Remedy.REDUCE_LOAD));
         }
-        return KeyFindings.of(programs, now);
+        return KeyFindings.of(programs, gateway.machine().userAccess()::rightsOfKeyOwner, now);
     }
 
     private static List<Finding> checkMessages(Gateway gateway) {

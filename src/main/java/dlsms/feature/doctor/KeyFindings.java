@@ -3,6 +3,8 @@ package dlsms.feature.doctor;
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.User;
 import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.Rights;
+import dlsms.core.model.value.UserId;
 import dlsms.integration.language.AbbreviatedList;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,11 +18,12 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
  * Finds the programs and devices that may need a new key: their last key of some kind has expired, will expire
- * soon, or has an unknown expiry time.
+ * soon, or has an unknown expiry time. Also finds the programs whose keys have lost rights with their owners.
  */
 final class KeyFindings {
 
@@ -39,7 +42,7 @@ final class KeyFindings {
     }
 
     /** @param programs the accounts of all programs and devices */
-    static List<Finding> of(List<User> programs, Instant now) {
+    static List<Finding> of(List<User> programs, Function<UserId, Rights> rightsOfOwner, Instant now) {
         var accountsByExpiry = new TreeMap<Expiry, List<String>>(Expiry.ORDER);
         programs.forEach(program -> lastKeyOfEachKind(program).stream()
                 .filter(key -> isExpiring(key, now))
@@ -63,9 +66,25 @@ final class KeyFindings {
                     "Keys from before release 1.0 expire without warning: " + formatAccounts(unrecordedAccounts)
                             + ". Programs and devices get their new keys in different ways."));
         }
+        programs.stream()
+                .filter(program -> hasOnlyLimitedKeys(program, rightsOfOwner, now))
+                .limit(LISTED_ACCOUNTS_MAX)
+                .forEach(program -> findings.add(CheckTopic.KEYS.problem(
+                        "The keys of " + program.studentId() + " have lost rights, because their owner has.",
+                        Remedy.ADOPT_KEYS,
+                        program.studentId())));
         return findings.isEmpty()
                 ? List.of(CheckTopic.KEYS.ok("No key of a program or device needs to be replaced."))
                 : findings;
+    }
+
+    private static boolean hasOnlyLimitedKeys(User program, Function<UserId, Rights> rightsOfOwner, Instant now) {
+        List<IssuedKey> keys = program.security().validKeysAt(now).stream()
+                .filter(IssuedKey::isApiKey)
+                .toList();
+        return !keys.isEmpty()
+                && keys.stream()
+                        .noneMatch(key -> rightsOfOwner.apply(key.owner()).includes(program.rights()));
     }
 
     /**

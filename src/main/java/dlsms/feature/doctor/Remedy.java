@@ -32,6 +32,7 @@ public enum Remedy {
                     + " install -o dlsms -g dlsms -m 600 tls/ca.key %s && systemctl try-restart dlsms-front"),
     RENEW_SECRET("running/kubernetes.md#certificates"),
     RENEW_API_KEY("runbook.md#key-expiry", "For a new key with the same rights, run: dlsms user key %s"),
+    ADOPT_KEYS("running/security.md#api-keys", "To give it its rights back, run: dlsms user adopt-keys %s"),
     SCHEDULE_BACKUPS("running/backups.md"),
     SET_OPERATOR_EMAIL("runbook.md#daily-checks"),
     ADD_WEBHOOK_AGAIN("running/messages.md#webhooks"),

@@ -309,6 +309,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .setSkippedRowsFile(report.skipped().file())
                 .setDrawEntryCount(report.displaced().drawEntries())
                 .setWaitlistEntryCount(report.displaced().waitlistEntries())
+                .setEndedPasswordCount(report.displaced().passwords())
                 .setOfferCount(report.displaced().offers())
                 .setDisplacedReservationCount(report.displaced().reservations())
                 .addAllProblems(toProblemMessages(report.problems()))

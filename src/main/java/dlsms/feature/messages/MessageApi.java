@@ -80,10 +80,7 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
 
     @Override
     public void getMessageSettings(GetMessageSettingsRequest request, StreamObserver<MessageSettings> to) {
-        sendSettings(
-                to,
-                incoming -> accounts.withUser(
-                        incoming.read(), request.getUser(), user -> accounts.get(incoming.read(), user)));
+        sendSettings(to, incoming -> accounts.lookUp(incoming.read(), request.getUser()));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dlsms.feature.privacy;
 
 import dlsms.core.model.User;
-import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.StaffRole;
@@ -77,7 +76,7 @@ final class DataReaderProtos {
                     "library_" + role.externalName(),
                     title(role) + " of the whole library",
                     user -> hasRole(user, role) && user.assignment().everywhere(),
-                    "They can " + describe(rightsOf(role)) + ".");
+                    "They can " + describe(Rights.of(role)) + ".");
         }
         addGroup(
                 "staff",
@@ -108,7 +107,7 @@ final class DataReaderProtos {
                 && !user.assignment().everywhere();
         String roles = Stream.of(StaffRole.values())
                 .filter(role -> inventory.anyUserMatches(isOfBranches.and(user -> hasRole(user, role))))
-                .map(role -> title(role) + " can " + describe(rightsOf(role)) + ". ")
+                .map(role -> title(role) + " can " + describe(Rights.of(role)) + ". ")
                 .collect(Collectors.joining());
         addGroup(
                 "branch_staff",
@@ -128,10 +127,6 @@ final class DataReaderProtos {
     private static boolean hasRole(User user, StaffRole role) {
         return user.assignment().isEffectiveFor(user.role())
                 && user.assignment().role() == role;
-    }
-
-    private static Rights rightsOf(StaffRole role) {
-        return Rights.of(Role.STUDENT, new Assignment(role, List.of(), true));
     }
 
     private static String describe(Rights rights) {
@@ -154,7 +149,7 @@ final class DataReaderProtos {
         return reader("anybody", "Everybody else")
                 .setSees(
                         installation.security().allowsUnauthenticated()
-                                ? "They see all data if they can reach a node."
+                                ? "They see all reservations and waitlist entries if they can reach a node."
                                 : "They see no personal data"
                                         + (inventory.hasLoans() ? " but the tickets of draws, which name nobody" : "")
                                         + ". Screens in the hall show no names.")

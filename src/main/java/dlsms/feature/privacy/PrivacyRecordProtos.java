@@ -68,7 +68,7 @@ final class PrivacyRecordProtos {
         Installation.SecurityOptions security = installation.security();
         List<String> all = new ArrayList<>();
         if (security.allowsUnauthenticated()) {
-            all.add("Callers without a token act as staff (--allow-unauthenticated).");
+            all.add("Callers without a token act as staff in the original API (--allow-unauthenticated).");
         }
         if (!security.hasTls()) {
             all.add("The node doesn't encrypt its connections (--tls). A web server in front of it has to do that.");

@@ -150,7 +150,7 @@ public final class Passwords implements AutoCloseable {
     }
 
     /**
-     * Checks a new password with {@link StrictMode#isStrong}. The future completes on a pool thread.
+     * Checks a new password with {@link StrongPasswords#isStrong}. The future completes on a pool thread.
      *
      * @param isStillNeeded returns false if the caller has stopped waiting, which skips the check
      */
@@ -160,7 +160,7 @@ public final class Passwords implements AutoCloseable {
                     if (!isStillNeeded.getAsBoolean()) {
                         return Strength.NOT_CHECKED;
                     }
-                    return StrictMode.isStrong(password, studentId) ? Strength.STRONG : Strength.WEAK;
+                    return StrongPasswords.isStrong(password, studentId) ? Strength.STRONG : Strength.WEAK;
                 })
                 .orElseGet(() -> CompletableFuture.completedFuture(Strength.NOT_CHECKED));
     }

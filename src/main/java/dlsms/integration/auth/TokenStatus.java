@@ -59,16 +59,18 @@ public sealed interface TokenStatus {
      * @param isIssuedByAdministrator whether this is an API key that was created by an administrator rather than by
      *     full staff
      * @param endsWhenIdle whether the token lasts only {@link StrictMode#IDLE_TIMEOUT}, and is renewed with use
+     * @param assurance what the sign-in has proved; the highest if the token doesn't say
      */
     record Origin(
             Instant signInTime,
             Optional<Instant> lastSignOut,
             UserId issuer,
             boolean isIssuedByAdministrator,
-            boolean endsWhenIdle) {
+            boolean endsWhenIdle,
+            Assurance assurance) {
 
         static Origin at(Instant signIn) {
-            return new Origin(signIn, Optional.empty(), new UserId(0), false, false);
+            return new Origin(signIn, Optional.empty(), new UserId(0), false, false, Assurance.SECOND_FACTOR);
         }
     }
 

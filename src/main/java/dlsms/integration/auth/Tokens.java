@@ -56,6 +56,7 @@ public final class Tokens {
     private static final String ISSUER_CLAIM = "issued_by";
     private static final String BY_ADMINISTRATOR_CLAIM = "by_administrator";
     private static final String ENDS_WHEN_IDLE_CLAIM = "idle";
+    private static final String ASSURANCE_CLAIM = "assurance";
 
     private static final JWSHeader HEADER = new JWSHeader(JWSAlgorithm.HS256);
 
@@ -100,7 +101,7 @@ public final class Tokens {
 
     /** Issues a token for a user. Returns empty if there is no secret yet. */
     public Optional<String> issue(User user) {
-        return issueSession(user, false, false);
+        return issueSession(user, false, false, Assurance.SECOND_FACTOR);
     }
 
     /**
@@ -108,8 +109,10 @@ public final class Tokens {
      *
      * @param isUniversitySignIn whether the user signed in through the university
      */
-    public Optional<String> issueSession(User user, boolean isUniversitySignIn, boolean endsWhenIdle) {
-        var origin = new TokenStatus.Origin(clock.instant(), lastSignOut(user), new UserId(0), false, endsWhenIdle);
+    public Optional<String> issueSession(
+            User user, boolean isUniversitySignIn, boolean endsWhenIdle, Assurance assurance) {
+        var origin = new TokenStatus.Origin(
+                clock.instant(), lastSignOut(user), new UserId(0), false, endsWhenIdle, assurance);
         return sign(tokenContent(
                 user, expiryAfter(endsWhenIdle ? StrictMode.IDLE_TIMEOUT : LIFETIME), isUniversitySignIn, origin));
     }
@@ -126,8 +129,8 @@ public final class Tokens {
     public Optional<IssuedToken> issueApiKey(
             User program, Duration lifetime, UserId issuer, boolean isIssuedByAdministrator) {
         Instant end = expiryAfter(lifetime);
-        var origin =
-                new TokenStatus.Origin(clock.instant(), lastSignOut(program), issuer, isIssuedByAdministrator, false);
+        var origin = new TokenStatus.Origin(
+                clock.instant(), lastSignOut(program), issuer, isIssuedByAdministrator, false, Assurance.SECOND_FACTOR);
         return sign(tokenContent(program, end, false, origin)).map(text -> new IssuedToken(text, end));
     }
 
@@ -278,6 +281,9 @@ public final class Tokens {
         if (origin.endsWhenIdle()) {
             claims.claim(ENDS_WHEN_IDLE_CLAIM, true);
         }
+        if (origin.assurance() != Assurance.SECOND_FACTOR) {
+            claims.claim(ASSURANCE_CLAIM, origin.assurance().name());
+        }
         currentKeys
                 .cluster()
                 .flatMap(TokenOrigins::claimValue)
@@ -364,7 +370,10 @@ public final class Tokens {
                 new UserId(Optional.ofNullable(claims.getIntegerClaim(ISSUER_CLAIM))
                         .orElse(0)),
                 Boolean.TRUE.equals(claims.getBooleanClaim(BY_ADMINISTRATOR_CLAIM)),
-                Boolean.TRUE.equals(claims.getBooleanClaim(ENDS_WHEN_IDLE_CLAIM)));
+                Boolean.TRUE.equals(claims.getBooleanClaim(ENDS_WHEN_IDLE_CLAIM)),
+                Optional.ofNullable(claims.getStringClaim(ASSURANCE_CLAIM))
+                        .map(Assurance::valueOf)
+                        .orElse(Assurance.SECOND_FACTOR));
     }
 
     private TokenStatus checkExpiry(TokenStatus.Valid valid) {

@@ -6,7 +6,8 @@ import dlsms.feature.messages.webhook.WebhookSettings;
 import dlsms.integration.auth.ClaimMapping;
 import dlsms.integration.auth.OidcClientConfig;
 import dlsms.integration.auth.PasswordSignInScope;
-import dlsms.integration.auth.StrictMode;
+import dlsms.integration.auth.Strictness;
+import dlsms.integration.auth.StrongPasswords;
 import dlsms.integration.cache.RedisAddress;
 import dlsms.integration.projection.PostgresUrl;
 import dlsms.net.gate.TrustedProxies;
@@ -145,7 +146,7 @@ public final class ConfigReader {
                 new SignInOptions(this).readCasServer(),
                 new SignInOptions(this).readSignInProxy(),
                 readPasswordScope(),
-                isStrict(),
+                readStrictness(),
                 Duration.ofDays(number(NodeOption.STAY_SIGNED_IN_DAYS, 0, STAY_SIGNED_IN_DAYS_MAX)));
     }
 
@@ -175,25 +176,25 @@ public final class ConfigReader {
         }
     }
 
-    private boolean isStrict() {
-        boolean isStrict = isEnabled(NodeOption.STRICT);
-        if (isStrict
-                && (isEnabled(NodeOption.ALLOW_UNAUTHENTICATED)
-                        || readPasswordScope() == PasswordSignInScope.EVERYBODY)) {
+    private Strictness readStrictness() {
+        if (!isEnabled(NodeOption.STRICT)) {
+            return isEnabled(NodeOption.SAMPLE_DATA) ? Strictness.TRIAL : Strictness.DEFAULT;
+        }
+        if (isEnabled(NodeOption.ALLOW_UNAUTHENTICATED) || readPasswordScope() == PasswordSignInScope.EVERYBODY) {
             throw FatalCondition.usage("--strict excludes --allow-unauthenticated and --passwords everybody");
         }
-        return isStrict;
+        return Strictness.STRICT;
+    }
+
+    private boolean allowsRegistrationByDefault() {
+        return (isEnabled(NodeOption.SAMPLE_DATA) || isEnabled(NodeOption.ALLOW_UNAUTHENTICATED))
+                && !isEnabled(NodeOption.STRICT)
+                && Stream.of(NodeOption.OIDC, NodeOption.LDAP, NodeOption.CAS, NodeOption.SSO_PROXY)
+                        .allMatch(service -> value(service).isEmpty());
     }
 
     private PasswordSignInScope readPasswordScope() {
-        String scopeName = value(NodeOption.PASSWORDS)
-                .orElse(
-                        Stream.of(NodeOption.OIDC, NodeOption.LDAP, NodeOption.CAS, NodeOption.SSO_PROXY)
-                                                .anyMatch(service ->
-                                                        value(service).isPresent())
-                                        || isEnabled(NodeOption.STRICT)
-                                ? "known"
-                                : "everybody");
+        String scopeName = value(NodeOption.PASSWORDS).orElse(allowsRegistrationByDefault() ? "everybody" : "known");
         return Stream.of(PasswordSignInScope.values())
                 .filter(each -> each.name().toLowerCase(Locale.ROOT).equals(scopeName))
                 .findFirst()
@@ -334,9 +335,9 @@ public final class ConfigReader {
             throw FatalCondition.usage("the first staff's password must have " + PASSWORD_BYTES_MIN + " to "
                     + PASSWORD_BYTES_MAX + " bytes");
         }
-        if (isEnabled(NodeOption.STRICT) && !StrictMode.isStrong(password, studentId)) {
+        if (isEnabled(NodeOption.STRICT) && !StrongPasswords.isStrong(password, studentId)) {
             throw FatalCondition.usage(
-                    "with --strict, the first staff's password must have " + StrictMode.PASSWORD_CHARS_MIN
+                    "with --strict, the first staff's password must have " + StrongPasswords.CHARS_MIN
                             + " characters or more, and must not be easy to guess. If the account exists already,"
                             + " remove --first-staff and --first-staff-password-file");
         }

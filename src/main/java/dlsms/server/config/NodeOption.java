@@ -55,11 +55,17 @@ public enum NodeOption {
             "256",
             "size of the log to keep. This limit or --log-entries-max applies, whichever is reached first"),
     SNAPSHOT_RATE("MIB", "16", "maximum amount of snapshot data sent to another node per second"),
-    SAMPLE_DATA("", "false", "adds sample users and seats once, if the cluster never had a seat or an account"),
+    SAMPLE_DATA(
+            "",
+            "false",
+            "makes the installation a trial, in which anybody can register and staff need neither a strong password nor"
+                    + " a second factor. Adds sample users and seats once, if the cluster never had a seat or"
+                    + " an account"),
     ALLOW_UNAUTHENTICATED(
             "",
             "false",
-            "treats callers without a token as staff. Use it only if no untrusted client" + " can reach the node"),
+            "lets callers without a token use the original system's methods as staff, and turns registration on. Use it"
+                    + " only if no untrusted client can reach the node"),
     TRUSTED_PROXIES(
             "ADDRESS,...",
             TrustedProxies.DEFAULT,
@@ -189,12 +195,12 @@ public enum NodeOption {
             "",
             "who may sign in with a password stored by the library: everybody (users can register), known"
                     + " (staff create the accounts), staff, or nobody (which also locks out staff accounts with a"
-                    + " password). By default known with --strict, --oidc, --cas, --sso-proxy or --ldap,"
-                    + " otherwise everybody"),
+                    + " password). By default known, or everybody with --sample-data or --allow-unauthenticated"
+                    + " and no university sign-in"),
     STRICT(
             "",
             "false",
-            "turns off self-registration, requires long passwords and a second factor of staff, ends idle sessions"
+            "requires strong passwords of students too, and a second factor of all staff. Also ends idle sessions"
                     + " of staff, asks them to sign in again for backups, keys and roles, and shortens codes"),
     STAY_SIGNED_IN_DAYS(
             "DAYS",

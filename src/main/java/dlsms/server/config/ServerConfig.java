@@ -12,6 +12,7 @@ import dlsms.integration.auth.OidcClientConfig;
 import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.SignInCheck;
 import dlsms.integration.auth.SignInProxy;
+import dlsms.integration.auth.Strictness;
 import dlsms.integration.cache.RedisAddress;
 import dlsms.integration.ldap.DirectoryCheck;
 import dlsms.integration.ldap.DirectorySettings;
@@ -85,7 +86,7 @@ public record ServerConfig(
             Optional<CasServer> cas,
             Optional<SignInProxy> proxy,
             PasswordSignInScope passwordScope,
-            boolean isStrict,
+            Strictness strictness,
             Duration staySignedInMax) {
 
         /** Returns a connection check for each configured sign-in service. */

@@ -10,12 +10,14 @@ import java.util.Optional;
  *
  * @param permission the permission needed to call the method, if {@code callers} is {@link Callers#PERMITTED}. For
  *     other methods, the permission needed to access another user's records
+ * @param isOriginal whether the original system has the method, whose clients call it without a token
  */
-public record MethodRule(Effect effect, Callers callers, Optional<Permission> permission, Time time) {
+public record MethodRule(
+        Effect effect, Callers callers, Optional<Permission> permission, Time time, boolean isOriginal) {
 
     /** Creates the rule of a method that concerns only the caller's own records. */
     public MethodRule(Effect effect, Callers callers, Time time) {
-        this(effect, callers, Optional.empty(), time);
+        this(effect, callers, Optional.empty(), time, false);
     }
 
     /** Returns the caller's rights if they include this method's permission, and otherwise no rights. */

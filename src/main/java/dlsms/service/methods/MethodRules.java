@@ -21,7 +21,8 @@ public final class MethodRules {
             MethodRule.Effect.WRITES,
             MethodRule.Callers.PERMITTED,
             Optional.of(Permission.FULL),
-            MethodRule.Time.USUAL);
+            MethodRule.Time.USUAL,
+            false);
 
     private final Map<String, MethodRule> extraRules;
 
@@ -75,41 +76,39 @@ public final class MethodRules {
                             rule.getEffect(),
                             MethodRule.Callers.valueOf(rule.getCallers().name()),
                             permission,
-                            rule.getTime()))
+                            rule.getTime(),
+                            false))
                     .filter(methodRule -> rule.hasPermission() || methodRule.callers() == MethodRule.Callers.ANYBODY);
         }
         if (options.hasExtension(Library.rule)) {
             var rule = options.getExtension(Library.rule);
-            return Optional.of(
-                    switch (rule.getCallers()) {
-                        case ANYBODY ->
-                            createRule(rule.getEffect(), MethodRule.Callers.ANYBODY, Optional.empty(), rule.getTime());
-                        case SIGNED_IN ->
-                            createRule(
-                                    rule.getEffect(),
-                                    MethodRule.Callers.SIGNED_IN,
-                                    Optional.of(Permission.DESK),
-                                    rule.getTime());
-                        case OPERATOR ->
-                            createRule(
-                                    rule.getEffect(),
-                                    MethodRule.Callers.PERMITTED,
-                                    Optional.of(Permission.OPERATE),
-                                    rule.getTime());
-                        default ->
-                            createRule(
-                                    rule.getEffect(),
-                                    MethodRule.Callers.PERMITTED,
-                                    Optional.of(Permission.FULL),
-                                    rule.getTime());
-                    });
+            MethodRule.Callers callers = switch (rule.getCallers()) {
+                case ANYBODY -> MethodRule.Callers.ANYBODY;
+                case SIGNED_IN -> MethodRule.Callers.SIGNED_IN;
+                default -> MethodRule.Callers.PERMITTED;
+            };
+            Optional<Permission> permission = switch (rule.getCallers()) {
+                case ANYBODY -> Optional.empty();
+                case SIGNED_IN -> Optional.of(Permission.DESK);
+                case OPERATOR -> Optional.of(Permission.OPERATE);
+                default -> Optional.of(Permission.FULL);
+            };
+            return Optional.of(createRule(rule.getEffect(), callers, permission, rule.getTime(), rule.getOriginal()));
         }
         return Optional.empty();
     }
 
     private static MethodRule createRule(
-            Enum<?> effect, MethodRule.Callers callers, Optional<Permission> permission, Enum<?> time) {
+            Enum<?> effect,
+            MethodRule.Callers callers,
+            Optional<Permission> permission,
+            Enum<?> time,
+            boolean isOriginal) {
         return new MethodRule(
-                MethodRule.Effect.valueOf(effect.name()), callers, permission, MethodRule.Time.valueOf(time.name()));
+                MethodRule.Effect.valueOf(effect.name()),
+                callers,
+                permission,
+                MethodRule.Time.valueOf(time.name()),
+                isOriginal);
     }
 }

@@ -1,26 +1,38 @@
 /**
- * Manages a hall screen's account. A screen runs unattended, so it stores a random password and signs in automatically.
- * It never uses the session of a person who signed in on the same device. The account is read-only, so a screen can be
- * set up even if students can't create accounts. Staff see the account in the user list and can erase it.
+ * Manages a hall screen's credentials, which are a key from staff. Where anybody may register, as in a trial, the
+ * screen can instead create a read-only account with a random password. It never uses the session of a person who
+ * signed in on the same device.
  */
 
 import { ask, Problem } from '../shared/api/api.js';
 
 const accountStorageKey = 'dlsms.screen';
+const keyStorageKey = 'dlsms.display-key';
 const renewalMarginMillis = 3_600_000;
 
 /** @type {{token: string, end: number} | undefined} */
 let session;
 
 /**
- * Whether sign-in was refused, because staff erased the account or a node does not have it yet. The screen keeps the
- * credentials and retries.
+ * Whether the credentials were refused, because they have ended or a node does not know them yet. The screen keeps them
+ * and retries.
  */
 let isSignInRefused = false;
 
-export const hasAccount = () => localStorage.getItem(accountStorageKey) !== null;
+const storedKey = () => localStorage.getItem(keyStorageKey);
+
+export const hasAccount = () => Boolean(storedKey() ?? localStorage.getItem(accountStorageKey));
 
 export const isSetUp = () => hasAccount() && !isSignInRefused;
+
+export const isKeyRefused = () => isSignInRefused && storedKey() !== null;
+
+/** @param {string} text a key, or a URL that contains one */
+export function useKey(text) {
+  // Other characters can't be sent in a header.
+  localStorage.setItem(keyStorageKey, encodeURIComponent(text.replace(/^.*#key=/, '').trim()));
+  isSignInRefused = false;
+}
 
 /**
  * Creates the screen's account.
@@ -30,6 +42,7 @@ export async function createAccount(name) {
   const account = { student_id: `screen-${randomSecret().slice(0, 10)}`, password: randomSecret() };
   useSession(await ask('/v1/users:register', { verb: 'POST', body: { ...account, name }, token: '' }));
   localStorage.setItem(accountStorageKey, JSON.stringify(account));
+  localStorage.removeItem(keyStorageKey);
 }
 
 const randomSecret = () =>
@@ -42,8 +55,12 @@ function useSession(answer) {
   return session.token;
 }
 
-/** Returns a session token that is not about to expire. */
+/** Returns the key, or a session token that is not about to expire. */
 export async function sessionToken() {
+  const key = storedKey();
+  if (key) {
+    return key;
+  }
   if (session && session.end - Date.now() > renewalMarginMillis) {
     return session.token;
   }
@@ -56,18 +73,28 @@ export async function sessionToken() {
   }
 }
 
-/** Discards a refused token, so that the next request signs in again. */
-export function discardToken() {
-  session = undefined;
+/**
+ * Notes the server's answer to the token. After a refusal, the next request signs in again.
+ * @param {number} status
+ */
+export function noteStatus(status) {
+  if (status === 401) {
+    session = undefined;
+  }
+  if (storedKey() && (status === 200 || status === 401)) {
+    isSignInRefused = status === 401;
+  }
 }
 
 /** @param {string} path @returns {Promise<any>} */
 export async function askAsScreen(path) {
   try {
-    return await ask(path, { token: await sessionToken() });
+    const answer = await ask(path, { token: await sessionToken() });
+    noteStatus(200);
+    return answer;
   } catch (error) {
-    if (error instanceof Problem && error.status === 401) {
-      discardToken();
+    if (error instanceof Problem) {
+      noteStatus(error.status);
     }
     throw error;
   }

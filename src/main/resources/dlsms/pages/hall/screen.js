@@ -3,11 +3,12 @@
 import { html, nothing, render } from '../lib/lit-html.js';
 import { Problem } from '../shared/api/api.js';
 import { loadOwnFeatures } from '../shared/api/features.js';
+import { signInMethods } from '../shared/api/session.js';
 import { formatClock, isoDate, libraryNow, formatShortDay } from '../shared/base/times.js';
 import { say } from '../shared/base/words.js';
 import { nameAndLogo, languageButtons, loadLibrary } from '../shared/ui/library.js';
 import { noticeBanners } from '../shared/ui/public-notices.js';
-import { hasAccount, isSetUp, askAsScreen, createAccount } from './account.js';
+import { hasAccount, isKeyRefused, isSetUp, askAsScreen, createAccount, useKey } from './account.js';
 import { areaCards } from './areas.js';
 import { OpeningHours } from './hours.js';
 import { layOutPlan } from './layout.js';
@@ -43,6 +44,8 @@ export class Screen {
   }
 
   async begin() {
+    useKeyFromUrl();
+    addEventListener('hashchange', () => useKeyFromUrl() && location.reload());
     this.show();
     loadLibrary(() => this.show());
     setInterval(() => this.tick(), tickMillis);
@@ -129,14 +132,20 @@ export class Screen {
   }
 
   setupView() {
+    const methods = signInMethods(() => this.show());
+    const problem = isKeyRefused() ? say('screen-invalid') : this.notice;
     return html`
       <main class="welcome">
         <h1>${say('hall-title')}</h1>
-        <p>${say('hall-welcome')}</p>
-        <button class="main wide" ?disabled=${this.isBusy} @click=${() => this.setUp()}>${say('hall-set-up')}</button>
-        ${this.notice ? html`<p class="alert" role="alert">${this.notice}</p>` : nothing}
+        ${!methods ? nothing : methods.registration ? this.registerButton() : keyForm()}
+        ${problem ? html`<p class="alert" role="alert">${problem}</p>` : nothing}
         ${languageButtons()}
       </main>`;
+  }
+
+  registerButton() {
+    return html`<p>${say('hall-welcome')}</p>
+      <button class="main wide" ?disabled=${this.isBusy} @click=${() => this.setUp()}>${say('hall-set-up')}</button>`;
   }
 
   async setUp() {
@@ -225,6 +234,31 @@ export class Screen {
     return !openingTime ? say('hall-closed') : say('hall-opens', { time: formatTimeWithDay(openingTime, now) });
   }
 }
+
+/** Stores a key that is in the URL, and removes it there, where passers-by could read it. Returns whether it did. */
+function useKeyFromUrl() {
+  const hasKey = location.hash.startsWith('#key=');
+  if (hasKey) {
+    useKey(location.hash);
+    history.replaceState(null, '', location.pathname + location.search);
+  }
+  return hasKey;
+}
+
+/** @param {SubmitEvent} event */
+function onKeySubmit(event) {
+  event.preventDefault();
+  useKey(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('key')));
+  location.reload();
+}
+
+const keyForm = () => html`
+  <p>${say('hall-needs-key')}</p>
+  <form @submit=${onKeySubmit}>
+    <label>${say('screen-key')}
+      <input name="key" required autocomplete="off" autocapitalize="off" spellcheck="false"></label>
+    <button class="main wide">${say('hall-set-up')}</button>
+  </form>`;
 
 /**
  * Formats a time, adding the date unless it is today.

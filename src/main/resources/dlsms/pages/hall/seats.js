@@ -1,7 +1,7 @@
 /** Watches the seats of a branch for an unattended screen, and reconnects after every failure. */
 
 import { LiveSeats } from '../shared/api/live.js';
-import { discardToken, sessionToken } from './account.js';
+import { noteStatus, sessionToken } from './account.js';
 import { reloadIfChanged } from './version.js';
 
 const reconnectDelayMillis = 1_000;
@@ -57,8 +57,8 @@ export class ScreenSeats extends LiveSeats {
         credentials: 'omit',
         signal: controller.signal,
       });
+      noteStatus(response.status);
       if (!response.ok || !response.body) {
-        discardToken();
         throw new Error(`refused: ${response.status}`);
       }
       if (this.lastDataAt) {

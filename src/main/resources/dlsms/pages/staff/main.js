@@ -14,6 +14,7 @@ import { openPerson } from './account/person.js';
 import { signInPage } from './account/sign-in.js';
 import { capacityNotice, refreshCapacity } from './cluster/capacity.js';
 import { healthNotice, refreshHealth } from './cluster/health.js';
+import { refreshRetentionReminder, retentionReminder, trialLabel } from './cluster/reminders.js';
 import { refreshAttention } from './common/attention.js';
 import { errorAlert, tabs, inputValue } from './common/components.js';
 import {
@@ -239,6 +240,7 @@ async function showRequestedPage() {
   refreshSteps();
   refreshCapacity();
   refreshHealth();
+  refreshRetentionReminder();
 }
 
 setRenderer(() => {
@@ -387,6 +389,7 @@ const workspace = () => html`
     <button id="menu-button" aria-expanded=${isMenuOpen} @click=${toggleMenu}>${say('staff.menu')}</button>
     <nav aria-label=${say('staff.menu')}>${groups.map(menuGroup)}</nav>
     <footer>
+      ${trialLabel()}
       ${helpLink(pages[visiblePage].help, say('help'), 'to-help')}
       ${isPermitted(pages.start) ? stepsLink(visiblePage === 'start') : nothing}
       <a class="to-students" href="/">${say('staff.student-view')}</a>
@@ -403,6 +406,7 @@ const workspace = () => html`
     ${hasSharedHead() ? nothing : pageAlert()}
     ${capacityNotice()}
     ${visiblePage === 'cluster' ? nothing : healthNotice()}
+    ${visiblePage === 'retention' ? nothing : retentionReminder()}
     ${['start', 'today', 'seats', 'hours'].includes(visiblePage) ? zoneNotice() : nothing}
     ${hasSharedHead() ? pageHead() : nothing}
     ${!desk.branch && pages[visiblePage].isOfLibrary ? welcome() : desk.page?.view()}

@@ -49,7 +49,7 @@ public final class Refusals {
             case NOT_A_SLOT -> refusal.rejected("slots", "08:00-13:00").retryableFrom(Instant.EPOCH);
             case LENGTH_BETWEEN_STEPS, TOO_LATE_TO_CANCEL -> refusal.rejected(30);
             case EXTENDED_ENOUGH -> refusal.rejected(5);
-            case PASSWORD_TOO_WEAK -> refusal.rejected(12);
+            case PASSWORD_TOO_WEAK, PASSWORD_MUST_CHANGE -> refusal.rejected(12);
             case SECOND_FACTOR_LOCKED -> refusal.rejected().retryableFrom(Instant.EPOCH);
             case PAUSED_HERE, DRAW_UNDER_WAY, DRAW_NOT_OPEN_YET ->
                 refusal.rejected().retryableFrom(Instant.EPOCH);

@@ -18,6 +18,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatPreference;
+import dlsms.core.model.command.CredentialCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.PartyCommand;
@@ -56,6 +57,7 @@ class CommandCodecTest {
                     Stream.of(
                             new LibraryCommand.InitializeCluster(new Cluster("c1", "a secret".getBytes())),
                             new LibraryCommand.Register("S1", "Zoë \u0000 名", "$2b$12$hash", Role.STAFF),
+                            new CredentialCommand.AdoptKeys(new UserId(7), new UserId(3)),
                             new LibraryCommand.AddSeat("", "", false, true, false),
                             new LibraryCommand.Reserve(
                                     new UserId(-1), new SeatId(Integer.MIN_VALUE), new Slot(NOON, Instant.EPOCH)),

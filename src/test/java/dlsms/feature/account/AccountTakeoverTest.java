@@ -19,6 +19,7 @@ import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.Person;
 import dlsms.integration.auth.Tokens;
 import dlsms.net.gate.CallerAddress;
+import dlsms.service.AccountOwnerMailer;
 import dlsms.service.Call;
 import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
@@ -55,7 +56,13 @@ class AccountTakeoverTest {
     static void start(@TempDir Path folder) {
         passwords = FastPasswords.pool();
         one = TestNode.withSampleData(folder);
-        access = Access.of(one.gateway, new Tokens(one.secrets(), one.clock::now), passwords, false);
+        access = Access.of(
+                one.gateway,
+                new Tokens(one.secrets(), one.clock::now),
+                passwords,
+                SignInConfigs.TRIAL,
+                AccountOwnerMailer.NONE,
+                false);
         people = new UniversityUsers(access.accounts());
     }
 

@@ -13,6 +13,7 @@ import dlsms.integration.auth.OidcAuthenticator;
 import dlsms.integration.auth.OidcClientConfig;
 import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.SignInProxy;
+import dlsms.integration.auth.Strictness;
 import dlsms.net.gate.TrustedProxies;
 import dlsms.pages.Librarian;
 import dlsms.process.FreePorts;
@@ -65,7 +66,7 @@ class CasSignInTest {
                         Optional.of(server),
                         Optional.of(webServer()),
                         PasswordSignInScope.STAFF,
-                        false));
+                        Strictness.TRIAL));
     }
 
     /** Returns a second sign-in service, which is configured but never used to sign in. */

@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -270,30 +269,9 @@ class CredentialsTest extends SingleNodeTestBase {
         assertThat(second.outcome("PATCH /v1/users/student:admin", "{'blocked':false}"))
                 .isEqualTo("NOT_ALLOWED");
         staff.ok("PATCH /v1/users/student:admin", "{'blocked':false}");
+        staff.ok("POST /v1/users/student:api:second:adoptKeys", "{}");
         assertThat(second.outcome("PATCH /v1/users/student:admin", ADMINISTRATOR))
                 .isEqualTo("OWN_ACCOUNT");
-    }
-
-    @Test
-    void keyOfAnErasedIssuerServesPeopleButAdministersNothing() {
-        signIns.add("L1", "{'role':'STAFF'}");
-        JsonCalls issuer = signIns.session("L1", "");
-        List<JsonCalls> keys = Stream.of(OFFICE_KEY, "{'name':'portal','role':'STAFF'}")
-                .map(key -> signIns.of(issuer.ok("POST /v1/apiKeys", key)))
-                .toList();
-        staff.ok("POST /v1/users/student:L1:erase", "{}");
-        Instant start = node.testNode.clock.now().plus(Duration.ofHours(1));
-        String forAlice =
-                "{'seat_id':1,'user':'1','start_time':'%s','end_time':'%s'}".formatted(start, start.plusSeconds(3_600));
-
-        for (JsonCalls key : keys) {
-            key.ok(
-                    "POST /v1/reservations/"
-                            + key.ok("POST /v1/reservations", forAlice).get("id") + ":cancel",
-                    "{}");
-            assertThat(key.outcome("POST /v1/users/1:createCode", "{}")).isEqualTo("NOT_ALLOWED");
-            assertThat(key.outcome("POST /v1/users/1:erase", "{}")).isEqualTo("NOT_ALLOWED");
-        }
     }
 
     @Test
@@ -345,6 +323,7 @@ class CredentialsTest extends SingleNodeTestBase {
         }
         own.ok("PATCH /v1/users/me", "{'student_id':'U1','name':'Una'}");
         staff.ok("PATCH /v1/users/student:U1", "{'staff_of':{}}");
+        staff.ok("POST /v1/users/student:api:office:adoptKeys", "{}");
         assertThat(key.outcome("POST /v1/users/student:U1:createCode", "{}")).isEqualTo("OWN_ACCOUNT");
         assertThat(redeem("U1", SignInClient.code(staff, "U1"))).isEqualTo("OK");
     }

@@ -12,6 +12,7 @@ import dlsms.integration.auth.FastPasswords;
 import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.Person;
+import dlsms.integration.auth.Strictness;
 import dlsms.integration.auth.Tokens;
 import dlsms.integration.ldap.DirectoryProduct;
 import dlsms.integration.ldap.DirectorySettings;
@@ -58,7 +59,7 @@ class DirectorySignInTest {
         var details = new DirectorySettings.AttributeMapping(
                 Optional.of("employeeNumber"), Optional.empty(), Optional.empty(), Optional.empty(), false);
         var asked = new UniversityDirectory(directory.settings(people, details), new MemoryWrongPasswordCounter());
-        var signIn = new Access.SignInConfig(Optional.empty(), Optional.of(asked), PasswordSignInScope.STAFF);
+        var signIn = SignInConfigs.trial(Optional.empty(), Optional.of(asked), PasswordSignInScope.STAFF);
         return Access.of(one.gateway, tokens, passwords, signIn, AccountOwnerMailer.NONE, false)
                 .logIns();
     }
@@ -125,7 +126,7 @@ class DirectorySignInTest {
     @Test
     void directorySignInIsRefusedForAStaffAccountWithAPassword() {
         var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
-        new Accounts(one.gateway, passwords, AccountOwnerMailer.NONE, false)
+        new Accounts(one.gateway, passwords, AccountOwnerMailer.NONE, Strictness.TRIAL)
                 .addStaff(call, new Accounts.Registration("boss", "First Administrator", "of-the-library"))
                 .join();
 

@@ -7,6 +7,7 @@ import dlsms.http.WebNode;
 import dlsms.integration.auth.ClaimMapping;
 import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.SignInProxy;
+import dlsms.integration.auth.Strictness;
 import dlsms.integration.ldap.DirectorySettings;
 import dlsms.integration.ldap.FakeDirectory;
 import dlsms.integration.ldap.MemoryWrongPasswordCounter;
@@ -48,7 +49,7 @@ class KerberosSignInIT {
                 Optional.empty(),
                 Optional.of(apache),
                 PasswordSignInScope.STAFF,
-                false);
+                Strictness.TRIAL);
     }
 
     private static String readAccount(WebNode node) {

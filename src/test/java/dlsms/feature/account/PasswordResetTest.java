@@ -138,7 +138,7 @@ class PasswordResetTest extends SingleNodeTestBase {
         for (PasswordSignInScope use : List.of(PasswordSignInScope.STAFF, PasswordSignInScope.NOBODY)) {
             node.close();
             node = WebNode.of(
-                    folder.resolve(use.name()), 0, new Access.SignInConfig(Optional.empty(), Optional.empty(), use));
+                    folder.resolve(use.name()), 0, SignInConfigs.trial(Optional.empty(), Optional.empty(), use));
             giveAliceAnAddress();
             assertThat(request(ID)).isNotEqualTo("OK");
             assertThat(node.testNode.ownerMails).isEmpty();

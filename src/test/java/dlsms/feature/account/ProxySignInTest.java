@@ -9,6 +9,7 @@ import dlsms.http.WebNode;
 import dlsms.integration.auth.ClaimMapping;
 import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.SignInProxy;
+import dlsms.integration.auth.Strictness;
 import dlsms.net.gate.TrustedProxies;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ class ProxySignInTest {
                 Optional.empty(),
                 Optional.of(proxy),
                 PasswordSignInScope.STAFF,
-                isStrict);
+                isStrict ? Strictness.STRICT : Strictness.TRIAL);
     }
 
     @AfterEach

@@ -4,6 +4,7 @@ import dlsms.http.WebNode;
 import dlsms.integration.auth.ClaimMapping;
 import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.SignInProxy;
+import dlsms.integration.auth.Strictness;
 import dlsms.net.gate.TrustedProxies;
 import java.io.IOException;
 import java.net.URI;
@@ -64,7 +65,7 @@ final class SamlSite implements AutoCloseable {
                         Optional.empty(),
                         Optional.of(proxy),
                         PasswordSignInScope.STAFF,
-                        false));
+                        Strictness.TRIAL));
         String metadata = node.send(HttpRequest.newBuilder(URI.create(provider + "/protocol/saml/descriptor")))
                 .body();
         this.front = front;

@@ -1,29 +1,21 @@
 package dlsms.feature.account;
 
-import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import com.google.gson.JsonObject;
 import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.ExternalIdentity;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
-import dlsms.integration.auth.PasswordSignInScope;
 import dlsms.integration.auth.Person;
 import dlsms.integration.auth.Tokens;
 import java.nio.charset.StandardCharsets;
-import java.security.InvalidKeyException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
-import javax.crypto.spec.SecretKeySpec;
-import org.bouncycastle.util.encoders.Base32;
 
 /** Gets sessions and keys from a node over HTTP, in each way that people and programs do. */
 record SignInClient(WebNode node) {
 
     static final String PASSWORD = "kettle otter mainly forty";
-
-    static final Access.SignInConfig STRICT = new Access.SignInConfig(
-            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), PasswordSignInScope.KNOWN, true);
 
     JsonCalls anybody() {
         return new JsonCalls(node, "none");
@@ -74,13 +66,7 @@ record SignInClient(WebNode node) {
     /** Moves the clock on to an authenticator app's next code, and returns it. */
     String nextAppCode(String secret) {
         node.testNode.clock.advance(Duration.ofSeconds(30));
-        try {
-            var key = new SecretKeySpec(Base32.decode(secret), "HmacSHA1");
-            return new TimeBasedOneTimePasswordGenerator()
-                    .generateOneTimePasswordString(key, node.testNode.clock.now());
-        } catch (InvalidKeyException e) {
-            throw new AssertionError(e);
-        }
+        return AuthenticatorApp.code(secret, node.testNode.clock.now());
     }
 
     static String code(JsonCalls issuer, String id) {

@@ -37,7 +37,7 @@ class StrictInstallationTest {
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
-        node = WebNode.of(folder, 0, SignInClient.STRICT);
+        node = WebNode.of(folder, 0, SignInConfigs.STRICT);
         signIns = new SignInClient(node);
         signIns.add("L1", "{'role':'STAFF','email':'l1@uni.example'}");
     }
@@ -304,7 +304,7 @@ class StrictInstallationTest {
                 .build();
         node.testNode.clock.advance(StrictMode.SIGN_IN_AGE_MAX.plusSeconds(1));
 
-        try (var grpc = GrpcTestNode.forNode(node.testNode, SignInClient.STRICT)) {
+        try (var grpc = GrpcTestNode.forNode(node.testNode, SignInConfigs.STRICT)) {
             assertThat(RefusedCall.of(() ->
                                     grpc.anonymous().withToken(token).operator().addStaff(request))
                             .reason())

@@ -32,7 +32,7 @@ class StrictPagesTest {
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
-        node = WebNode.of(folder, 0, SignInClient.STRICT);
+        node = WebNode.of(folder, 0, SignInConfigs.STRICT);
         signIns = new SignInClient(node);
         signIns.add("S9", "{'name':'Sam Student'}");
         browser = new Browser(390, 780);

@@ -11,11 +11,13 @@ import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
+import dlsms.integration.auth.Assurance;
 import dlsms.integration.auth.FastPasswords;
 import dlsms.integration.auth.Passwords;
 import dlsms.integration.auth.Person;
 import dlsms.integration.auth.Tokens;
 import dlsms.net.gate.CallerAddress;
+import dlsms.service.AccountOwnerMailer;
 import dlsms.service.Call;
 import dlsms.service.CallGuard;
 import dlsms.service.CallOrigin;
@@ -55,7 +57,7 @@ class UniversityUsersTest {
     void start(@TempDir Path folder) {
         one = TestNode.withSampleData(folder);
         tokens = new Tokens(one.secrets(), one.clock::now);
-        access = Access.of(one.gateway, tokens, passwords, false);
+        access = Access.of(one.gateway, tokens, passwords, SignInConfigs.TRIAL, AccountOwnerMailer.NONE, false);
         people = new UniversityUsers(access.accounts());
         log.start();
         ours().addAppender(log);
@@ -196,7 +198,8 @@ class UniversityUsersTest {
     void universitySessionEndsWhenAnAccountWithAPasswordGetsStaffRights() {
         User ada = withPassword("ada", Role.STUDENT);
         assertThat(signIn("ada", Optional.empty())).isInstanceOf(Result.Ok.class);
-        String byUniversity = tokens.issueSession(ada, true, false).orElseThrow();
+        String byUniversity =
+                tokens.issueSession(ada, true, false, Assurance.SECOND_FACTOR).orElseThrow();
         String byPassword = tokens.issue(ada).orElseThrow();
         assertThat(admit(byUniversity)).isInstanceOf(Result.Ok.class);
 

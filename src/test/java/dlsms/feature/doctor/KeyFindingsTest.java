@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.User;
+import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import java.time.Duration;
@@ -50,7 +51,9 @@ class KeyFindingsTest {
         assertThat(onDay(1).text()).contains("without warning: api:Door.");
         assertThat(onDay(1, key(1, 365)).severity()).isEqualTo(Finding.Severity.OK);
         User revoked = DOOR.with(DOOR.details().withSignOutAt(day(1)));
-        assertThat(KeyFindings.of(List.of(revoked), day(1)).getFirst().severity())
+        assertThat(KeyFindings.of(List.of(revoked), owner -> Rights.NONE, day(1))
+                        .getFirst()
+                        .severity())
                 .isEqualTo(Finding.Severity.OK);
     }
 
@@ -66,14 +69,31 @@ class KeyFindingsTest {
                 .mapToObj(id -> new User(new UserId(id), "api:" + id, "A", "", Role.STUDENT, START, AccountDetails.NEW))
                 .map(program -> program.with(program.security().withKeys(List.of(key(0, 365)))))
                 .toList();
-        List<Finding> findings = KeyFindings.of(programs, day(340));
+        List<Finding> findings = KeyFindings.of(programs, owner -> Rights.NONE, day(340));
         assertThat(findings).hasSize(21);
         assertThat(findings.getFirst().text()).endsWith("run: dlsms user key api:10");
         assertThat(findings.getLast().text()).contains("api:30, api:31, api:32, api:33, api:34. See docs/");
     }
 
+    @Test
+    void aProgramWhoseKeysHaveLostRightsIsAProblem() {
+        User portal = new User(new UserId(3), "api:portal", "portal", "", Role.STAFF, START, AccountDetails.NEW);
+        List<User> programs = List.of(portal.with(portal.security().withKeys(List.of(key(0, 365)))));
+
+        assertThat(KeyFindings.of(programs, owner -> Rights.of(Role.STAFF), day(1)))
+                .extracting(Finding::severity)
+                .containsExactly(Finding.Severity.OK);
+        assertThat(KeyFindings.of(programs, owner -> Rights.NONE, day(1)))
+                .singleElement()
+                .satisfies(finding -> {
+                    assertThat(finding.severity()).isEqualTo(Finding.Severity.PROBLEM);
+                    assertThat(finding.text()).endsWith("run: dlsms user adopt-keys api:portal");
+                });
+    }
+
     private static Finding onDay(int days, IssuedKey... keys) {
-        return KeyFindings.of(List.of(DOOR.with(DOOR.security().withKeys(List.of(keys)))), day(days))
+        return KeyFindings.of(
+                        List.of(DOOR.with(DOOR.security().withKeys(List.of(keys)))), owner -> Rights.NONE, day(days))
                 .getFirst();
     }
 

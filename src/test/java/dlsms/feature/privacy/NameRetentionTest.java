@@ -318,13 +318,13 @@ class NameRetentionTest {
                 .isEqualTo(403);
         Librarian.signIn(node, browser);
         browser.open(node.uri("/staff#retention"));
-        browser.await(".keep-names", "kept indefinitely");
+        browser.await(".keep-names", "kept for 400 days");
         browser.fill("input[name=keep_names_days]", Integer.toString(DAYS));
         browser.enter();
         browser.await("dialog", "can’t be undone");
         checkLayout("ask");
         assertThat(node.testNode.gateway.machine().history().nameRetention().days())
-                .isZero();
+                .isEqualTo(400);
         browser.enter();
         browser.await(".keep-names", "kept for 30 days");
         checkLayout("set");

@@ -47,7 +47,13 @@ class TokensTest {
                         START.plus(Tokens.LIFETIME),
                         false,
                         Optional.empty(),
-                        new TokenStatus.Origin(START, Optional.of(Instant.EPOCH), new UserId(0), false, false)));
+                        new TokenStatus.Origin(
+                                START,
+                                Optional.of(Instant.EPOCH),
+                                new UserId(0),
+                                false,
+                                false,
+                                Assurance.SECOND_FACTOR)));
     }
 
     @Test

@@ -7,7 +7,7 @@ import com.unboundid.util.ssl.PEMFileKeyManager;
 import com.unboundid.util.ssl.SSLUtil;
 import com.unboundid.util.ssl.TrustAllTrustManager;
 import dlsms.browser.Browser;
-import dlsms.feature.account.Access;
+import dlsms.feature.account.SignInConfigs;
 import dlsms.http.WebNode;
 import dlsms.integration.auth.AccountProblem;
 import dlsms.integration.auth.PasswordSignInScope;
@@ -118,9 +118,7 @@ class DirectoryEncryptionTest {
     private WebNode library(DirectorySettings settings) throws IOException {
         var directory = Optional.of(new UniversityDirectory(settings, new MemoryWrongPasswordCounter()));
         return WebNode.of(
-                folder.resolve("node"),
-                0,
-                new Access.SignInConfig(Optional.empty(), directory, PasswordSignInScope.STAFF));
+                folder.resolve("node"), 0, SignInConfigs.trial(Optional.empty(), directory, PasswordSignInScope.STAFF));
     }
 
     private static void signIn(Browser browser, String studentId) {

@@ -47,6 +47,22 @@ class ServerConfigTest {
     }
 
     @Test
+    void registrationAndWeakStaffPasswordsNeedAnOption() {
+        ServerConfig.Access standard = accessWith(NodeOption.GRPC_PORT, "0");
+        ServerConfig.Access trial = accessWith(NodeOption.SAMPLE_DATA, "true");
+        ServerConfig.Access tokenless = accessWith(NodeOption.ALLOW_UNAUTHENTICATED, "true");
+
+        assertThat(List.of(standard, trial, tokenless))
+                .extracting(access -> access.passwordScope() + " " + access.strictness())
+                .containsExactly("KNOWN DEFAULT", "EVERYBODY TRIAL", "EVERYBODY DEFAULT");
+    }
+
+    private static ServerConfig.Access accessWith(NodeOption option, String value) {
+        return ServerConfig.read(Map.of(NodeOption.ID, "n1", option, value), Map.of())
+                .access();
+    }
+
+    @Test
     void webhookHostMayBeRepeated() {
         var options = Map.of(NodeOption.ID, "n1", NodeOption.WEBHOOK_HOSTS, "a.example, A.example");
         ServerConfig config = ServerConfig.read(options, Map.of());

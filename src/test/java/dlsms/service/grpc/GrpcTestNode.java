@@ -6,6 +6,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.engine.node.SlowLog;
 import dlsms.engine.transport.IoLoop;
 import dlsms.feature.account.Access;
+import dlsms.feature.account.SignInConfigs;
 import dlsms.feature.cluster.Backups;
 import dlsms.feature.seats.SeatFeed;
 import dlsms.integration.auth.FastPasswords;
@@ -65,7 +66,7 @@ public final class GrpcTestNode implements AutoCloseable {
     private boolean ownsNode = true;
 
     private GrpcTestNode(TestNode one, boolean allowUnauthenticated) {
-        this(one, Access.SignInConfig.PASSWORD_ONLY, allowUnauthenticated);
+        this(one, SignInConfigs.TRIAL, allowUnauthenticated);
     }
 
     private GrpcTestNode(TestNode one, Access.SignInConfig ways, boolean allowUnauthenticated) {
@@ -128,7 +129,7 @@ public final class GrpcTestNode implements AutoCloseable {
 
     /** Opens a gRPC port for an existing node, which the caller remains responsible for closing. */
     public static GrpcTestNode forNode(TestNode one) {
-        return forNode(one, Access.SignInConfig.PASSWORD_ONLY);
+        return forNode(one, SignInConfigs.TRIAL);
     }
 
     public static GrpcTestNode forNode(TestNode one, Access.SignInConfig ways) {

@@ -1,6 +1,8 @@
 package dlsms.core.model.command;
 
 import dlsms.core.model.IssuedKey;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.UserId;
 
 /** A command about an account's keys or its second factor. */
@@ -9,6 +11,15 @@ public sealed interface CredentialCommand extends LibraryCommand.FeatureCommand,
     /** Records that a program or a device gets a key. The fields are those of {@link IssuedKey}. */
     record IssueKey(UserId user, String kind, UserId issuer, int days)
             implements CredentialCommand, LibraryCommand.StaffOnly {}
+
+    /** Makes somebody the {@linkplain IssuedKey#owner owner} of all API keys of the program {@code user}. */
+    record AdoptKeys(UserId user, UserId owner) implements CredentialCommand, LibraryCommand.StaffOnly {
+
+        @Override
+        public Level requiredLevel() {
+            return Behaviour.KEY_ADOPTION.level();
+        }
+    }
 
     /**
      * Adds an authenticator app, and signs the user out everywhere.

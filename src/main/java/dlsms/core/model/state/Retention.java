@@ -4,6 +4,8 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NameRetention;
 import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -16,11 +18,11 @@ import java.time.Instant;
  */
 public record Retention(int days, int oldestKept, NameRetention names) {
 
-    /** The default: nothing is ever deleted. */
+    /** Nothing is ever deleted. */
     public static final Retention FOREVER = new Retention(0, 1);
 
     public Retention(int days, int oldestKept) {
-        this(days, oldestKept, NameRetention.FOREVER);
+        this(days, oldestKept, NameRetention.UNDECIDED);
     }
 
     public boolean isForever() {
@@ -43,13 +45,17 @@ public record Retention(int days, int oldestKept, NameRetention names) {
     }
 
     /** Evicts the event's deleted records from memory, and returns the new retention state. */
-    Retention apply(NameRetentionEvent event, LiveReservations live, WaitlistIndex waitlist) {
+    Retention apply(NameRetentionEvent event, LiveReservations live, WaitlistIndex waitlist, Level level) {
         return switch (event) {
-            case NameRetentionEvent.NamesKept kept -> with(new NameRetention(kept.days(), names.droppedBefore()));
+            case NameRetentionEvent.NamesKept kept ->
+                with(new NameRetention(
+                        kept.days(),
+                        names.droppedBefore(),
+                        kept.days() == 0 && level.has(Behaviour.DEFAULT_NAME_RETENTION)));
             case NameRetentionEvent.NamesDropped dropped -> {
                 dropped.reservations().forEach(live::removeIfPresent);
                 dropped.waitlist().forEach(waitlist::remove);
-                yield with(new NameRetention(names.days(), dropped.before()));
+                yield with(new NameRetention(names.days(), dropped.before(), names.isForeverChosen()));
             }
             case NameRetentionEvent.TotalsAdded added -> this;
         };

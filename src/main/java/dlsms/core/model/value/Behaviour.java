@@ -8,7 +8,12 @@ package dlsms.core.model.value;
  * replaced. The constants are not stored anywhere.
  */
 public enum Behaviour {
-    ;
+    /** Administrators can adopt API keys. */
+    KEY_ADOPTION(Level.SEVEN),
+    /** An import ends the password of a self-registered account. */
+    SELF_REGISTRATION_CHECK(Level.SEVEN),
+    /** A new cluster has a retention period for names, and a decision to keep them forever is stored. */
+    DEFAULT_NAME_RETENTION(Level.SEVEN);
 
     private final Level level;
 

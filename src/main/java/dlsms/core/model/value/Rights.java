@@ -22,6 +22,11 @@ public record Rights(List<Permission> permissions, List<String> branches, boolea
         };
     }
 
+    /** Returns the rights of a staff role in all branches. */
+    public static Rights of(StaffRole role) {
+        return new Rights(role.permissions(), List.of(), true);
+    }
+
     /** Returns the rights of an account. The assignment is ignored for operators and full staff. */
     public static Rights of(Role role, Assignment assignment) {
         return assignment.isEffectiveFor(role)
@@ -46,20 +51,27 @@ public record Rights(List<Permission> permissions, List<String> branches, boolea
         return everywhere || branches.contains(branch);
     }
 
+    /** Returns whether the holder may list every account, rather than only the people who use certain branches. */
+    public boolean mayListAllAccounts() {
+        return has(Permission.MANAGE) && everywhere;
+    }
+
     /** Returns whether these rights are a superset of the given rights. */
     public boolean includes(Rights other) {
         return permissions.containsAll(other.permissions)
                 && (everywhere || !other.everywhere && branches.containsAll(other.branches));
     }
 
-    /** Returns these rights without the permissions for accounts, secrets and the cluster. */
-    public Rights withoutAdministration() {
-        return new Rights(
-                permissions.stream()
-                        .filter(StaffRole.MANAGER.permissions()::contains)
-                        .toList(),
-                branches,
-                everywhere);
+    /**
+     * Returns those of these permissions that {@code limit} has too. None remain unless it covers all of these
+     * branches, because the rules take a caller's branches from the account.
+     */
+    public Rights limitedTo(Rights limit) {
+        if (limit.includes(this)) {
+            return this;
+        }
+        var shared = new Rights(permissions.stream().filter(limit::has).toList(), branches, everywhere);
+        return !shared.isNone() && limit.includes(shared) ? shared : NONE;
     }
 
     /** Returns the role that the log records for commands issued with these rights. */

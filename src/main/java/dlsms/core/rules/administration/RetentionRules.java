@@ -4,6 +4,7 @@ import dlsms.core.model.Announcement;
 import dlsms.core.model.Cause;
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.NameRetention;
 import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
@@ -13,6 +14,7 @@ import dlsms.core.model.ReservationFigures;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.NameRetentionCommand;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Figure;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
@@ -53,10 +55,11 @@ public final class RetentionRules {
             return Decision.of(Refusal.limitReached("retentionDaysMax", policy.retentionDaysMax()));
         }
         var outcome = new Outcome.RetentionSet(days);
-        int before = context.state().retention().names().days();
-        return days == before
+        NameRetention before = context.state().retention().names();
+        boolean isFirstDecision = context.has(Behaviour.DEFAULT_NAME_RETENTION) && before.isUndecided();
+        return days == before.days() && !isFirstDecision
                 ? Decision.of(outcome)
-                : Decision.of(outcome, new NameRetentionEvent.NamesKept(before, days));
+                : Decision.of(outcome, new NameRetentionEvent.NamesKept(before.days(), days));
     }
 
     private Decision deleteExpiredData(

@@ -3,7 +3,10 @@ package dlsms.core.rules.settings;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.NameRetention;
+import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.Ownership;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Seat;
@@ -11,11 +14,14 @@ import dlsms.core.model.SeatDetails;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Capacity;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Rules for initializing the cluster, adding users and seats, and the operator's no-op command. */
@@ -31,9 +37,18 @@ public final class CatalogueRules {
 
     /** Initializes the cluster. A repeated command succeeds without changing anything. */
     public Decision initializeCluster(RuleContext context, LibraryCommand.InitializeCluster command) {
-        return context.state().cluster().isPresent()
-                ? Decision.of(new Outcome.Done())
-                : Decision.of(new Outcome.Done(), new LibraryEvent.ClusterInitialized(command.cluster()));
+        if (context.state().cluster().isPresent()) {
+            return Decision.of(new Outcome.Done());
+        }
+        var initialized = Decision.of(new Outcome.Done(), new LibraryEvent.ClusterInitialized(command.cluster()));
+        if (!context.has(Behaviour.DEFAULT_NAME_RETENTION)) {
+            return initialized;
+        }
+        // A new cluster has nothing older than the cutoff, which saves the first sweep its entry in the log.
+        Instant cutoff = NameRetention.DEFAULT.cutoff(context.now()).orElseThrow();
+        return initialized.followedBy(List.of(
+                new NameRetentionEvent.NamesKept(0, NameRetention.DEFAULT.days()),
+                new NameRetentionEvent.NamesDropped(cutoff, List.of(), List.of(), List.of())));
     }
 
     /** Registers a user. Anybody may register a student, but only staff may register staff. */
@@ -41,15 +56,23 @@ public final class CatalogueRules {
         return checkRegistration(context, command).map(Decision::of).orElseGet(() -> {
             var id = new UserId(context.state().lastIds().user() + 1);
             var user = new User(
-                    id,
-                    command.studentId(),
-                    command.name(),
-                    command.passwordHash(),
-                    command.role(),
-                    context.now(),
-                    AccountDetails.NEW);
+                            id,
+                            command.studentId(),
+                            command.name(),
+                            command.passwordHash(),
+                            command.role(),
+                            context.now(),
+                            AccountDetails.NEW)
+                    .with(ownershipOfNewAccount(context));
             return Decision.of(new Outcome.Registered(user), LibraryEvent.Changed.added(Cause.USER_REGISTERED, user));
         });
+    }
+
+    private static Ownership ownershipOfNewAccount(RuleContext context) {
+        if (!context.has(Behaviour.SELF_REGISTRATION_CHECK)) {
+            return Ownership.UNRECORDED;
+        }
+        return context.actor().isStaff() ? Ownership.VERIFIED : Ownership.CLAIMED;
     }
 
     private Optional<Outcome> checkRegistration(RuleContext context, LibraryCommand.Register command) {

@@ -308,6 +308,16 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     }
 
     @Override
+    public String changeRemark(User before, User after) {
+        if (!before.isSelfRegistered() || after.isSelfRegistered()) {
+            return "";
+        }
+        return after.passwordHash().isEmpty()
+                ? "self-registered, and gets a code instead of its password; "
+                : "self-registered, and has confirmed this email address; ";
+    }
+
+    @Override
     public LibraryCommand command(List<LibraryCommand.UserRow> rows) {
         return new LibraryCommand.ImportUsers(rows, codeLifetimeDays);
     }

@@ -2,8 +2,10 @@ package dlsms.feature.imports.table;
 
 import dlsms.core.model.Cause;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.ReservationId;
+import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.administration.DisplacedRequests;
 import dlsms.core.rules.context.Decision;
@@ -12,8 +14,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Counts the draw entries, waitlist entries, offers and reservations that an import's commands would displace. Each is
- * counted once, even if several commands affect it. Not thread-safe.
+ * Counts the draw entries, waitlist entries, offers, reservations and passwords that an import's commands would
+ * displace. Each is counted once, even if several commands affect it. Not thread-safe.
  */
 public final class DisplacedCounter {
 
@@ -21,6 +23,7 @@ public final class DisplacedCounter {
     private final Set<WaitlistId> waitlistEntries = new HashSet<>();
     private final Set<WaitlistId> offers = new HashSet<>();
     private final Set<ReservationId> reservations = new HashSet<>();
+    private final Set<UserId> passwordOwners = new HashSet<>();
     private final RecipientCounter recipients = new RecipientCounter();
 
     public void add(ImportJob job, Decision decision) {
@@ -35,6 +38,10 @@ public final class DisplacedCounter {
                     } else if ((changed.cause() == Cause.CANCELLED || changed.cause() == Cause.SHORTENED)
                             && changed.record() instanceof Reservation reservation) {
                         reservations.add(reservation.id());
+                    } else if (changed.before().orElse(null) instanceof User before
+                            && changed.record() instanceof User after
+                            && !before.passwordHash().equals(after.passwordHash())) {
+                        passwordOwners.add(after.id());
                     }
                 });
         if (!(drawEntries.isEmpty() && waitlistEntries.isEmpty() && offers.isEmpty() && reservations.isEmpty())) {
@@ -46,6 +53,11 @@ public final class DisplacedCounter {
 
     public ImportReport.Displaced counts() {
         return new ImportReport.Displaced(
-                drawEntries.size(), waitlistEntries.size(), offers.size(), reservations.size(), recipients.counts());
+                drawEntries.size(),
+                waitlistEntries.size(),
+                offers.size(),
+                reservations.size(),
+                passwordOwners.size(),
+                recipients.counts());
     }
 }

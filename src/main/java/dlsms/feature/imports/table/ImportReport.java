@@ -68,10 +68,15 @@ public record ImportReport(
         static final Skipped NONE = new Skipped(List.of(), ByteString.EMPTY);
     }
 
-    /** The numbers of draw entries, waitlist entries, offers and reservations that the import displaces. */
-    public record Displaced(int drawEntries, int waitlistEntries, int offers, int reservations, Recipients recipients) {
+    /**
+     * The numbers of draw entries, waitlist entries, offers and reservations that the import displaces.
+     *
+     * @param passwords the number of self-registered accounts that lose their password
+     */
+    public record Displaced(
+            int drawEntries, int waitlistEntries, int offers, int reservations, int passwords, Recipients recipients) {
 
-        static final Displaced NONE = new Displaced(0, 0, 0, 0, Recipients.NONE);
+        static final Displaced NONE = new Displaced(0, 0, 0, 0, 0, Recipients.NONE);
     }
 
     /**

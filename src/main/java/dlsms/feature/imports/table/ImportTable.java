@@ -101,6 +101,11 @@ public interface ImportTable<W, R extends StateRecord> {
         return added -> "";
     }
 
+    /** Returns a warning about a change that the record's cells don't show, or an empty string. */
+    default String changeRemark(R before, R after) {
+        return "";
+    }
+
     /** Returns all existing records. Must be called on the main loop's thread. */
     List<R> existingRecords(LibraryState state);
 
@@ -124,7 +129,7 @@ public interface ImportTable<W, R extends StateRecord> {
 
     record Cell(String column, String text) {}
 
-    /** Adds the hash of a one-time code to the row. The code takes effect only if the row creates a record. */
+    /** Adds the hash of a one-time code to the row. The rules decide whether the record needs it. */
     default W withCode(W row, ImportCodes codes) {
         return row;
     }

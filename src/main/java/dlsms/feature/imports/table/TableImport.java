@@ -137,7 +137,8 @@ public final class TableImport<W, R extends StateRecord> {
             changedRows.set(row);
             table.recordKeys(after).forEach(key -> changedKeys.putIfAbsent(key, row));
         }
-        listChange(() -> toReportChange(row, before, after, before.isEmpty() ? remarks.apply(after) : ""));
+        listChange(() -> toReportChange(
+                row, before, after, before.isEmpty() ? remarks.apply(after) : table.changeRemark(before.get(), after)));
     }
 
     private void listChange(Supplier<ImportReport.Change> change) {

@@ -211,9 +211,12 @@ export function watchSession(isPolling = () => false) {
 /**
  * Returns the label and the minimum length of a field for a new password.
  * @param {SignInWays} [methods]
+ * @param {boolean} [isForStaff]
  */
-export const newPasswordOptions = (methods) =>
-  methods?.strict ? { label: say('me.strong-password'), min: 12 } : { label: say('me.new-password'), min: 8 };
+export const newPasswordOptions = (methods, isForStaff) =>
+  methods?.strict || (isForStaff && !methods?.trial)
+    ? { label: say('me.strong-password'), min: 12 }
+    : { label: say('me.new-password'), min: 8 };
 
 /**
  * Handles the redirect back from the university's sign-in service. An invalid ID token is not reported if the user is

@@ -18,7 +18,7 @@ export function readStored(storage, key) {
 const lastingKeys = [
   // the device's settings
   ...['language', 'zone', 'branch', 'area', 'room', 'folded', 'today', 'first-steps', 'codes-address'],
-  ...['screen', 'screen-key', 'kiosk-language', 'kiosk-address'],
+  ...['screen', 'screen-key', 'display-key', 'kiosk-language', 'kiosk-address'],
   // a scan of a check-in screen, which needs no session and is used after the sign-in
   ...['arriving', 'ticket'],
   // what can outlast a session outside this page: the university's session, push notifications, and an import, whose

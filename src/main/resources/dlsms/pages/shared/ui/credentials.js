@@ -1,4 +1,4 @@
-/** The dialogs that ask for a code from the authenticator app, set up that app, or ask for the password again. */
+/** The dialogs that ask for a code from the authenticator app, set up that app, or ask for a password. */
 
 import { html, nothing, render } from '../../lib/lit-html.js';
 import { ask, Problem } from '../api/api.js';
@@ -75,14 +75,20 @@ const passwordField = () => html`
   <label class="field">${say('enter.password')}
     <input name="password" type="password" autocomplete="current-password" required></label>`;
 
+/** @param {string} introText */
+const newPasswordFields = (introText) => html`
+  <p>${introText}</p>
+  <label class="field">${say('me.strong-password')}
+    <input name="new_password" type="password" autocomplete="new-password" minlength="12" required></label>`;
+
 /**
  * Sets up an authenticator app. Entering the app's first code starts a new session, which is returned.
  * @param {Request} request a sign-in with an ID and a password
  * @param {string} introText
  */
 async function setUpAuthenticator(request, introText) {
-  const { student_id: id, password, cookie, stay_signed_in: shouldStaySignedIn } = /** @type {any} */ (request.body);
-  const body = { student_id: id, password };
+  const signIn = /** @type {any} */ (request.body);
+  const body = { student_id: signIn.student_id, password: signIn.password };
   const setup = await ask('/v1/sessions:beginSecondFactor', { ...request, body });
   return showForm(
     accountText('factor.set-up'),
@@ -97,8 +103,9 @@ async function setUpAuthenticator(request, introText) {
         body: {
           ...body,
           ...values,
-          cookie,
-          stay_signed_in: shouldStaySignedIn,
+          new_password: signIn.new_password,
+          cookie: signIn.cookie,
+          stay_signed_in: signIn.stay_signed_in,
           second_factor_setup_id: setup.setup_id,
         },
       }),
@@ -134,9 +141,12 @@ export async function signInAgain() {
  * @param {Request} request
  */
 export async function retryWithCredentials(refusal, path, request) {
+  const retryWith = (/** @type {object} */ values) => ask(path, { ...request, body: { ...request.body, ...values } });
   let response;
   if (refusal.reason === 'SIGN_IN_AGAIN') {
     response = (await signInAgain()) && (await ask(path, request));
+  } else if (refusal.reason === 'PASSWORD_MUST_CHANGE') {
+    response = await showForm(accountText('stronger.title'), newPasswordFields(refusal.message), retryWith);
   } else if (refusal.reason === 'SECOND_FACTOR_MISSING') {
     response = await setUpAuthenticator(request, accountText('factor.required'));
     if (path.endsWith(':redeem')) {
@@ -148,7 +158,7 @@ export async function retryWithCredentials(refusal, path, request) {
     response = await showForm(
       accountText('factor.title'),
       html`${codeField()}<p class="small">${accountText('factor.lost')}</p>`,
-      (values) => ask(path, { ...request, body: { ...request.body, ...values } }),
+      retryWith,
     );
   }
   if (!response) {

@@ -61,6 +61,7 @@ function explainRefusal(error) {
  */
 export async function createPasswordReset({ ways, idLabel, isForStaff, attempt, enter, leave }) {
   const { contact } = await ask('/v1/library', { token: '' });
+  const passwordOptions = newPasswordOptions(ways, isForStaff);
   let id = typedId();
   /** @type {'request' | 'sent' | 'has-code' | 'no-email' | 'staff'} */
   let step = isForStaff ? 'staff' : ways.password_reset ? 'request' : 'no-email';
@@ -102,8 +103,8 @@ export async function createPasswordReset({ ways, idLabel, isForStaff, attempt, 
           : html`
         <label class="field">${accountText('reset.code')}
           <input name="code" dir="ltr" autocomplete="one-time-code" spellcheck="false" required></label>
-        <label class="field">${newPasswordOptions(ways).label}
-          <input name="password" type="password" autocomplete="new-password" minlength=${newPasswordOptions(ways).min}
+        <label class="field">${passwordOptions.label}
+          <input name="password" type="password" autocomplete="new-password" minlength=${passwordOptions.min}
             required></label>`
       }
       <button class="main wide">${step === 'request' ? accountText('reset.send') : say('enter.with-code')}</button>

@@ -7,7 +7,7 @@ import { currentSuspensions } from '../../shared/domain/suspensions.js';
 import { codesView, hasCodes, showCodes } from '../common/codes.js';
 import { field, form, formValues } from '../common/components.js';
 import { toImportRequest } from '../common/csv.js';
-import { dismissDialog, loadOptional, may, show, showDialog } from '../common/desk.js';
+import { dismissDialog, loadOptional, may, show, showDialog, worksEverywhere } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { loadPageData, withPageData, loading, updatePageData } from '../common/view-state.js';
 import { importTable } from '../imports/tables.js';
@@ -78,6 +78,7 @@ export const peoplePage = {
           : nothing
       }</div>
     ${state.sharedCardUsers.length ? sharedCards() : nothing}
+    ${worksEverywhere() ? nothing : html`<p class="small">${say('staff.only-own-people')}</p>`}
     ${searchForm()}
     ${withPageData(
       state.loadedSearch ? results : loading,

@@ -3,7 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { fetchPersonalData, savePersonalData } from '../../shared/api/personal-file.js';
-import { formatDay, formatFullDate, libraryNow, parseTime } from '../../shared/base/times.js';
+import { formatDay, libraryNow, parseTime } from '../../shared/base/times.js';
 import { sayCount, languageName, languages, say } from '../../shared/base/words.js';
 import { copyableText } from '../../shared/ui/copy.js';
 import { checkbox, field, form, formValues, reasonField, select } from '../common/components.js';
@@ -32,7 +32,8 @@ import {
   periodText,
   statusText,
 } from '../reservations/reservation.js';
-import { staffRoleName, mayChangeAccount, roleFields } from './roles.js';
+import { ownedKeys } from './keys.js';
+import { mayChangeAccount, roleFields } from './roles.js';
 
 /** @typedef {import('../common/desk.js').User} User */
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
@@ -40,7 +41,6 @@ import { staffRoleName, mayChangeAccount, roleFields } from './roles.js';
 /** Past reservations fill the list up to this length. */
 const reservationsShownMin = 6;
 const upcomingReservationsMax = 1_000;
-const apiAccountsMax = 1_000;
 
 /** @param {User} user */
 const post = (user, /** @type {string} */ method, body = {}) =>
@@ -52,8 +52,7 @@ export function openPerson(user, matchDescription) {
   let reservations;
   /** @type {import('../loans/person-loans.js').Lent | undefined} */
   let userLoans;
-  /** @type {User[]} */
-  let apiAccounts = [];
+  const keys = may('administer') ? ownedKeys(user) : undefined;
   const canEditUser = mayChangeAccount(user);
   showDialog(() =>
     form(
@@ -102,14 +101,14 @@ export function openPerson(user, matchDescription) {
           : html`<p class="small">${say('staff.no-seats-of')}</p>`
     }
     ${userLoanLists(userLoans)}
-    ${apiAccounts.length ? issuedKeys(user, apiAccounts) : nothing}`,
+    ${keys?.list()}`,
       undefined,
       html`
     <button type="button" class="main" @click=${() => openBookingForm({ user })}>${say('staff.book')}</button>
     ${
       canEditUser
         ? html`
-      <button type="button" @click=${() => openEditDialog(user)}>${say('staff.edit')}</button>
+      <button type="button" @click=${() => openEditDialog(user, keys?.warning)}>${say('staff.edit')}</button>
       <button type="button" @click=${() => createSignInCode(user)}>${say('staff.code')}</button>
       <button type="button" @click=${() => downloadPersonalData(user)}>${say('staff.save-data')}</button>`
         : nothing
@@ -119,11 +118,6 @@ export function openPerson(user, matchDescription) {
   loadOptional(async () => {
     userLoans = await loadUserLoans(user);
   });
-  if (may('administer')) {
-    loadOptional(async () => {
-      apiAccounts = (await ask(`/v1/users?key_issuer=${user.id}&page_size=${apiAccountsMax}`)).users;
-    });
-  }
   refreshInBackground(async () => {
     reservations = await reservationsOf(user);
   }).then(() => {
@@ -161,50 +155,6 @@ async function ownReservations({ id }) {
  * @param {Reservation} invitation
  */
 const openMeeting = ({ id }) => attempt(async () => openReservation(await ask(`/v1/reservations/${id}`)));
-
-/**
- * Lists the programs and devices for which a person has created a key that is still valid.
- * @param {User} issuer
- * @param {User[]} apiAccounts
- */
-const issuedKeys = (issuer, apiAccounts) => html`
-  <h3>${say('staff.issued-keys')}</h3>
-  <ul class="seats-of issued-keys">${apiAccounts.map(
-    (each) => html`<li>
-    <span class="grow"><b>${each.name}</b> ${staffRoleName(each)}<br><small>${say('staff.key-until', {
-      day: formatFullDate(
-        new Date(
-          Math.max(
-            ...(each.keys ?? []).filter((key) => key.issuer_id === issuer.id).map((key) => Date.parse(key.expire_time)),
-          ),
-        ),
-      ),
-    })}</small></span>
-    ${
-      mayChangeAccount(each)
-        ? html`<button type="button" class="quiet" @click=${() => revokeKeys(each)}>
-      ${say('staff.revoke-keys')}</button>`
-        : nothing
-    }</li>`,
-  )}</ul>`;
-
-/** @param {User} apiAccount */
-const revokeKeys = (apiAccount) =>
-  showDialog(() =>
-    form(
-      say('staff.revoke-keys'),
-      html`
-  <p>${say('staff.revoke-keys-what', { name: apiAccount.name ?? '' })}</p>`,
-      {
-        text: say('staff.revoke-keys'),
-        said: say('staff.said-revoked', { name: apiAccount.name ?? '' }),
-        send: async () => {
-          await post(apiAccount, 'signOut');
-          dismissDialog();
-        },
-      },
-    ),
-  );
 
 /** @param {User} user */
 const removeSecondFactor = (user) =>
@@ -285,8 +235,8 @@ const languageChoices = (currentLanguage = '') => [
     : []),
 ];
 
-/** @param {User} user */
-function openEditDialog(user) {
+/** @param {User} user @param {() => unknown} [keysWarning] */
+function openEditDialog(user, keysWarning) {
   const roles = roleFields(user);
   const isOwn = user.id === desk.user?.id; // users can't change their own role
   showDialog(() =>
@@ -301,6 +251,7 @@ function openEditDialog(user) {
       ${select(say('staff.message-language'), 'language', languageChoices(user.language), user.language)}</div>
     ${isOwn ? nothing : roles.view()}
     ${checkbox(say('staff.block'), 'blocked', user.blocked)}
+    ${isOwn ? nothing : keysWarning?.()}
     ${
       user.no_show_times?.length || user.paused_until_time || localSuspensions(user).length
         ? checkbox(say('staff.forgive'), 'forgive')
@@ -345,7 +296,8 @@ function openEditDialog(user) {
       <button type="button" @click=${() => removeSecondFactor(user)}>${say('staff.remove-factor')}</button>`
         : nothing
     }
-    <button type="button" class="danger" @click=${() => openEraseDialog(user)}>${say('staff.erase')}</button>`,
+    <button type="button" class="danger" @click=${() => openEraseDialog(user, keysWarning)}>
+      ${say('staff.erase')}</button>`,
     ),
   );
   const shownRoles = JSON.stringify(
@@ -400,13 +352,14 @@ const createSignInCode = (user) =>
     );
   });
 
-/** @param {User} user */
-const openEraseDialog = (user) =>
+/** @param {User} user @param {() => unknown} [keysWarning] */
+const openEraseDialog = (user, keysWarning) =>
   showDialog(() =>
     form(
       say('staff.erase'),
       html`
   <p>${say('staff.erase-what', { name: user.name ?? '' })}</p>
+  ${keysWarning?.()}
   ${reasonField(say('staff.for-the-log'))}`,
       {
         text: say('staff.erase-now'),

@@ -25,6 +25,11 @@ export const importOverview = (report) => html`
   ${ignoredColumnsNote(report.ignored_columns?.filter((title) => title !== reasonTitle))}
   ${effectsText(effectsOf(report)) ? effectsView(effectsOf(report)) : nothing}
   ${report.nameless ? html`<p>${sayCount('transfer.nameless', report.nameless)}</p>` : nothing}
+  ${
+    report.ended_password_count
+      ? html`<p class="warning">${sayCount('transfer.ended-passwords', report.ended_password_count)}</p>`
+      : nothing
+  }
   ${report.problem_count ? problemList(report) : nothing}`;
 
 /** @param {string[]} [titles] */

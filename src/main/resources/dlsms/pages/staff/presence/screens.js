@@ -44,9 +44,12 @@ export const screensPage = {
             displayedArea = inputValue(event);
             show();
           })}
-          ${copyableText(
-            `${location.origin}/hall?${branch}${displayedArea && `&area=${encodeURIComponent(displayedArea)}`}`,
-          )}
+          ${copyableText(displayAddress())}
+          ${
+            may('administer')
+              ? html`<p><button @click=${openDisplayKeyDialog}>${say('screens.display-key')}</button></p>`
+              : html`<p class="small">${say('screens.ask-administrator')}</p>`
+          }
         </section>
         <section class="card"><h2>${say('screens.kiosk')}</h2><p>${say('screens.kiosk-how')}</p>
           ${copyableText(`${location.origin}/hall?kiosk&${branch}`)}</section>
@@ -54,6 +57,30 @@ export const screensPage = {
         ${seatChoices(isRoom).length ? roomDevicesCard() : nothing}</div>`;
   },
 };
+
+const displayAddress = () =>
+  `${location.origin}/hall?branch=${encodeURIComponent(desk.branch)}${
+    displayedArea && `&area=${encodeURIComponent(displayedArea)}`
+  }`;
+
+/** A display reads what students see, so it gets an API key without staff rights. */
+const openDisplayKeyDialog = () =>
+  showDialog(() =>
+    form(
+      say('screens.display-key'),
+      html`
+    ${field(say('staff.device-name'), 'name', '', { isNeeded: true, max: 50, focus: true })}
+    ${field(say('staff.key-days'), 'days', 365, { type: 'number', least: 1, isNeeded: true })}`,
+      {
+        text: say('staff.make-key-now'),
+        send: async ({ name, days }) => {
+          const body = { name: `screen-${name}`, role: 'STUDENT', staff_of: {}, days: Number(days) };
+          const { token, expire_time: expiry } = await ask('/v1/apiKeys', { verb: 'POST', body });
+          showKey(body.name, expiry, { how: say('screens.display-key-how'), text: `${displayAddress()}#key=${token}` });
+        },
+      },
+    ),
+  );
 
 const placeChoices = () => [{ id: '', text: say('staff.whole-library') }, ...areaChoices()];
 
@@ -156,15 +183,19 @@ function openRoomKeyDialog(kind) {
 /** @param {{name: string, kind: string, days: number, area?: string, seat_id?: number}} device */
 async function createKey(device) {
   const deviceKey = await ask('/v1/deviceKeys', { verb: 'POST', body: { ...device, branch: desk.branch } });
-  const { how: instructionText, text } = instructions(device.kind, deviceKey);
+  showKey(device.name, deviceKey.expire_time, instructions(device.kind, deviceKey));
+}
+
+/** @param {string} name @param {string} expiry @param {{how: string, text: string}} instruction */
+function showKey(name, expiry, { how, text }) {
   showDialog(() =>
     form(
-      say('staff.key-of', { name: device.name }),
+      say('staff.key-of', { name }),
       html`
-    <p>${instructionText}</p>
+    <p>${how}</p>
     ${copyableText(text, 'device-key')}
-    <p>${say('staff.key-once', { day: formatLastDay(parseTime(deviceKey.expire_time)) })}</p>
-    <p>${say('staff.key-withdraw', { account: `api:${device.name.replace(/^api:/i, '')}` })}</p>`,
+    <p>${say('staff.key-once', { day: formatLastDay(parseTime(expiry)) })}</p>
+    <p>${say('staff.key-withdraw', { account: `api:${name.replace(/^api:/i, '')}` })}</p>`,
     ),
   );
   /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();

@@ -252,7 +252,7 @@ export function noShowsSection(report) {
       ${barTable(
         say('report.away-groups'),
         [say('report.group'), ...columns],
-        groups.map((each) => [each.group || say('report.no-group'), ...cells(each)]),
+        groups.map((each) => [each.group || say('report.other-groups'), ...cells(each)]),
       )}`
         : nothing
     }

@@ -15,6 +15,7 @@ import {
   seatName,
   branchSeats,
   show,
+  worksEverywhere,
 } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { openSeat } from './live-plan.js';
@@ -158,7 +159,9 @@ const openBestMatch = () =>
     } else if (bestMatch) {
       bestMatch.go();
     } else if (text && !results.length) {
-      feedback.showProblem(say(may('manage') ? 'staff.nobody-found' : 'staff.nobody-found-desk', { text }));
+      feedback.showProblem(
+        say(may('manage') && worksEverywhere() ? 'staff.nobody-found' : 'staff.nobody-found-desk', { text }),
+      );
     }
   });
 

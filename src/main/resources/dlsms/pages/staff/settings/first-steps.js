@@ -63,7 +63,7 @@ const doneCount = () => steps.filter(isDone).length;
 const nextStep = () => steps.find((step) => !isDone(step));
 
 /** @param {import('../common/desk.js').User} user */
-const isScreen = (user) => /^screen-[0-9a-z]{10,}$/i.test(user.student_id ?? '');
+const isScreen = (user) => /^(api:screen-.+|screen-[0-9a-z]{10,})$/i.test(user.student_id ?? '');
 
 /** @param {import('../common/desk.js').User} user */
 const isStudent = (user) =>
@@ -199,10 +199,20 @@ function item(step, at) {
     <li data-step=${step} class=${isDone(step) ? 'done' : step === nextStep() ? 'next' : ''}>
       <i aria-hidden="true">${isDone(step) ? '✓' : at + 1}</i>
       <div><h2>${say(`steps.${step}`)}<span class="unseen">: ${say(isDone(step) ? 'steps.done' : 'steps.to-do')}</span>
-        </h2><p>${stepStatus(step)} ${step === 'people' && methods.registration ? say('steps.people-register') : ''}</p>
+        </h2><p>${stepStatus(step)} ${step === 'people' ? accessHint() : ''}</p>
         ${canCheckManually ? checkbox(say(`steps.${step}-tick`), step, isDone(step), onToggle) : nothing}</div>
       ${needsBranch ? html`<small>${say('steps.seats-first')}</small>` : stepButton(step)}</li>`;
 }
+
+/** Says how students get an account. */
+const accessHint = () =>
+  say(
+    methods.university || methods.directory
+      ? 'steps.people-university'
+      : methods.registration
+        ? 'steps.people-register'
+        : 'steps.people-codes',
+  );
 
 /** @param {Step} step */
 function stepStatus(step) {

@@ -205,7 +205,7 @@ function librarySettings({ group = '', card }) {
 /** @param {User} user */
 function signInSettings(user) {
   const methods = mine.cachedAt ? undefined : signInMethods(show);
-  const password = newPasswordOptions(methods);
+  const password = newPasswordOptions(methods, Boolean(user.permissions?.length));
   const hasNoPassword = isFromUniversity() || (methods?.directory && user.linked_services?.length);
   const passwordForm = html`
     <form @submit=${setPassword}>

@@ -27,6 +27,7 @@ import dlsms.core.model.ImportSource;
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.LocalPeriod;
 import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Ownership;
 import dlsms.core.model.Party;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Penalties;
@@ -135,7 +136,8 @@ final class PinnedLevelFour {
                 true,
                 true,
                 List.of(new IssuedKey(IssuedKey.API, BEN, time(9), time(10))),
-                Optional.of(new SecondFactor("seed", 59_000_000, 3, time(11))));
+                Optional.of(new SecondFactor("seed", 59_000_000, 3, time(11))),
+                Ownership.UNRECORDED);
     }
 
     private static AccountHistory history() {

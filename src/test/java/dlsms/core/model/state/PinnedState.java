@@ -104,7 +104,7 @@ public final class PinnedState {
         var state = new LibraryState(Policy.DEFAULT);
         state.restore(Level.SIX);
         state.restore(new Cluster("pinned", new byte[] {1, 2, 3}));
-        state.restore(new Retention(30, 2, new NameRetention(20, time(-1))));
+        state.restore(new Retention(30, 2, new NameRetention(20, time(-1), false)));
         records().forEach(state::restore);
         levelThreeRecords().forEach(state::restore);
         MessageQueue messages = state.messages();

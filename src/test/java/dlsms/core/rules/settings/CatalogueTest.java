@@ -9,6 +9,7 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Cluster;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.NameRetention;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
@@ -16,11 +17,14 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.Limits;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class CatalogueTest {
@@ -39,7 +43,26 @@ class CatalogueTest {
         assertThat(library.does(Actor.SYSTEM, new LibraryCommand.InitializeCluster(second)))
                 .isEqualTo(new Outcome.Done());
         assertThat(library.state.cluster()).contains(first);
-        assertThat(library.events).containsExactly(new LibraryEvent.ClusterInitialized(first));
+        assertThat(library.events).containsOnlyOnce(new LibraryEvent.ClusterInitialized(first));
+    }
+
+    @Test
+    void newClusterKeepsNamesFor400Days() {
+        library.does(Actor.SYSTEM, new LibraryCommand.InitializeCluster(new Cluster("one", new byte[] {1})));
+
+        assertThat(library.state.retention().names().days()).isEqualTo(400);
+    }
+
+    @Test
+    void upgradedClusterKeepsNamesAndIsUndecidedUntilAPeriodIsSet() {
+        library = Library.openAt(Level.OLDEST);
+        library.does(Actor.SYSTEM, new LibraryCommand.InitializeCluster(new Cluster("one", new byte[] {1})));
+        library.does(Actor.SYSTEM, new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
+        assertThat(library.state.retention().names().isUndecided()).isTrue();
+
+        library.does(new NameRetentionCommand.KeepNames(0));
+
+        assertThat(library.state.retention().names()).isEqualTo(new NameRetention(0, Instant.EPOCH, true));
     }
 
     @Test
