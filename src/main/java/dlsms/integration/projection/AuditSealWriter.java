@@ -21,14 +21,6 @@ final class AuditSealWriter {
     private static final String SELECT_LAST_NUMBER =
             "SELECT coalesce(max(number), 0) FROM projection.audit_log WHERE cluster = :cluster";
 
-    /** Selects the rows whose actor is one of the given users, and all rows of log entries about these users. */
-    private static final String SELECT_BY_USERS = "SELECT number, seal, " + AuditSealer.SEALED_COLUMNS + """
-             FROM projection.audit_log WHERE cluster = :cluster AND number IS NOT NULL AND (
-                actor_user_id = ANY(:users) OR log_index IN (
-                    SELECT log_index FROM projection.audit_log WHERE cluster = :cluster AND (
-                        (after->>'user_id')::integer = ANY(:users)
-                        OR (after->>'id')::integer = ANY(:users) AND jsonb_exists(after, 'student_id'))))""";
-
     private static final String SELECT_BY_NUMBERS = "SELECT number, " + AuditSealer.SEALED_COLUMNS
             + " FROM projection.audit_log WHERE cluster = :cluster AND number = ANY(:numbers)";
 
@@ -81,13 +73,6 @@ final class AuditSealWriter {
         lastRowNumber++;
         return Optional.of(
                 new NumberedSeal(lastRowNumber, sealer.computeHmac(lastRowNumber, AuditSealer.sealedValues(row))));
-    }
-
-    /** Finds the audit rows about these users, and returns the numbers of the rows whose seal is intact. */
-    List<Long> findIntactRowsOfUsers(List<Integer> userIds) {
-        return findIntactRows(handle.createQuery(SELECT_BY_USERS)
-                .bind("cluster", cluster)
-                .bindArray("users", Integer.class, userIds));
     }
 
     /** Returns the row numbers of the selected rows that have intact seals. */

@@ -16,7 +16,8 @@ final class EpochCleanup {
 
     private static final String DELETE = """
             DELETE FROM projection.%1$s WHERE ctid = ANY (ARRAY(
-                SELECT ctid FROM projection.%1$s WHERE epoch > :after AND epoch < :before LIMIT :max))""";
+                SELECT ctid FROM projection.%1$s WHERE epoch > :after AND epoch < :before
+                ORDER BY epoch LIMIT :max))""";
 
     private EpochCleanup() {}
 

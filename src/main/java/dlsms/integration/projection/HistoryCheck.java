@@ -5,9 +5,9 @@ import dlsms.core.model.LibraryEvent;
 import dlsms.core.storage.Outbox;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 
@@ -25,7 +25,7 @@ final class HistoryCheck {
             WHERE cluster = :cluster AND event = 'Gap'""";
 
     private static final String SELECT_AUDIT_ROWS = """
-            SELECT log_index, ordinal, term, at, actor_user_id, event FROM projection.audit_log
+            SELECT log_index, ordinal, term, at, actor_user_id, event, '' FROM projection.audit_log
             WHERE cluster = :cluster AND log_index > :after AND log_index <= :through AND event <> 'Gap'""";
 
     private static final String SELECT_NOTIFICATIONS = """
@@ -77,18 +77,24 @@ final class HistoryCheck {
     }
 
     private void check(List<OutboxEntry> entries, long afterIndex, long throughIndex) {
-        Set<String> auditRows = new HashSet<>();
-        Set<String> notifications = new HashSet<>();
+        Map<String, String> auditRows = new HashMap<>();
+        Map<String, String> notifications = new HashMap<>();
         for (AuditRow row : AuditRow.of(entries)) {
-            auditRows.add(format(row));
+            auditRows.put(format(row), "");
         }
         entries.forEach(entry -> collectNotifications(entry, notifications));
         compare("audit_log", SELECT_AUDIT_ROWS, auditRows, afterIndex, throughIndex);
         compare("notifications", SELECT_NOTIFICATIONS, notifications, afterIndex, throughIndex);
     }
 
-    private void compare(String table, String sql, Set<String> expectedRows, long afterIndex, long throughIndex) {
-        List<String> actualRows = new ArrayList<>();
+    /**
+     * @param sql a query whose last column is the message
+     * @param expectedRows the messages by the other columns. An erasure empties a message at different times in the
+     *     outbox and in PostgreSQL, so an empty one matches any
+     */
+    private void compare(
+            String table, String sql, Map<String, String> expectedRows, long afterIndex, long throughIndex) {
+        List<Map.Entry<String, String>> actualRows = new ArrayList<>();
         handle.createQuery(sql)
                 .bind("cluster", position.clusterNumber())
                 .bind("after", afterIndex)
@@ -104,16 +110,19 @@ final class HistoryCheck {
                                                 .toString()
                                         : row.getString(i));
                     }
-                    return String.join("|", cells);
+                    String message = cells.removeLast();
+                    return Map.entry(String.join("|", cells), message);
                 })
                 .forEach(actualRows::add);
         rowsChecked += actualRows.size();
-        for (String row : actualRows) {
-            if (!expectedRows.remove(row)) {
-                onDifference.accept(table + ": not as in the outbox: " + row);
+        for (Map.Entry<String, String> row : actualRows) {
+            String expected = expectedRows.remove(row.getKey());
+            String actual = row.getValue();
+            if (expected == null || !expected.isEmpty() && !actual.isEmpty() && !expected.equals(actual)) {
+                onDifference.accept(table + ": not as in the outbox: " + row.getKey());
             }
         }
-        expectedRows.stream().sorted().forEach(row -> onDifference.accept(table + ": missing: " + row));
+        expectedRows.keySet().stream().sorted().forEach(row -> onDifference.accept(table + ": missing: " + row));
     }
 
     private static String format(AuditRow row) {
@@ -127,19 +136,20 @@ final class HistoryCheck {
                 row.event().name());
     }
 
-    private static void collectNotifications(OutboxEntry entry, Set<String> into) {
+    private static void collectNotifications(OutboxEntry entry, Map<String, String> into) {
         int ordinal = 0;
         for (LibraryEvent event : entry.events()) {
             if (event instanceof LibraryEvent.WaiterNotified notified) {
-                into.add(String.join(
-                        "|",
-                        Long.toString(entry.position().index()),
-                        Integer.toString(ordinal),
-                        SqlValues.clamp(entry.stamp()).toString(),
-                        notified.entry().id().toString(),
-                        notified.entry().user().toString(),
-                        notified.seat().toString(),
-                        SqlValues.sanitize(notified.message())));
+                into.put(
+                        String.join(
+                                "|",
+                                Long.toString(entry.position().index()),
+                                Integer.toString(ordinal),
+                                SqlValues.clamp(entry.stamp()).toString(),
+                                notified.entry().id().toString(),
+                                notified.entry().user().toString(),
+                                notified.seat().toString()),
+                        SqlValues.sanitize(notified.message()));
             }
             ordinal++;
         }

@@ -1,7 +1,6 @@
 package dlsms.integration.projection;
 
 import dlsms.core.codec.OutboxEntry;
-import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.WaitlistEntry;
 import java.util.List;
@@ -10,8 +9,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Writes the tables audit_log and notifications. Existing rows change only when a user is erased, or when
- * {@link AuditAnonymizer} removes old names and notifications. Confined to one thread and one transaction.
+ * Writes the tables audit_log and notifications. Existing rows change only when {@link AuditEraser} or
+ * {@link AuditAnonymizer} removes personal data. Confined to one thread and one transaction.
  */
 final class HistoryWriter {
 
@@ -29,31 +28,16 @@ final class HistoryWriter {
             VALUES (:cluster, :index, :ordinal, :at, :entry, :user, :seat, :message)
             ON CONFLICT (cluster, log_index, ordinal) DO NOTHING""";
 
-    /** Removes the personal fields from the users' account records, which are recognized by their student_id. */
-    private static final String ERASE_PERSONAL_FIELDS = """
-            UPDATE projection.audit_log
-            SET before = before - '{%1$s}'::text[], after = after - '{%1$s}'::text[]
-            WHERE cluster = :cluster AND (after->>'id')::integer = ANY(:users)
-                AND jsonb_exists(after, 'student_id')""".formatted(String.join(",", AuditEntry.PERSONAL_FIELDS));
-
-    private static final String ERASE_ACTOR =
-            "UPDATE projection.audit_log SET actor = '' WHERE cluster = :cluster AND actor_user_id = ANY(:users)";
-
-    /** Clears staff-entered reasons, which may identify the user. A log entry's reason is repeated in all its rows. */
-    private static final String ERASE_REASONS = """
-            UPDATE projection.audit_log SET reason = '' WHERE cluster = :cluster AND reason <> '' AND log_index IN (
-                SELECT log_index FROM projection.audit_log WHERE cluster = :cluster AND reason <> '' AND (
-                    (after->>'user_id')::integer = ANY(:users)
-                    OR (after->>'id')::integer = ANY(:users) AND jsonb_exists(after, 'student_id')))""";
-
     private final Handle handle;
     private final int cluster;
     private final AuditSealWriter sealWriter;
+    private final AuditEraser eraser;
 
     HistoryWriter(Handle handle, int cluster, AuditSealer auditSealer) {
         this.handle = handle;
         this.cluster = cluster;
         this.sealWriter = new AuditSealWriter(handle, cluster, auditSealer);
+        this.eraser = new AuditEraser(handle, cluster, auditSealer);
     }
 
     /** @return the number of audit log rows for these entries */
@@ -62,30 +46,8 @@ final class HistoryWriter {
         writeAuditRows(rows);
         writeNotifications(entries);
         AuditAnonymizer.latestCutoff(entries).ifPresent(before -> AuditAnonymizer.advanceCutoff(handle, before));
-        erase(entries.stream()
-                .flatMap(entry -> entry.events().stream())
-                .flatMap(event -> event.recordChange().stream())
-                .filter(changed -> changed.cause() == Cause.USER_ERASED)
-                .map(changed -> changed.record().number())
-                .toList());
+        eraser.begin(AuditEraser.erasedAccounts(entries));
         return rows.size();
-    }
-
-    /**
-     * Removes the users' personal data but keeps the events. Each statement scans the whole log, so users are batched.
-     */
-    private void erase(List<Integer> userIds) {
-        if (userIds.isEmpty()) {
-            return;
-        }
-        List<Long> intactRowNumbers = sealWriter.findIntactRowsOfUsers(userIds);
-        for (String sql : List.of(ERASE_REASONS, ERASE_PERSONAL_FIELDS, ERASE_ACTOR)) {
-            handle.createUpdate(sql)
-                    .bind("cluster", cluster)
-                    .bindArray("users", Integer.class, userIds)
-                    .execute();
-        }
-        sealWriter.reseal(intactRowNumbers);
     }
 
     void writeAuditRows(List<AuditRow> rows) {

@@ -28,19 +28,27 @@ import org.jdbi.v3.core.Handle;
  */
 public record PersonalAuditRow(Instant time, String event, ActorKind actorKind, String change, String reason) {
 
-    /** Selects a user's rows. Accounts are recognized by their "staff" field; "party" lists guests by user number. */
+    private static final String SELECT_FROM_LOG = """
+            SELECT log_index, ordinal, at, actor_user_id, actor_staff, event, reason, before, after
+            FROM projection.audit_log WHERE cluster = :cluster AND""";
+
+    private static final String NEWEST_ROWS = "ORDER BY log_index DESC, ordinal DESC LIMIT :rows";
+
+    /**
+     * Selects a user's rows from three indexes. That of the guests has no order, and a limit on it could make the
+     * planner read the whole log backwards instead.
+     */
     private static final String SELECT_ROWS = """
+            WITH found AS (
+                (%1$s projection.owner_of(before, after) = :user %2$s)
+                UNION (%1$s actor_user_id = :user %2$s)
+                UNION (%1$s projection.guests_of(before, after) ?? :guest)
+                %2$s)
             SELECT at, actor_user_id, actor_staff, event, reason, before, after,
                 CASE WHEN event = :notified THEN (
                     SELECT min(message) FROM projection.notifications n
-                    WHERE n.cluster = a.cluster AND n.log_index = a.log_index AND n.user_id = :user) END AS message
-            FROM projection.audit_log a,
-                LATERAL (SELECT coalesce(after, before) AS changed) c,
-                LATERAL (SELECT (changed->>CASE WHEN jsonb_exists(changed, 'staff')
-                    THEN 'id' ELSE 'user_id' END)::integer AS owner) o
-            WHERE cluster = (SELECT cluster FROM projection.position)
-                AND (owner = :user OR actor_user_id = :user OR strpos(changed->>'party', :guest) > 0)
-            ORDER BY log_index DESC, ordinal DESC LIMIT :rows""";
+                    WHERE n.cluster = :cluster AND n.log_index = a.log_index AND n.user_id = :user) END AS message
+            FROM found a ORDER BY log_index DESC, ordinal DESC""".formatted(SELECT_FROM_LOG, NEWEST_ROWS);
 
     /**
      * The events for which the user may see the reason that staff entered. Other events may result from a command about
@@ -94,7 +102,12 @@ public record PersonalAuditRow(Instant time, String event, ActorKind actorKind, 
     static Rows find(Handle handle, UserId user, int rowsMax) {
         List<PersonalAuditRow> matchingRows = handle.createQuery(SELECT_ROWS)
                 .bind("user", user.value())
-                .bind("guest", "\"" + user + "\":")
+                .bind(
+                        "cluster",
+                        PositionTable.read(handle)
+                                .map(ProjectionPosition::clusterNumber)
+                                .orElse(0))
+                .bind("guest", user.toString())
                 .bind("notified", Cause.WAITER_NOTIFIED.auditName())
                 .bind("rows", rowsMax + 1)
                 .map((row, context) -> of(row, user))

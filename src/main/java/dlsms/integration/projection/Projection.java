@@ -141,7 +141,7 @@ public final class Projection implements AutoCloseable {
         return database.inTransaction(handle -> AuditSearch.find(handle, query));
     }
 
-    /** Returns the newest audit log rows about one user. Scans the whole log. */
+    /** Returns the newest audit log rows about one user. */
     public PersonalAuditRow.Rows findAuditRowsOfUser(UserId user, int rowsMax) {
         return database.inTransaction(handle -> PersonalAuditRow.find(handle, user, rowsMax));
     }

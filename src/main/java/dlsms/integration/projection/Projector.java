@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A transaction begins every 50 ms, or sooner when a batch is full: 2,000 entries, 1 MiB, or 5,000 rows of a
  * rebuild. It is retried after waiting 5 s for a connection or a lock, 25 s for a statement or 30 s for an answer, or
- * after idling for 5 s.
+ * after idling for 5 s. A batch that fails is retried at half its size, and the state stays {@code AWAY} meanwhile.
  */
 final class Projector implements AutoCloseable {
 
@@ -54,6 +54,7 @@ final class Projector implements AutoCloseable {
     private Optional<Long> failingSinceNanos = Optional.empty();
     private boolean isCleanupDone;
     private int projectedBatchCount;
+    private int batchEntriesMax;
     private Duration backoff = BACKOFF_MIN;
     private long lastLoggedNanos = System.nanoTime() - LOG_INTERVAL_NANOS;
 
@@ -96,6 +97,7 @@ final class Projector implements AutoCloseable {
 
     Projector(ProjectorContext context) {
         this.context = context;
+        this.batchEntriesMax = context.limits().entriesMax();
         this.thread = Threads.named("projector").unstarted(this::run);
     }
 
@@ -132,6 +134,9 @@ final class Projector implements AutoCloseable {
             // read-only or full database still answers reads.
             backoff = BACKOFF_MIN;
             failingSinceNanos = Optional.empty();
+            if (status.state() == ProjectionState.AWAY) {
+                setProjecting(status.oldestPendingTime());
+            }
             if (!hasMoreWork && !isClosing()) {
                 wakeSignal.tryAcquire(context.limits().pollInterval().toMillis(), TimeUnit.MILLISECONDS);
             }
@@ -229,7 +234,7 @@ final class Projector implements AutoCloseable {
         var limits = context.limits();
         long appliedIndex = context.source().appliedIndex().getAsLong();
         Outbox.Batch batch =
-                context.source().outbox().after(position.appliedIndex(), limits.entriesMax(), limits.bytesMax());
+                context.source().outbox().after(position.appliedIndex(), batchEntriesMax, limits.bytesMax());
         if (batch.through() < position.appliedIndex()) {
             setState(ProjectionState.WAITING, "");
             return false;
@@ -256,9 +261,15 @@ final class Projector implements AutoCloseable {
         return cleanUp(position);
     }
 
+    // A retry is no progress, so a failure is shown until a whole run has succeeded.
     private void setProjecting(Optional<Instant> oldestPendingTime) {
-        status =
-                new StatusSnapshot(ProjectionState.PROJECTING, cachedPosition, oldestPendingTime, Optional.empty(), "");
+        boolean isFailing = failingSinceNanos.isPresent() && status.state() == ProjectionState.AWAY;
+        status = new StatusSnapshot(
+                isFailing ? ProjectionState.AWAY : ProjectionState.PROJECTING,
+                cachedPosition,
+                oldestPendingTime,
+                failingSinceNanos,
+                isFailing ? status.problem() : "");
     }
 
     private boolean isPositionUpdateDue() {
@@ -286,7 +297,10 @@ final class Projector implements AutoCloseable {
                 return ProjectorContext.findChangedBranches(handle, position.epoch(), changes);
             });
             cachePosition(nextPosition);
-            isCleanupDone &= AuditAnonymizer.latestCutoff(batch.entries()).isEmpty();
+            isCleanupDone &= AuditAnonymizer.latestCutoff(batch.entries()).isEmpty()
+                    && AuditEraser.erasedAccounts(batch.entries()).isEmpty();
+            batchEntriesMax =
+                    (int) Math.min(2L * batchEntriesMax, context.limits().entriesMax());
             lastCommitNanos = System.nanoTime();
             context.counters().batchCount.incrementAndGet();
             context.counters()
@@ -297,6 +311,7 @@ final class Projector implements AutoCloseable {
             setProjecting(Optional.empty());
             context.notifyCommitted(branches);
         } catch (RuntimeException e) {
+            batchEntriesMax = Math.max(1, batch.entries().size() / 2);
             stopIfOverlap(
                     e,
                     position,
@@ -322,7 +337,8 @@ final class Projector implements AutoCloseable {
             AuditSealer sealer = context.source().createSealer();
             int rowsMax = context.limits().rowsMax();
             isCleanupDone = !context.database()
-                    .inTransaction(handle -> EpochCleanup.deleteBatch(handle, 0, position.epoch(), rowsMax)
+                    .inTransaction(handle -> new AuditEraser(handle, position.clusterNumber(), sealer).eraseBatch()
+                            || EpochCleanup.deleteBatch(handle, 0, position.epoch(), rowsMax)
                             || new AuditAnonymizer(handle, position.clusterNumber(), sealer).anonymizeBatch()
                             || ErasedAccountCleanup.cleanBatch(handle, position.clusterNumber(), sealer));
         }

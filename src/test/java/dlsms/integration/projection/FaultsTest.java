@@ -110,7 +110,7 @@ class FaultsTest {
             assertThat(projection.status(site.clock()).lagEntries()).isPositive();
             relay.heal();
             site.caughtUp();
-            assertThat(projection.status(site.clock()).problem()).isEmpty();
+            site.until(() -> projection.status(site.clock()).problem().isEmpty());
             site.isRight();
         }
     }
