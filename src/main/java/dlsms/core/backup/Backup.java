@@ -40,7 +40,7 @@ public final class Backup implements AutoCloseable {
     public static Backup open(RocksDatabase database, InstantSource clock) {
         String cluster = database.clusterId()
                 .orElseThrow(() -> new IllegalStateException("there is nothing to back up: no cluster was founded"));
-        SnapshotReader reader = new RocksSnapshots(database).open();
+        SnapshotReader reader = new RocksSnapshots(database).openForBackup();
         SnapshotMeta meta = reader.meta();
         var info = new BackupInfo(
                 cluster,

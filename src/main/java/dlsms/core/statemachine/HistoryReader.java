@@ -19,6 +19,7 @@ public final class HistoryReader {
     private final LibraryRecords records;
     private final Supplier<NameRetention> nameRetention;
     private final AtomicLong version = new AtomicLong();
+    private volatile long erasedLogIndex;
 
     HistoryReader(LibraryRecords records, Supplier<NameRetention> nameRetention) {
         this.records = records;
@@ -58,9 +59,23 @@ public final class HistoryReader {
         return storedHistory().search(query, consumer);
     }
 
-    /** Removes deleted data from the files on disk; see {@link StoredHistory#purge}. */
-    public void purge() {
-        storedHistory().purge();
+    /** See {@link StoredHistory#scrubbedErasureIndex}. */
+    public long scrubbedErasureIndex() {
+        return storedHistory().scrubbedErasureIndex();
+    }
+
+    /**
+     * Has the main loop delete the log up to {@code logIndex}, and removes deleted data from the files on disk.
+     *
+     * @return false if the call must be repeated; see {@link StoredHistory#purge}
+     */
+    public boolean purge(long logIndex) {
+        erasedLogIndex = logIndex;
+        return storedHistory().purge(logIndex);
+    }
+
+    long erasedLogIndex() {
+        return erasedLogIndex;
     }
 
     StoredHistory storedHistory() {

@@ -38,6 +38,12 @@ public interface LibraryRecords {
     /** Writes a change atomically. */
     void write(StateChange change);
 
+    /**
+     * Does a short step of removing erased users' personal data from stored events and answers. The default
+     * implementation does nothing.
+     */
+    default void scrubHistory() {}
+
     /** Returns a past reservation. Thread-safe. */
     Optional<Reservation> past(ReservationId id);
 

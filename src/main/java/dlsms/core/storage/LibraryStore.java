@@ -8,6 +8,7 @@ import dlsms.core.codec.RecordCodec;
 import dlsms.core.codec.ReservationCodec;
 import dlsms.core.codec.UserCodec;
 import dlsms.core.codec.ValueCodec;
+import dlsms.core.model.Cause;
 import dlsms.core.model.Cluster;
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.HistoryQuery;
@@ -50,6 +51,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     private final TotalsRecords totals;
     private final OutboxWriter outbox;
     private final TrimmedFamily requests;
+    private final HistoryScrubber scrubber;
     private volatile HistoryBlockIndex blockIndex = new HistoryBlockIndex();
 
     /**
@@ -65,6 +67,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
         this.totals = new TotalsRecords(database);
         this.outbox = new OutboxWriter(database, outboxLimits);
         this.requests = new TrimmedFamily(database, ColumnFamily.REQUESTS);
+        this.scrubber = new HistoryScrubber(database, outbox);
     }
 
     @Override
@@ -88,6 +91,10 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
         state.restore(appliedState.upgradeHold());
         state.recordOutageEnd(appliedState.outageEnd());
         state.restoreLastReservationBelowLevelThree(appliedState.lastReservationBelowLevelThree());
+        if (state.users().size() - state.accounts().erasedCount()
+                < appliedState.lastIds().user()) {
+            scrubber.schedule();
+        }
         return appliedState;
     }
 
@@ -178,6 +185,9 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
         StateRecord record = changed.record();
         ColumnFamily family = RecordKind.of(record).family();
         byte[] key = RecordKind.of(record).key(record.number());
+        if (changed.cause() == Cause.USER_ERASED) {
+            scrubber.schedule();
+        }
         if (changed.after().isEmpty()) {
             if (record instanceof Reservation deleted) {
                 delete(batch, deleted);
@@ -276,8 +286,25 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     }
 
     @Override
-    public void purge() {
+    public void scrubHistory() {
+        scrubber.step();
+    }
+
+    @Override
+    public long scrubbedErasureIndex() {
+        return scrubber.scrubbedErasureIndex();
+    }
+
+    @Override
+    public boolean purge(long logIndex) {
+        long baseIndex = database.get(ColumnFamily.META, MetaKey.BASE)
+                .map(record -> MetaRecords.decodeBase(record).index())
+                .orElse(0L);
+        if (baseIndex < logIndex || database.withFolder(RocksFolder::openSnapshotCount) > 0) {
+            return false;
+        }
         database.purge();
+        return true;
     }
 
     private static RequestRecord encode(RememberedRequest request) {

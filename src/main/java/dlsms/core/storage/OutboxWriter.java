@@ -85,6 +85,12 @@ final class OutboxWriter {
         }
     }
 
+    /** Records that the batch changes the size of an entry by {@code addedBytes}. */
+    void resize(RocksBatch batch, long addedBytes) {
+        extent = extent.plus(0, addedBytes);
+        batch.put(ColumnFamily.META, MetaKey.OUTBOX, extent.encode());
+    }
+
     /** Makes room for {@code addedBytes} bytes. */
     private void trim(RocksBatch batch, long appliedIndex, long addedBytes) {
         long lastExpiredIndex = appliedIndex - limits.entriesMax();

@@ -77,6 +77,10 @@ public final class RocksBatch {
         append(to);
     }
 
+    boolean isEmpty() {
+        return writeCount == 0;
+    }
+
     /** Returns the batch in RocksDB's format. */
     byte[] toByteArray() {
         byte[] encoded = Arrays.copyOf(bytes, size);

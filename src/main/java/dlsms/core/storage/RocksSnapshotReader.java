@@ -23,6 +23,7 @@ final class RocksSnapshotReader implements SnapshotReader {
 
     private final ReadView view;
     private final SnapshotMeta meta;
+    private Optional<ErasedRecordFilter> filter = Optional.empty();
 
     // The start position of each chunk read so far, plus that of the next chunk. The last position may be the end of
     // the state.
@@ -51,6 +52,12 @@ final class RocksSnapshotReader implements SnapshotReader {
 
     static RocksSnapshotReader open(RocksDatabase database) {
         return database.readOrReportCorruption(() -> openWithRetries(database));
+    }
+
+    /** Makes the reader leave out erased users' personal data. Must be called before the first chunk is read. */
+    RocksSnapshotReader withoutErasedData() {
+        filter = Optional.of(new ErasedRecordFilter(key -> view.get(ColumnFamily.USERS, key)));
+        return this;
     }
 
     private static RocksSnapshotReader openWithRetries(RocksDatabase database) {
@@ -156,14 +163,15 @@ final class RocksSnapshotReader implements SnapshotReader {
                 ColumnFamily.STATE.get(start.family()), cursor -> fillChunk(writer, start, cursor.seek(start.key())));
     }
 
-    private static Optional<Position> fillChunk(SnapshotChunk.Writer writer, Position start, Cursor cursor) {
+    private Optional<Position> fillChunk(SnapshotChunk.Writer writer, Position start, Cursor cursor) {
         ColumnFamily family = ColumnFamily.STATE.get(start.family());
         for (; cursor.isValid(); cursor.next()) {
             byte[] key = cursor.key();
             if (!family.isState(key)) {
                 continue;
             }
-            byte[] record = cursor.value();
+            byte[] stored = cursor.value();
+            byte[] record = filter.map(each -> each.apply(family, key, stored)).orElse(stored);
             int from = Arrays.equals(key, start.key()) ? start.offset() : 0;
             if (from == 0) {
                 Frame.verifyAndGetPayload(family, key, record);

@@ -26,6 +26,14 @@ public final class RocksSnapshots implements Snapshots {
         return RocksSnapshotReader.open(database);
     }
 
+    /**
+     * Like {@link #open}, but without the erased users' data that {@link HistoryScrubber} has not reached yet. The
+     * outbox's recorded size may then be too large, so only a restore, which computes it again, may read the result.
+     */
+    public SnapshotReader openForBackup() {
+        return RocksSnapshotReader.open(database).withoutErasedData();
+    }
+
     @Override
     public SnapshotStaging staging() {
         return database.staging();

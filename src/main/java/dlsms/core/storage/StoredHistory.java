@@ -28,9 +28,15 @@ public interface StoredHistory {
     /** Returns whether the oldest entry in the outbox was stamped before {@code moment}. */
     boolean hasEventsBefore(Instant moment);
 
+    /** Returns the log index of the newest erasure that the stored events and answers reflect, or 0. */
+    long scrubbedErasureIndex();
+
     /**
      * Physically removes deleted records from the files, where they would otherwise remain until a compaction. This may
      * take minutes.
+     *
+     * @return false if it is too early, because the log still has the entry at {@code logIndex}, or because an open
+     *     snapshot keeps deleted records
      */
-    void purge();
+    boolean purge(long logIndex);
 }

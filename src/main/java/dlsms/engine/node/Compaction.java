@@ -49,6 +49,7 @@ final class Compaction {
     private long cutoffMicros;
     private long lastSearchCutoffMicros;
     private long lastExpiredIndex;
+    private long erasedIndex;
 
     /** The entries after {@code index} are kept for a follower that is receiving a snapshot. */
     private record LogPin(long index, long untilNanos) {}
@@ -93,6 +94,11 @@ final class Compaction {
      */
     void setRetentionCutoff(long stampMicros) {
         cutoffMicros = stampMicros;
+    }
+
+    /** Schedules the deletion of the entries up to {@code index}, because they contain data that has been erased. */
+    void setErasedIndex(long index) {
+        erasedIndex = index;
     }
 
     /**
@@ -140,9 +146,10 @@ final class Compaction {
                     findLastExpired(status.base().index(), status.last().index());
             lastSearchCutoffMicros = cutoffMicros;
         }
-        return lastExpiredIndex <= status.base().index()
+        long lastUnwantedIndex = Math.max(lastExpiredIndex, erasedIndex);
+        return lastUnwantedIndex <= status.base().index()
                 ? 0
-                : Math.min(lastExpiredIndex, Math.min(durableIndex, highestDeletableIndex(status)));
+                : Math.min(lastUnwantedIndex, Math.min(durableIndex, highestDeletableIndex(status)));
     }
 
     /**

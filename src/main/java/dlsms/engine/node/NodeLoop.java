@@ -215,6 +215,13 @@ final class NodeLoop {
     /** Performs a small amount of periodic maintenance at each tick. */
     private void runMaintenance() {
         if (inbox.hasTicked()) {
+            machine.runMaintenance();
+            long erasedIndex = machine.erasedLogIndex();
+            if (durableIndex < erasedIndex && erasedIndex <= machine.appliedIndex()) {
+                diskMonitor.runTimed(ports.disk()::probe); // an idle node makes no other synced write
+                durableIndex = machine.appliedIndex();
+            }
+            compaction.setErasedIndex(erasedIndex);
             compaction.setRetentionCutoff(machine.retentionCutoffMicros());
             compaction.compactIfNeeded(raft.status(), durableIndex).ifPresent(inbox::addOwnInput);
             diskMonitor.probeIfDue();

@@ -37,6 +37,14 @@ public interface StateMachine {
         return 0;
     }
 
+    /** Returns the index of an applied entry up to which the log must be deleted, because it has erased data. */
+    default long erasedLogIndex() {
+        return 0;
+    }
+
+    /** Does a small amount of background work, which changes no decision. Called at each tick. */
+    default void runMaintenance() {}
+
     /** Discards the in-memory state and reloads it, after the disk was reopened or a snapshot was installed. */
     void reload();
 }

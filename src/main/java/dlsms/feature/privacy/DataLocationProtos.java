@@ -63,7 +63,7 @@ final class DataLocationProtos {
                 "nodes",
                 "Nodes",
                 List.of(installation.node() + ": " + installation.folder()),
-                "Each node has all data in its folder.",
+                "Each node has all data in its folder. An erased person's details leave its files within an hour.",
                 "The periods above apply. " + historyLimits
                         + (days == 0
                                 ? ", which can be years in a small library."

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes names that are older than the retention period. The leader proposes the commands, and every node then purges
- * the dropped data from its memory and files. Runs on its own thread.
+ * the dropped data from its memory and files, as it does after an erasure. Runs on its own thread.
  */
 public final class NameSweeper implements AutoCloseable {
 
@@ -51,6 +51,7 @@ public final class NameSweeper implements AutoCloseable {
     private Instant nextSearchAt = Instant.EPOCH;
     private Instant scheduledPurgeCutoff = Instant.EPOCH;
     private Instant nextPurgeAt = Instant.MAX;
+    private long purgedErasureIndex;
 
     public NameSweeper(Gateway gateway, NoticeList notices) {
         this.gateway = gateway;
@@ -70,12 +71,12 @@ public final class NameSweeper implements AutoCloseable {
 
     private void sweepIfDue() {
         Optional<Instant> cutoff = gateway.machine().history().nameRetention().cutoff(gateway.now());
-        if (cutoff.isEmpty()) {
-            return;
-        }
         try {
-            notices.evictExpired();
             purgeIfDue();
+            if (cutoff.isEmpty()) {
+                return;
+            }
+            notices.evictExpired();
             if (gateway.node().isLeader() && isSweepDue(cutoff.get())) {
                 joinOrAbort(gateway.read(systemCall(), state -> ExpiredDataSearch.SearchInput.of(state, gateway.now())))
                         .ifPresent(this::sweep);
@@ -94,10 +95,16 @@ public final class NameSweeper implements AutoCloseable {
     private void purgeIfDue() {
         HistoryReader history = gateway.machine().history();
         Instant droppedBefore = history.nameRetention().droppedBefore();
+        long erasureIndex = history.scrubbedErasureIndex();
+        boolean hasDeletedData = !droppedBefore.equals(scheduledPurgeCutoff) || erasureIndex > purgedErasureIndex;
         if (gateway.now().isAfter(nextPurgeAt)) {
-            nextPurgeAt = Instant.MAX;
-            history.purge();
-        } else if (nextPurgeAt.equals(Instant.MAX) && !droppedBefore.equals(scheduledPurgeCutoff)) {
+            nextPurgeAt = Instant.MAX; // also if the purge fails
+            if (history.purge(erasureIndex)) {
+                purgedErasureIndex = erasureIndex;
+            } else {
+                nextPurgeAt = Instant.EPOCH;
+            }
+        } else if (nextPurgeAt.equals(Instant.MAX) && hasDeletedData) {
             scheduledPurgeCutoff = droppedBefore;
             nextPurgeAt = gateway.now()
                     .plus(PURGE_DELAY)

@@ -1,5 +1,6 @@
 package dlsms.core.statemachine;
 
+import dlsms.core.storage.DecodedRecords;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.BookingRule;
@@ -83,6 +84,21 @@ class ErasedRoomAnswersTest {
         log.add(new LibraryCommand.EraseUser(ANN));
 
         assertAnswers("Seminar", "", "", "", "");
+    }
+
+    @Test
+    void erasureRemovesTheAnswersFromTheOutbox() {
+        log.add(new LibraryCommand.EraseUser(ANN));
+        try (var database = new RocksDatabase(folder, new NodeId("n1"))) {
+            var machine = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
+            machine.apply(log.all());
+            machine.runMaintenance();
+
+            assertThat(DecodedRecords.of(database).get("outbox"))
+                    .filteredOn(entry -> entry.contains("Seminar"))
+                    .isNotEmpty()
+                    .allMatch(entry -> entry.contains("user_id: 2 seat_id"));
+        }
     }
 
     @Test

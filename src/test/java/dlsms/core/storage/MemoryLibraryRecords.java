@@ -222,5 +222,12 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
 
     /** Does nothing, because this fake has no files. */
     @Override
-    public void purge() {}
+    public long scrubbedErasureIndex() {
+        return 0;
+    }
+
+    @Override
+    public boolean purge(long logIndex) {
+        return true;
+    }
 }

@@ -118,9 +118,7 @@ class NameRetentionTest {
         Stream.concat(zora.words().stream(), yuri.words().stream())
                 .forEach(word -> assertThat(places(word)).as(word).isEqualTo(ALL_STORES_EXCEPT_REDIS));
         lane.postAsStaff("/v1/users/" + yuri.number() + ":erase", "{}");
-        // Erasing an account alone leaves the name in the change history.
-        assertThat(places(yuri.name())).contains("log", "outbox", "backup");
-        assertThat(filesContain(yuri.name())).isTrue();
+        assertThat(places(yuri.name())).doesNotContain("backup");
         pass(Duration.ofDays(1));
         verify();
         assertThat(report()).isEqualTo(report);
