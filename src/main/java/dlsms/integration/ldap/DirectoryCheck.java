@@ -32,17 +32,14 @@ public final class DirectoryCheck implements SignInCheck {
     @Override
     public Findings run() {
         var findings = new Findings();
-        try (var session = connections.open()) {
-            if (session.unencryptedReason().isEmpty()) {
+        try (LDAPConnection connection = connections.open()) {
+            if (connection.getSSLSession() != null) {
                 findings.notes().add("the connection is encrypted");
-            } else if (!session.isLoopback()) {
-                findings.problems()
-                        .add("passwords travel unencrypted, because " + session.unencryptedReason()
-                                + ". Use ldaps://, or --ldap-ca"
-                                + " if the directory's certificate is of the university's own authority");
+            } else if (!connection.getConnectedInetAddress().isLoopbackAddress()) {
+                findings.problems().add("passwords travel unencrypted, because the URL ends in ?tls=off");
             }
             if (settings.lookup() instanceof DirectorySettings.BySearch bySearch) {
-                checkSearch(bySearch, session.connection(), findings);
+                checkSearch(bySearch, connection, findings);
             } else {
                 findings.notes().add("whether people find their entry can only be seen when somebody signs in");
             }

@@ -27,28 +27,11 @@ final class DirectoryConnections {
         this.servers = servers;
     }
 
-    /**
-     * An open connection to the directory.
-     *
-     * @param unencryptedReason why the connection is not encrypted, or empty if it is encrypted
-     */
-    record OpenConnection(LDAPConnection connection, String unencryptedReason) implements AutoCloseable {
-
-        boolean isLoopback() {
-            return connection.getConnectedInetAddress().isLoopbackAddress();
-        }
-
-        @Override
-        public void close() {
-            connection.close();
-        }
-    }
-
     /** Connects to the first reachable server. If none is reachable, throws the last server's error. */
-    OpenConnection open() throws LDAPException {
+    LDAPConnection open() throws LDAPException {
         var failure = new LDAPException(ResultCode.CONNECT_ERROR, "the name of the host has no address");
-        for (LDAPURL server : servers.urls()) {
-            for (InetAddress address : resolve(server.getHost())) {
+        for (DirectorySettings.Server server : servers.all()) {
+            for (InetAddress address : resolve(server.url().getHost())) {
                 try {
                     return open(server, address);
                 } catch (LDAPException e) {
@@ -68,27 +51,29 @@ final class DirectoryConnections {
         }
     }
 
-    private OpenConnection open(LDAPURL server, InetAddress address) throws LDAPException {
-        SSLContext tlsContext = createTlsContext();
-        if (server.getScheme().equals("ldaps")) {
-            return new OpenConnection(connect(server, address, tlsContext.getSocketFactory()), "");
+    private LDAPConnection open(DirectorySettings.Server server, InetAddress address) throws LDAPException {
+        if (server.isPlainText()) {
+            return connect(server.url(), address, SocketFactory.getDefault());
         }
-        LDAPConnection connection = connect(server, address, SocketFactory.getDefault());
-        String unencryptedReason;
+        SSLContext tlsContext = createTlsContext();
+        if (server.url().getScheme().equals("ldaps")) {
+            return connect(server.url(), address, tlsContext.getSocketFactory());
+        }
+        LDAPConnection connection = connect(server.url(), address, SocketFactory.getDefault());
         try {
             ExtendedResult result = connection.processExtendedOperation(new StartTLSExtendedRequest(tlsContext));
-            if (result.getResultCode() == ResultCode.SUCCESS) {
-                return new OpenConnection(connection, "");
+            if (result.getResultCode() != ResultCode.SUCCESS) {
+                throw new LDAPException(result);
             }
-            unencryptedReason = "the directory refuses StartTLS: " + result.getResultCode();
+            return connection;
         } catch (LDAPException e) {
-            unencryptedReason = "StartTLS failed: " + e.getMessage();
+            connection.close();
+            throw new LDAPException(
+                    ResultCode.CONFIDENTIALITY_REQUIRED,
+                    "StartTLS failed: " + e.getMessage()
+                            + ". Use ldaps://, or append ?tls=off to the URL to allow plain text",
+                    e);
         }
-        connection.close();
-        if (servers.requiresTls() || servers.caFile().isPresent()) {
-            throw new LDAPException(ResultCode.CONFIDENTIALITY_REQUIRED, unencryptedReason);
-        }
-        return new OpenConnection(connect(server, address, SocketFactory.getDefault()), unencryptedReason);
     }
 
     private static LDAPConnection connect(LDAPURL server, InetAddress address, SocketFactory socketFactory)

@@ -8,9 +8,9 @@ import com.unboundid.ldap.sdk.LDAPURL;
 import dlsms.integration.auth.RoleGroups;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.naming.ldap.Rdn;
 
 /**
@@ -28,41 +28,53 @@ public record DirectorySettings(Servers servers, Lookup lookup, AttributeMapping
     /**
      * The directory's servers. The first reachable one is used.
      *
-     * @param urls the server URLs, all with the same base DN
+     * @param all the servers, which have the same base DN
      * @param caFile the file with the CA certificates, or empty for Java's default trust store
-     * @param requiresTls whether {@code ldap://} requires StartTLS; if false, StartTLS is used when the server supports
-     *     it
      */
-    public record Servers(List<LDAPURL> urls, Optional<Path> caFile, boolean requiresTls) {
+    public record Servers(List<Server> all, Optional<Path> caFile) {
 
         /**
          * @param urls one or more URLs of the form {@code ldaps://HOST/BASE}, separated by spaces
          * @throws IllegalArgumentException if a URL is invalid
          */
-        public static Servers of(String urls, Optional<Path> caFile, boolean requiresTls) {
-            List<LDAPURL> servers = new ArrayList<>();
-            for (String url : urls.strip().split("\\s+")) {
-                servers.add(parseUrl(url));
-            }
-            if (servers.stream().map(LDAPURL::getBaseDN).distinct().count() > 1) {
+        public static Servers of(String urls, Optional<Path> caFile) {
+            List<Server> servers =
+                    Stream.of(urls.strip().split("\\s+")).map(Server::parse).toList();
+            if (servers.stream().map(each -> each.url().getBaseDN()).distinct().count() > 1) {
                 throw new IllegalArgumentException("all servers must have the same base DN");
             }
-            return new Servers(List.copyOf(servers), caFile, requiresTls);
-        }
-
-        private static LDAPURL parseUrl(String url) {
-            try {
-                if (url.matches("ldaps?://[^/]+(/.*)?")) {
-                    return new LDAPURL(url);
-                }
-            } catch (LDAPException e) {
-                throw new IllegalArgumentException("'" + url + "' can't be read: " + e.getMessage(), e);
-            }
-            throw new IllegalArgumentException("must be ldaps://HOST/BASE, not '" + url + "'");
+            return new Servers(servers, caFile);
         }
 
         DN baseDn() {
-            return urls.getFirst().getBaseDN();
+            return all.getFirst().url().getBaseDN();
+        }
+    }
+
+    /** @param isPlainText whether the operator has turned TLS off; otherwise {@code ldap://} requires StartTLS */
+    public record Server(LDAPURL url, boolean isPlainText) {
+
+        private static final String PLAIN_TEXT_SUFFIX = "?tls=off";
+
+        private static Server parse(String text) {
+            boolean isPlainText = text.endsWith(PLAIN_TEXT_SUFFIX);
+            String url = isPlainText ? text.substring(0, text.length() - PLAIN_TEXT_SUFFIX.length()) : text;
+            if (!url.matches("ldaps?://[^/]+(/.*)?")) {
+                throw new IllegalArgumentException("must be ldaps://HOST/BASE, not '" + text + "'");
+            }
+            if (isPlainText && url.startsWith("ldaps")) {
+                throw new IllegalArgumentException("ldaps:// is TLS, so tls=off contradicts it");
+            }
+            try {
+                return new Server(new LDAPURL(url), isPlainText);
+            } catch (LDAPException e) {
+                throw new IllegalArgumentException("'" + text + "' can't be read: " + e.getMessage(), e);
+            }
+        }
+
+        @Override
+        public String toString() {
+            return url + (isPlainText ? PLAIN_TEXT_SUFFIX : "");
         }
     }
 
@@ -182,6 +194,6 @@ public record DirectorySettings(Servers servers, Lookup lookup, AttributeMapping
 
     @Override
     public String toString() {
-        return String.join(" ", servers.urls().stream().map(LDAPURL::toString).toList());
+        return String.join(" ", servers.all().stream().map(Server::toString).toList());
     }
 }

@@ -107,48 +107,46 @@ public final class UniversityDirectory {
     private DirectoryResult signIn(DirectorySettings.ByLogin lookup, Attempt attempt)
             throws LDAPException, AmbiguousIdentityException {
         String name = lookup.bindName(attempt.username());
-        try (var userSession = connections.open()) {
+        try (LDAPConnection userConnection = connections.open()) {
             Optional<DirectoryResult> refusal =
-                    tryBind(userSession.connection(), name, TypedText.comparisonKey(attempt.username()), attempt);
+                    tryBind(userConnection, name, TypedText.comparisonKey(attempt.username()), attempt);
             if (refusal.isPresent()) {
                 return refusal.get();
             }
             var entryFinder = new PersonEntryFinder(
-                    userSession.connection(), settings.servers().baseDn(), personReader.requestedAttributes());
-            return readAuthenticatedPerson(userSession.connection(), entryFinder.findBoundEntry(name));
+                    userConnection, settings.servers().baseDn(), personReader.requestedAttributes());
+            return readAuthenticatedPerson(userConnection, entryFinder.findBoundEntry(name));
         }
     }
 
     private DirectoryResult signIn(DirectorySettings.BySearch lookup, Attempt attempt)
             throws LDAPException, AmbiguousIdentityException {
-        try (var searchSession = connections.open()) {
-            lookup.bind(searchSession.connection());
+        try (LDAPConnection searchConnection = connections.open()) {
+            lookup.bind(searchConnection);
             var entryFinder = new PersonEntryFinder(
-                    searchSession.connection(), settings.servers().baseDn(), personReader.requestedAttributes());
+                    searchConnection, settings.servers().baseDn(), personReader.requestedAttributes());
             Optional<SearchResultEntry> found = entryFinder.findMatching(lookup.createFilter(attempt.username()));
             if (found.isEmpty()) {
                 return new DirectoryResult.InvalidCredentials();
             }
             String name = found.get().getDN();
-            try (var userSession = connections.open()) {
-                Optional<DirectoryResult> refusal = tryBind(userSession.connection(), name, name, attempt);
-                return refusal.isPresent()
-                        ? refusal.get()
-                        : readAuthenticatedPerson(searchSession.connection(), found.get());
+            try (LDAPConnection userConnection = connections.open()) {
+                Optional<DirectoryResult> refusal = tryBind(userConnection, name, name, attempt);
+                return refusal.isPresent() ? refusal.get() : readAuthenticatedPerson(searchConnection, found.get());
             }
         }
     }
 
     private DirectoryResult find(DirectorySettings.BySearch lookup, String name)
             throws LDAPException, AmbiguousIdentityException {
-        try (var searchSession = connections.open()) {
-            lookup.bind(searchSession.connection());
+        try (LDAPConnection searchConnection = connections.open()) {
+            lookup.bind(searchConnection);
             var entryFinder = new PersonEntryFinder(
-                    searchSession.connection(), settings.servers().baseDn(), personReader.requestedAttributes());
+                    searchConnection, settings.servers().baseDn(), personReader.requestedAttributes());
             Optional<SearchResultEntry> found = entryFinder.findMatching(lookup.createFilter(name));
             return found.isEmpty()
                     ? new DirectoryResult.InvalidCredentials()
-                    : readAuthenticatedPerson(searchSession.connection(), found.get());
+                    : readAuthenticatedPerson(searchConnection, found.get());
         }
     }
 

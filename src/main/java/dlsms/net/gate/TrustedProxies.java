@@ -13,8 +13,8 @@ import java.util.Optional;
  */
 public final class TrustedProxies {
 
-    /** This machine and the private networks, in the format of {@link #parse}. */
-    public static final String DEFAULT = "127.0.0.0/8,::1,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,fc00::/7";
+    /** Only this machine, in the format of {@link #parse}. */
+    public static final String DEFAULT = "127.0.0.0/8,::1";
 
     /** The value for {@link #parse} that trusts no proxy. */
     public static final String NONE = "none";

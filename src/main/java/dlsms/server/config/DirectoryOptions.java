@@ -28,7 +28,6 @@ final class DirectoryOptions {
             NodeOption.LDAP_ROLES,
             NodeOption.LDAP_NESTED_GROUPS,
             NodeOption.LDAP_CA,
-            NodeOption.LDAP_STARTTLS,
             NodeOption.LDAP_WRONG_PASSWORDS);
 
     private final ConfigReader reader;
@@ -61,8 +60,7 @@ final class DirectoryOptions {
         return DirectorySettings.Servers.of(
                 url,
                 reader.value(NodeOption.LDAP_CA)
-                        .map(file -> ConfigReader.requireReadablePath(NodeOption.LDAP_CA, file)),
-                reader.isEnabled(NodeOption.LDAP_STARTTLS));
+                        .map(file -> ConfigReader.requireReadablePath(NodeOption.LDAP_CA, file)));
     }
 
     private DirectorySettings.Lookup readUserLookup() {

@@ -70,8 +70,8 @@ public enum NodeOption {
             "ADDRESS,...",
             TrustedProxies.DEFAULT,
             "addresses or networks of proxies. Per-address limits use x-forwarded-for for calls from"
-                    + " these, and the connection's address for all others. List only the proxies if other machines"
-                    + " in these networks call nodes directly; 'none' if there is no proxy"),
+                    + " these, and the connection's address for all others. List every proxy on another machine;"
+                    + " 'none' if there is no proxy"),
     CORS_ORIGINS(
             "ORIGIN,...",
             "",
@@ -149,7 +149,8 @@ public enum NodeOption {
             "URL",
             "",
             "checks the passwords of users without a local password against the university's directory:"
-                    + " ldaps://HOST/BASE, or several separated by spaces. Requires --ldap-login,"
+                    + " ldaps://HOST/BASE, or ldap:// with StartTLS, or several separated by spaces. Append ?tls=off"
+                    + " to allow plain text. Requires --ldap-login,"
                     + " --ldap-search-login or --ldap-filter"),
     LDAP_LOGIN(
             "NAME",
@@ -183,7 +184,6 @@ public enum NodeOption {
                     + " gives the role in one branch"),
     LDAP_NESTED_GROUPS("", "false", "also counts the members of groups nested in these groups. For Active Directory"),
     LDAP_CA("FILE", "", "CA certificate for the directory, if Java doesn't trust its CA"),
-    LDAP_STARTTLS("", "false", "requires StartTLS for an ldap:// directory. By default StartTLS is used if it works"),
     LDAP_WRONG_PASSWORDS(
             "COUNT/MINUTES",
             "4/30",

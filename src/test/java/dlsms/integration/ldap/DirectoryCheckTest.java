@@ -27,9 +27,9 @@ class DirectoryCheckTest {
     }
 
     private List<String> faults(String base, DirectorySettings.SearchAccount account, String staff) {
-        String url = "ldap://127.0.0.1:" + port + "/" + base;
+        String url = "ldap://127.0.0.1:" + port + "/" + base + "?tls=off";
         return new DirectoryCheck(new DirectorySettings(
-                        DirectorySettings.Servers.of(url, Optional.empty(), false),
+                        DirectorySettings.Servers.of(url, Optional.empty()),
                         new DirectorySettings.BySearch(Optional.of(account), "(uid={})"),
                         new DirectorySettings.AttributeMapping(
                                 Optional.empty(), Optional.empty(), Optional.of(staff), Optional.empty(), false),

@@ -53,11 +53,10 @@ class DirectoryEncryptionTest {
                 new TrustAllTrustManager());
     }
 
-    private static DirectorySettings settings(
-            FakeDirectory campus, String scheme, Optional<Path> authority, boolean encrypted) {
+    private static DirectorySettings settings(FakeDirectory campus, String scheme, Optional<Path> authority) {
         String url = scheme + "://127.0.0.1:" + campus.server().getListenPort() + "/" + FakeDirectory.BASE;
         return new DirectorySettings(
-                DirectorySettings.Servers.of(url, authority, encrypted),
+                DirectorySettings.Servers.of(url, authority),
                 campus.settings().lookup(),
                 FakeDirectory.NO_DETAILS,
                 FakeDirectory.BUDGET);
@@ -83,9 +82,9 @@ class DirectoryEncryptionTest {
     void certificateFromAPrivateCaIsTrustedOnlyIfTheCaIsConfigured() throws Exception {
         var secure = InMemoryListenerConfig.createLDAPSConfig("s", HERE, 0, keys.createSSLServerSocketFactory(), null);
         try (var campus = campus(secure)) {
-            assertThat(ask(settings(campus, "ldaps", Optional.of(authority), false)))
+            assertThat(ask(settings(campus, "ldaps", Optional.of(authority))))
                     .isInstanceOf(DirectoryResult.Authenticated.class);
-            var unknown = settings(campus, "ldaps", Optional.empty(), false);
+            var unknown = settings(campus, "ldaps", Optional.empty());
             assertSilent(unknown);
             assertThat(new DirectoryCheck(unknown).run().problems())
                     .singleElement()
@@ -101,7 +100,7 @@ class DirectoryEncryptionTest {
     void browserSignInSucceedsOrShowsThatTheAccountIsLocked(DirectoryProduct product) throws Exception {
         var secure = InMemoryListenerConfig.createLDAPSConfig("s", HERE, 0, keys.createSSLServerSocketFactory(), null);
         try (var campus = new FakeDirectory(product, secure);
-                var node = library(settings(campus, "ldaps", Optional.of(authority), false));
+                var node = library(settings(campus, "ldaps", Optional.of(authority)));
                 var browser = new Browser(390, 800)) {
             campus.add("s77", "Ada");
             campus.add("s66", "Eve");
@@ -135,7 +134,7 @@ class DirectoryEncryptionTest {
                     "s", HERE, 0, keys(named).createSSLServerSocketFactory(), null);
             try (var campus = campus(secure)) {
                 String url = "ldaps://localhost:" + campus.server().getListenPort() + "/" + FakeDirectory.BASE;
-                var servers = DirectorySettings.Servers.of(url, Optional.of(authority), false);
+                var servers = DirectorySettings.Servers.of(url, Optional.of(authority));
                 var settings = new DirectorySettings(
                         servers, campus.settings().lookup(), FakeDirectory.NO_DETAILS, FakeDirectory.BUDGET);
                 assertThat(ask(settings))
@@ -148,29 +147,34 @@ class DirectoryEncryptionTest {
     }
 
     @Test
-    void startTlsIsUsedIfAvailableAndCanBeRequired() throws Exception {
+    void startTlsWithAnUntrustedCertificateIsRefused() throws Exception {
         var both = InMemoryListenerConfig.createLDAPConfig("b", HERE, 0, keys.createSSLSocketFactory());
         try (var campus = campus(both)) {
-            var servers =
-                    settings(campus, "ldap", Optional.of(authority), false).servers();
-            try (var opened = new DirectoryConnections(servers).open()) {
-                assertThat(opened.unencryptedReason()).isEmpty();
-                assertThat(opened.connection().getSSLSession()).isNotNull();
-            }
-            // Without the CA, the certificate cannot be verified.
-            assertThat(ask(settings(campus, "ldap", Optional.empty(), false)))
-                    .isInstanceOf(DirectoryResult.Authenticated.class);
-            assertSilent(settings(campus, "ldap", Optional.empty(), true));
+            var trusted = settings(campus, "ldap", Optional.of(authority));
+            assertThat(ask(trusted)).isInstanceOf(DirectoryResult.Authenticated.class);
+            assertThat(new DirectoryCheck(trusted).run().notes()).contains("the connection is encrypted");
+
+            var untrusted = settings(campus, "ldap", Optional.empty());
+            assertSilent(untrusted);
+            assertThat(new DirectoryCheck(untrusted).run().problems())
+                    .singleElement()
+                    .asString()
+                    .contains("--ldap-ca");
         }
     }
 
     @Test
-    void directoryWithoutStartTlsIsRefusedOnlyIfTlsIsRequired() throws Exception {
+    void directoryWithoutStartTlsIsUsedOnlyIfTheUrlTurnsTlsOff() throws Exception {
         try (var campus = campus(InMemoryListenerConfig.createLDAPConfig("p", HERE, 0, null))) {
-            assertThat(ask(settings(campus, "ldap", Optional.empty(), false)))
-                    .isInstanceOf(DirectoryResult.Authenticated.class);
-            assertSilent(settings(campus, "ldap", Optional.empty(), true));
-            assertSilent(settings(campus, "ldap", Optional.of(authority), false));
+            var byDefault = settings(campus, "ldap", Optional.empty());
+            assertSilent(byDefault);
+            assertThat(new DirectoryCheck(byDefault).run().problems())
+                    .singleElement()
+                    .asString()
+                    .contains("?tls=off");
+
+            assertThat(campus.settings().toString()).endsWith("?tls=off");
+            assertThat(ask(campus.settings())).isInstanceOf(DirectoryResult.Authenticated.class);
         }
     }
 }

@@ -143,7 +143,7 @@ public final class FakeDirectory implements AutoCloseable {
 
     public DirectorySettings settings(DirectorySettings.Lookup people, DirectorySettings.AttributeMapping details) {
         var servers = DirectorySettings.Servers.of(
-                "ldap://127.0.0.1:" + server.getListenPort() + "/" + BASE, Optional.empty(), false);
+                "ldap://127.0.0.1:" + server.getListenPort() + "/" + BASE + "?tls=off", Optional.empty());
         return new DirectorySettings(servers, people, details, BUDGET);
     }
 

@@ -167,7 +167,7 @@ public final class Slapd implements AutoCloseable {
     public DirectorySettings settings(DirectorySettings.Lookup people, Optional<String> staff) {
         String url = "ldaps://127.0.0.1:" + securePort + "/" + FakeDirectory.BASE;
         return new DirectorySettings(
-                DirectorySettings.Servers.of(url, Optional.of(authority), false),
+                DirectorySettings.Servers.of(url, Optional.of(authority)),
                 people,
                 new DirectorySettings.AttributeMapping(
                         Optional.empty(), Optional.empty(), staff, Optional.empty(), false),

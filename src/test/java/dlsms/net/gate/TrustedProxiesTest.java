@@ -30,9 +30,16 @@ class TrustedProxiesTest {
         assertThat(caller("10.0.0.2", "10.0.0.2", "203.0.113.7")).isEqualTo(address("203.0.113.7"));
         assertThat(caller("10.0.0.2", "10.0.0.3", "203.0.113.7")).isEqualTo(address("10.0.0.3"));
         assertThat(caller("none", "127.0.0.1", "203.0.113.7")).isEqualTo(address("127.0.0.1"));
-        assertThat(caller(TrustedProxies.DEFAULT, "172.31.0.9", "203.0.113.7")).isEqualTo(address("203.0.113.7"));
-        assertThat(caller(TrustedProxies.DEFAULT, "198.51.100.1", "203.0.113.7"))
-                .isEqualTo(address("198.51.100.1"));
+    }
+
+    @Test
+    void onlyLoopbackIsTrustedByDefault() {
+        for (String peer : List.of("127.0.0.1", "::1")) {
+            assertThat(caller(TrustedProxies.DEFAULT, peer, "203.0.113.7")).isEqualTo(address("203.0.113.7"));
+        }
+        for (String peer : List.of("10.0.0.2", "172.31.0.9", "192.168.1.1", "fd00::1", "198.51.100.1")) {
+            assertThat(caller(TrustedProxies.DEFAULT, peer, "203.0.113.7")).isEqualTo(address(peer));
+        }
     }
 
     @Test

@@ -62,6 +62,7 @@ class DirectoryOptionsTest {
             LDAP_STAFF           | cn=staff     | --ldap-staff needs --ldap
             LDAP                 | LDAPS        | needs either --ldap-login, or --ldap-search-login or --ldap-filter
             LDAP, LDAP_LOGIN     | http://x, {} | must be ldaps://HOST/BASE, not 'http://x'
+            LDAP, LDAP_LOGIN     | LDAPS?tls=off, {} | ldaps:// is TLS, so tls=off contradicts it
             LDAP, LDAP_LOGIN     | LDAPS, s77   | must have {} in the place of the ID
             LDAP, LDAP_FILTER    | LDAPS, (uid={} | the filter '(uid={}' can't be read
             LDAP, LDAP_FILTER, LDAP_LOGIN | LDAPS, (uid={}), {} | needs either
