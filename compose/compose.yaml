@@ -59,6 +59,8 @@ x-node-environment: &node-environment
   DLSMS_BIND: 0.0.0.0
   # docs/running/install.md lists the services that share a node's networks and can thus reach its peer port.
   DLSMS_PEER_BIND: 0.0.0.0
+  # The network `cluster`, from which nginx calls the nodes.
+  DLSMS_TRUSTED_PROXIES: 10.190.0.0/24
   DLSMS_HEAP: ${DLSMS_HEAP:-}
   DLSMS_LOG_LEVEL: ${DLSMS_LOG_LEVEL:-INFO}
   DLSMS_SAMPLE_DATA: ${DLSMS_SAMPLE_DATA:-false}

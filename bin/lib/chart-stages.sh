@@ -13,14 +13,15 @@ upgrade_with() { helm upgrade dlsms "$chart" --values "$checkout/values.yaml" "$
 resources() { kubectl get all,configmap,pvc,pdb --output name | grep -vE '^(pod|replicaset|job)' | xargs; }
 
 check_released() {
-  local before names
+  local names
   helm uninstall dlsms --cascade foreground --wait --timeout "${within_seconds}s" >/dev/null
   helm install dlsms "$released_chart" --values "$checkout/values.yaml" >/dev/null
   await_cluster
-  before=$(containers) names=$(resources)
-  helm upgrade dlsms "$chart" --reuse-values >/dev/null # has none of the new values' defaults
+  names=$(resources)
+  # The previous chart's values have the NetworkPolicy off, and name no proxies for the nodes.
+  fails_with 'set networkPolicy.enabled' helm upgrade dlsms "$chart" --reuse-values
   follow upgrade
-  expect "restarted by the new chart" "" "$(restarted "$before")"
+  kubectl get networkpolicy dlsms >/dev/null || wrong "the upgrade has added no NetworkPolicy"
   [[ $(resources) == "$names" ]] || wrong "the resources were $names, and are $(resources)"
   start_proxies
   expect "lost after the upgrade" "" "$(lost_reservations | xargs)"

@@ -12,7 +12,8 @@ check_one_server() {
   # shellcheck disable=SC2016
   on lib1 'systemctl is-active dlsms-backup-hourly.timer; systemctl start dlsms-backup-hourly
     age --decrypt --identity backup-key.txt --output lib.backup "$(ls /var/lib/dlsms-backups/*.hourly.backup.age | tail -1)"
-    dlsms restore lib.backup --data restored' >/dev/null || wrong "no hourly backup can be decrypted and restored"
+    dlsms restore lib.backup --data restored --no-newer-folder' >/dev/null ||
+    wrong "no hourly backup can be decrypted and restored"
   say "an hourly backup was decrypted and restored"
   mkdir "$work/machines/lib1/root/root/new"
   cp "$work"/packages/new/*.deb "$work/machines/lib1/root/root/new/"

@@ -48,7 +48,8 @@ check_refused_restores() {
 check_other_data_folder() {
   must "echo 'DLSMS_DATA=\"/srv/seats\"' >>/etc/dlsms/dlsms.conf
     printf '[Service]\nReadWritePaths=/srv/seats\n' | systemctl edit --stdin dlsms
-    $restore dlsms-*.age --key backup-key.txt
+    $restore dlsms-*.age --key backup-key.txt 2>&1 | grep -e --no-newer-folder
+    $restore dlsms-*.age --key backup-key.txt --no-newer-folder
     rm -r /var/lib/dlsms/*
     systemctl start dlsms-backup
     $restore \$($restore --list | tail -1) --key backup-key.txt --force | grep 'erased again at the start'

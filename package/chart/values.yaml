@@ -44,7 +44,8 @@ backup:
   schedule: "0 3 * * *"
   # The number of backups to keep.
   count: 14
-  # An existing PersistentVolumeClaim that keeps the backups. Set this, or BACKUP_S3 in env, or both.
+  # An existing PersistentVolumeClaim that keeps the backups. Set this, or BACKUP_S3 and BACKUP_PUBLIC_KEYS in env, or
+  # both.
   existingClaim: ""
 
 front:
@@ -67,12 +68,13 @@ ingress:
   # The controller must accept requests of 46 MiB, and neither buffer nor cut off long responses.
   annotations: {}
 
-# Admits only this release's pods to the nodes. Both lists have the form of a NetworkPolicy's `from`.
+# Admits only this release's pods to the nodes, which therefore trust any private address to be the front. Without it,
+# set options.trusted-proxies. Both lists have the form of a NetworkPolicy's `from`.
 networkPolicy:
-  enabled: false
+  enabled: true
   # Who may call the front, such as the ingress controller. Empty means everybody.
   frontFrom: []
-  # Who else may call the nodes' port 8443, such as Prometheus.
+  # Who else may call the nodes' port 8443, such as Prometheus. The ServiceMonitor needs this.
   metricsFrom: []
 
 # For the Prometheus operator, which may select both by their labels. The alerts need the ServiceMonitor's metrics.

@@ -103,8 +103,16 @@ volumeMounts:
 {{- range $option, $value := .Values.options }}
 {{- $_ := set $variables (printf "DLSMS_%s" ($option | upper | replace "-" "_")) $value }}
 {{- end }}
+{{- $variables = mergeOverwrite $variables .Values.env }}
+{{- /* The front's pods have no fixed addresses. The NetworkPolicy keeps other pods away from the nodes. */}}
+{{- if not $variables.DLSMS_TRUSTED_PROXIES }}
+{{- if not (.Values.networkPolicy).enabled }}
+{{- fail "set networkPolicy.enabled, or name the network of the front's pods in options.trusted-proxies" }}
+{{- end }}
+{{- $_ := set $variables "DLSMS_TRUSTED_PROXIES" "10.0.0.0/8,100.64.0.0/10,172.16.0.0/12,192.168.0.0/16,fc00::/7" }}
+{{- end }}
 {{- $known := .Files.Lines "variables.txt" }}
-{{- range $variable, $value := mergeOverwrite $variables .Values.env }}
+{{- range $variable, $value := $variables }}
 {{- /* A node also ignores the variables with which Kubernetes describes a Service. */}}
 {{- $isOfService := regexMatch "_(SERVICE_HOST$|SERVICE_PORT|PORT_[0-9]+_)" $variable }}
 {{- if and (hasPrefix "DLSMS_" $variable) (not (has $variable $known)) (not $isOfService) }}

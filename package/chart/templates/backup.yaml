@@ -2,6 +2,9 @@
 {{- if not (or .Values.backup.existingClaim .Values.env.BACKUP_S3) }}
 {{- fail "say where backups go: set env.BACKUP_S3 or backup.existingClaim, or leave backup.schedule empty for none" }}
 {{- end }}
+{{- if and .Values.env.BACKUP_S3 (not .Values.env.BACKUP_PUBLIC_KEYS) }}
+{{- fail "env.BACKUP_S3 needs env.BACKUP_PUBLIC_KEYS, because only encrypted backups are uploaded" }}
+{{- end }}
 {{- $name := printf "%s-backup" (include "dlsms.name" .) }}
 {{- $labels := include "dlsms.labels" (list . "backup") }}
 # The job records its result here, and the nodes report it in `dlsms doctor` and in their metrics.

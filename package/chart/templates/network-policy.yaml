@@ -1,4 +1,7 @@
 {{- if (.Values.networkPolicy).enabled }}
+{{- if and (.Values.serviceMonitor).enabled (not .Values.networkPolicy.metricsFrom) }}
+{{- fail "the NetworkPolicy would block the ServiceMonitor: name Prometheus in networkPolicy.metricsFrom" }}
+{{- end }}
 {{- $name := include "dlsms.name" . }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy

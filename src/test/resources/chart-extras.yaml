@@ -2,7 +2,6 @@
 options: {site: "https://seats.example.org"}
 ingress: {enabled: true, className: nginx, tlsSecret: seats-tls, annotations: {example.org/buffering: "off"}}
 networkPolicy:
-  enabled: true
   metricsFrom: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]
 serviceMonitor: {enabled: true, labels: {release: prometheus}}
 prometheusRule: {enabled: true}

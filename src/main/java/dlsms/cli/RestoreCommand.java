@@ -44,8 +44,14 @@ final class RestoreCommand implements Callable<Integer> {
             names = "--erasures-from",
             paramLabel = "DIR",
             description = "newer data folder of a stopped node; users who were erased there are erased again,"
-                    + " and keys that were withdrawn there stay withdrawn")
+                    + " and its blocks and withdrawn keys stay. By default the data that --force replaces")
     private Path erasuresSourceDir;
+
+    @Option(
+            names = "--no-newer-folder",
+            description = "state that no such folder is left; later erasures, blocks and withdrawals must then be"
+                    + " repeated by hand")
+    private boolean hasNoNewerFolder;
 
     @Option(
             names = "--renew-secrets",
@@ -56,7 +62,7 @@ final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var options = new DataTools.RestoreOptions(
-                file, dataDir, Optional.ofNullable(id), Optional.ofNullable(peerAddress), force);
+                file, dataDir, Optional.ofNullable(id), Optional.ofNullable(peerAddress), force, hasNoNewerFolder);
         String report = DataTools.restore(options, Optional.ofNullable(erasuresSourceDir), renewSecrets);
         report.lines().forEach(output::printLine);
         output.end();

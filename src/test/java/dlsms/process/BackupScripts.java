@@ -1,5 +1,8 @@
 package dlsms.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,5 +34,18 @@ final class BackupScripts {
 
     Tool.Result run(String script, String... arguments) {
         return Tool.run(folder.resolve(script).toString(), List.of(arguments), variables);
+    }
+
+    /** Writes a private key to a file in the scripts' folder, and returns its public key. */
+    String newKey(String name) {
+        program("age-keygen", "-o", folder.resolve(name).toString());
+        return program("age-keygen", "-y", folder.resolve(name).toString());
+    }
+
+    static String program(String... command) {
+        var result = Tool.run("/usr/bin/env", List.of(command));
+        assumeTrue(result.exitCode() != 127, command[0] + " is not installed");
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        return result.output().strip();
     }
 }

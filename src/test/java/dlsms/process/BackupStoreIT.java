@@ -66,6 +66,7 @@ class BackupStoreIT {
         scripts = new BackupScripts(folder, extension.cluster());
         scripts.set("BACKUP_S3", "http://127.0.0.1:" + port + "/backups/main");
         scripts.set("BACKUP_S3_KEYS", keys(KEYS));
+        scripts.set("BACKUP_PUBLIC_KEYS", scripts.newKey("backup-key"));
     }
 
     @AfterEach
@@ -85,7 +86,7 @@ class BackupStoreIT {
         }
         var made = scripts.run("backup", backups.toString(), "2");
         assertThat(made.exitCode()).as(made.output()).isZero();
-        String newest = String.join("", backups.toFile().list((in, name) -> name.endsWith(".backup")));
+        String newest = String.join("", backups.toFile().list((in, name) -> name.endsWith(".backup.age")));
         assertThat(scripts.run("s3", "list").output().lines())
                 .containsExactly("n1/dlsms-20250102T030000Z.backup", "n1/" + newest, "n2/mine");
         Path back = folder.resolve("back");

@@ -120,7 +120,7 @@ class GrowthIT {
         succeeds("backup", backup.toString(), "--nodes", nodes(), "--data", data.toString(), "--timeout", "60");
         stop("n1");
         succeeds("verify", "--data", data.toString());
-        succeeds("restore", backup.toString(), "--data", data.toString(), "--force");
+        succeeds("restore", backup.toString(), "--data", data.toString(), "--force", "--no-newer-folder");
         asNobody("n1");
         assertThat(awaitReadyOrEnd("n1")).as(log("n1")).isTrue();
         stop("n1");

@@ -80,7 +80,7 @@ class LimitsTogetherIT {
         String trial = folder.resolve("trial").toString();
         for (List<String> command : List.of(
                 library.command("backup", file),
-                List.of("restore", file, "--data", trial, "--id", "trial"),
+                List.of("restore", file, "--data", trial, "--id", "trial", "--no-newer-folder"),
                 List.of("verify", "--data", trial))) {
             Tool.Result result = Tool.run("bin/dlsms", command, variables);
             assertThat(result.exitCode()).as(result.output()).isZero();

@@ -82,7 +82,14 @@ class PicturesIT {
         }
         try (var restored = RealCluster.prepare("PicturesIT", 1, List.of())) {
             RealNode node = restored.node(0);
-            succeeds("restore", backup.toString(), "--data", node.data().toString(), "--id", node.id());
+            succeeds(
+                    "restore",
+                    backup.toString(),
+                    "--data",
+                    node.data().toString(),
+                    "--id",
+                    node.id(),
+                    "--no-newer-folder");
             assertThat(succeeds("verify", "--data", node.data().toString())).containsPattern("pictures\\W+350");
             restored.startAll();
             assertHasAll(node);

@@ -1,7 +1,6 @@
 package dlsms.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dlsms.server.tools.DataTools;
 import dlsms.tier.Tier;
@@ -44,14 +43,15 @@ class ScheduledBackupIT {
 
     @Test
     void onlyAnEncryptedFileIsKeptAndEachKeyDecryptsIt() throws IOException {
-        scripts.set("BACKUP_PUBLIC_KEYS", newKey("first") + ", " + newKey("second"));
+        scripts.set("BACKUP_PUBLIC_KEYS", scripts.newKey("first") + ", " + scripts.newKey("second"));
         Files.createDirectories(backups.resolve("trial.killed/data"));
         String saved = backUp(backups.toString(), "2");
         assertThat(saved).endsWith("Z.backup.age");
         assertThat(files()).containsExactlyInAnyOrder(saved, ".complete");
         for (String key : List.of("first", "second")) {
             Path plain = folder.resolve(key + ".backup");
-            program("age", "-d", "-i", "" + folder.resolve(key), "-o", "" + plain, "" + backups.resolve(saved));
+            BackupScripts.program(
+                    "age", "-d", "-i", "" + folder.resolve(key), "-o", "" + plain, "" + backups.resolve(saved));
             assertThat(DataTools.checkBackup(plain)).contains("made by n1");
         }
     }
@@ -62,6 +62,19 @@ class ScheduledBackupIT {
         scripts.set("BACKUP_PUBLIC_KEYS", "age1mistyped");
         assertThat(scripts.run("backup", backups.toString(), "1").exitCode()).isNotZero();
         assertThat(files()).containsExactlyInAnyOrder(NIGHTLY_1, NIGHTLY_2, ".failed");
+    }
+
+    @Test
+    void backupWithoutAPublicKeyIsKeptButNotUploaded() throws IOException {
+        Files.writeString(folder.resolve("s3"), "#!/bin/sh\ntouch \"$0.called\"\n");
+        scripts.set("BACKUP_S3", "http://127.0.0.1/backups");
+
+        var result = scripts.run("backup", backups.toString(), "1");
+
+        assertThat(result.exitCode()).isNotZero();
+        assertThat(result.output()).contains("nothing was uploaded", "BACKUP_PUBLIC_KEYS");
+        assertThat(folder.resolve("s3.called")).doesNotExist();
+        assertThat(files()).hasSize(2).contains(".failed").anyMatch(name -> name.endsWith("Z.backup"));
     }
 
     @Test
@@ -144,18 +157,5 @@ class ScheduledBackupIT {
 
     private String[] files() {
         return backups.toFile().list((in, name) -> !name.startsWith(".library-"));
-    }
-
-    // Writes a private key to the file, and returns its public key.
-    private String newKey(String name) {
-        program("age-keygen", "-o", folder.resolve(name).toString());
-        return program("age-keygen", "-y", folder.resolve(name).toString());
-    }
-
-    private static String program(String... command) {
-        var result = Tool.run("/usr/bin/env", List.of(command));
-        assumeTrue(result.exitCode() != 127, command[0] + " is not installed");
-        assertThat(result.exitCode()).as(result.output()).isZero();
-        return result.output().strip();
     }
 }

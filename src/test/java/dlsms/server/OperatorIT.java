@@ -93,12 +93,15 @@ class OperatorIT {
         assertThat(nodes.dlsms("backup", file.toString(), "--force")).contains("backup of ");
 
         Path data = folder.resolve("restored");
-        String[] restore = {"restore", file.toString(), "--data", data.toString(), "--id", "m1"};
+        String[] restore = {"restore", file.toString(), "--data", data.toString(), "--id", "m1", "--no-newer-folder"};
         assertThat(nodes.dlsms(restore)).contains("cluster ", "with node m1");
         assertThat(nodes.tried(restore).exitCode()).as("over what is there").isEqualTo(11);
         assertThat(seatsOfRestored(data)).isEqualTo(50);
         Path namesake = folder.resolve("namesake");
-        assertThat(nodes.dlsms("restore", file.toString(), "--data", namesake.toString()))
+        assertThat(nodes.tried("restore", file.toString(), "--data", namesake.toString())
+                        .exitCode())
+                .isEqualTo(2);
+        assertThat(nodes.dlsms("restore", file.toString(), "--data", namesake.toString(), "--no-newer-folder"))
                 .contains("with node n");
 
         Path half = folder.resolve("half.backup");

@@ -506,6 +506,7 @@ class RestoredKeysTest {
     }
 
     private DataTools.RestoreOptions into(Path backup, String data) {
-        return new DataTools.RestoreOptions(backup, folder.resolve(data), Optional.empty(), Optional.empty(), true);
+        return new DataTools.RestoreOptions(
+                backup, folder.resolve(data), Optional.empty(), Optional.empty(), true, true);
     }
 }

@@ -63,7 +63,7 @@ class StayCalendarIdsTest {
     private DataFolderNode restored(Path backup, String name) {
         Path data = folder.resolve(name);
         DataTools.restore(
-                new DataTools.RestoreOptions(backup, data, Optional.empty(), Optional.empty(), false),
+                new DataTools.RestoreOptions(backup, data, Optional.empty(), Optional.empty(), false, true),
                 Optional.empty(),
                 true);
         return DataFolderNode.start(data, Map.of());

@@ -88,7 +88,8 @@ class StoredLibraryIT {
         StoredLibrary library = fixture.get();
         Recording recording = library.recording();
         try (LibraryNode node = prepareNode(recording)) {
-            List<String> restore = List.of("restore", library.backup().toString(), "--data", "" + node.data());
+            List<String> restore =
+                    List.of("restore", library.backup().toString(), "--data", "" + node.data(), "--no-newer-folder");
             Tool.Result result = Tool.run("bin/dlsms", restore, node.clockVariables());
             assertThat(result.exitCode()).as(result.output()).isZero();
             node.start(Level.NEWEST.number());

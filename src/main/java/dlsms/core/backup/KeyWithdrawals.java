@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * <p>Depending on the options, this class withdraws either all keys or only those revoked keys. It finds them by
  * comparing the backup with a newer state from a node's data folder. Passwords and rights are never copied from the
- * newer state, because an intruder may have set them.
+ * newer state, because an intruder may have set them. Blocks are copied, except after a break-in.
  */
 final class KeyWithdrawals {
 
@@ -50,9 +50,14 @@ final class KeyWithdrawals {
         RocksBatch batch = stagingDb.batch();
         var changedUsers = new ArrayList<User>();
         for (User user : backup.users().values()) {
-            AccountDetails newDetails = detailsAfterWithdrawal(user);
-            if (!newDetails.equals(user.details())) {
+            AccountDetails withdrawn = detailsAfterWithdrawal(user);
+            if (!withdrawn.equals(user.details())) {
                 changedUsers.add(user);
+            }
+            AccountDetails newDetails = findLaterBlock(user)
+                    .map(blocked -> withBlock(user, withdrawn, blocked))
+                    .orElse(withdrawn);
+            if (!newDetails.equals(user.details())) {
                 batch.put(
                         ColumnFamily.USERS,
                         RecordKind.USER.key(user.number()),
@@ -85,6 +90,33 @@ final class KeyWithdrawals {
                 sortedStudentIds(newerUsers().filter(user -> !backup.users().containsKey(user.number()))),
                 sortedStudentIds(newerUsers().filter(this::hasChangedAccess)),
                 disabledWebhooks);
+    }
+
+    /** Returns the account's newer details if it was blocked after the backup, and must stay blocked. */
+    private Optional<AccountDetails> findLaterBlock(User user) {
+        if (withdrawsAll || user.details().isBlocked()) {
+            return Optional.empty();
+        }
+        return newerStates.stream()
+                .flatMap(state -> Stream.ofNullable(state.users().get(user.number())))
+                .filter(newer -> !newer.isErased() && newer.details().isBlocked())
+                .map(User::details)
+                .findFirst();
+    }
+
+    /** Returns the details with the flags of a blocked account. The block also disables any rights that they give. */
+    private static AccountDetails withBlock(User user, AccountDetails details, AccountDetails blocked) {
+        return new AccountDetails(
+                details.profile(),
+                blocked.flags(),
+                details.noShows(),
+                details.pausedUntil(),
+                details.signInCode(),
+                details.signedOutTime(),
+                details.access().withRightsBlocked(user.isPrivileged()),
+                details.history(),
+                details.identities(),
+                details.subscriptions());
     }
 
     private AccountDetails detailsAfterWithdrawal(User user) {
@@ -194,12 +226,16 @@ final class KeyWithdrawals {
         User user = backup.users().get(newer.number());
         return user != null
                 && (!user.passwordHash().equals(newer.passwordHash())
-                        || !user.rights().equals(newer.rights())
+                        || !user.grantedRights().equals(newer.grantedRights())
                         || !user.security()
                                 .secondFactor()
                                 .map(SecondFactor::seed)
                                 .equals(newer.security().secondFactor().map(SecondFactor::seed))
-                        || user.details().isBlocked() != newer.details().isBlocked());
+                        || isBlockedAfterRestore(user) != newer.details().isBlocked());
+    }
+
+    private boolean isBlockedAfterRestore(User user) {
+        return user.details().isBlocked() || findLaterBlock(user).isPresent();
     }
 
     private Stream<User> newerUsers() {

@@ -8,6 +8,7 @@ import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.storage.AppliedState;
 import dlsms.core.storage.FolderVerification;
+import dlsms.core.storage.LiveFolder;
 import dlsms.core.storage.StoppedNodeSummary;
 import dlsms.core.storage.WrongDataFolderException;
 import dlsms.engine.raft.NodeId;
@@ -72,14 +73,15 @@ public final class DataTools {
      * @param id the node's name; empty to use the name of the node that made the backup
      * @param peerAddress the node's peer address; empty for a single-node cluster
      * @param overwrite whether existing data in the folder may be replaced
+     * @param hasNoNewerFolder whether the operator has stated that no data folder knows the later erasures
      */
     public record RestoreOptions(
-            Path file, Path dataDir, Optional<String> id, Optional<String> peerAddress, boolean overwrite) {}
-
-    /** Restores a backup as the first node of a new cluster, and returns a human-readable summary. */
-    public static String restore(RestoreOptions options) {
-        return restoreWithKeyOptions(options, new Restore.KeyOptions(false, List.of()));
-    }
+            Path file,
+            Path dataDir,
+            Optional<String> id,
+            Optional<String> peerAddress,
+            boolean overwrite,
+            boolean hasNoNewerFolder) {}
 
     private static String restoreWithKeyOptions(RestoreOptions options, Restore.KeyOptions keyOptions) {
         NodeId id = parseNodeId(options.id().orElseGet(() -> readSourceNodeId(options.file())));
@@ -101,8 +103,8 @@ public final class DataTools {
     }
 
     /**
-     * Restores a backup. If accounts were erased or keys were withdrawn after the backup was taken, the new cluster
-     * repeats these erasures and withdrawals.
+     * Restores a backup as the first node of a new cluster, and returns a human-readable summary. The new cluster
+     * repeats the erasures, blocks and withdrawals of keys that followed the backup.
      *
      * @param erasuresFrom the data folder of a stopped node that has recorded the erasures; if empty, the erasures are
      *     read from the data being replaced
@@ -120,10 +122,18 @@ public final class DataTools {
             throw FatalCondition.usage("--erasures-from: " + erasuresFrom.get()
                     + " is not the readable folder of a stopped node of this cluster, or is older than the backup");
         }
+        // Existing data that may not be replaced has its own error.
+        boolean isTargetFree = options.overwrite() || !LiveFolder.hasData(options.dataDir());
+        if (erasures.isEmpty() && !options.hasNoNewerFolder() && isTargetFree) {
+            checkBackup(options.file());
+            throw FatalCondition.usage("the backup would bring back people who were erased later, and lift later"
+                    + " blocks. Name a newer data folder of its cluster with --erasures-from DIR, or state with"
+                    + " --no-newer-folder that no readable one is left");
+        }
         List<Path> folders = Stream.of(source, options.dataDir()).distinct().toList();
         String restored = restoreWithKeyOptions(options, new Restore.KeyOptions(renewSecrets, folders));
         if (erasures.isEmpty()) {
-            return restored + "\nerasures after the backup are not known: repeat them, or restore with --erasures-from";
+            return restored + "\nerasures and blocks after the backup are not known: repeat them";
         }
         return restored + "\naccounts that were erased after the backup and are erased again at the start: "
                 + erasures.get().writePending(options.dataDir());

@@ -229,7 +229,7 @@ final class CredentialSequence implements AutoCloseable {
         close();
         restores++;
         DataTools.restore(
-                new DataTools.RestoreOptions(file, data(restores), Optional.empty(), Optional.empty(), false),
+                new DataTools.RestoreOptions(file, data(restores), Optional.empty(), Optional.empty(), false, false),
                 Optional.of(data(restores - 1)));
         backup = Optional.empty();
         start();
