@@ -1,6 +1,5 @@
 package dlsms.core.statemachine;
 
-import dlsms.core.storage.DecodedRecords;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.BookingRule;
@@ -17,6 +16,7 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.storage.DecodedRecords;
 import dlsms.core.storage.FolderVerification;
 import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.RocksDatabase;

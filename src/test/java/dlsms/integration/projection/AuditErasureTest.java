@@ -1,15 +1,15 @@
 package dlsms.integration.projection;
 
-import dlsms.core.storage.DecodedRecords;
-import dlsms.core.model.value.SeatId;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
+import dlsms.core.storage.DecodedRecords;
 import dlsms.tier.Tier;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -92,8 +92,7 @@ class AuditErasureTest {
 
     @Test
     void messageToAnErasedUserLeavesPostgresAndTheOutbox() {
-        site.library.apply(
-                new LibraryCommand.JoinWaitlist(ANN, Optional.of(new SeatId(2)), "", Optional.empty()));
+        site.library.apply(new LibraryCommand.JoinWaitlist(ANN, Optional.of(new SeatId(2)), "", Optional.empty()));
         site.library.apply(new LibraryCommand.Notify(new SeatId(2), "Dear Ann"));
         site.caughtUp();
         assertThat(site.rows("SELECT message FROM notifications")).contains("Dear Ann");
