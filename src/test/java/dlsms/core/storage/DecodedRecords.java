@@ -101,6 +101,7 @@ public final class DecodedRecords {
                         text(Frame.unwrap(family, key, record, ReservationRecord.parser()));
                     case PastRecords.ID_INDEX_PREFIX ->
                         "user_id: " + PastRecords.userOf(key, record).value();
+                    case PastRecords.ROOM_ANSWER_INDEX_PREFIX -> "has a room answer";
                     default -> TotalsRecords.decode(key, record).toString();
                 };
             case META ->

@@ -33,6 +33,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import dlsms.engine.raft.LogPosition;
+import dlsms.wire.command.Answer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -293,7 +294,7 @@ public interface LibraryRecordsContract {
         assertThat(found.actor()).isEqualTo(ALICE.id());
         assertThat(found.idHash()).isEqualTo(-9);
         assertThat(found.stampMicros()).isEqualTo(9_000);
-        assertThat(Arrays.equals(found.answer(), new byte[] {9, 2})).isTrue();
+        assertThat(Arrays.equals(found.answer(), request(9).answer())).isTrue();
         assertThat(Arrays.equals(found.commandHash(), new byte[] {9, 1})).isTrue();
     }
 
@@ -314,7 +315,7 @@ public interface LibraryRecordsContract {
                 "r" + index,
                 -index,
                 new byte[] {(byte) index, 1},
-                new byte[] {(byte) index, 2},
+                Answer.newBuilder().setIndex(1 + index % 100).build().toByteArray(),
                 new LogPosition(1, index),
                 1_000L * index);
     }
