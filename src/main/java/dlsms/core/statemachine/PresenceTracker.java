@@ -30,7 +30,7 @@ public final class PresenceTracker {
             screenLastSeen.put(place, stamp);
             load(state);
         } else if (command instanceof PresenceCommand.SuspendPresence
-                || command instanceof LibraryCommand.SetBookingRules) {
+                || command.withoutPrecondition() instanceof LibraryCommand.SetBookingRules) {
             load(state);
         }
     }
