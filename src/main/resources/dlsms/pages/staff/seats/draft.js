@@ -10,6 +10,7 @@ import {
   separateOverlapping,
   typicalDistance,
 } from '../../shared/ui/seat-plan.js';
+import { conflictingFields } from '../common/guarded-save.js';
 import { labelAfter } from './labels.js';
 
 /**
@@ -27,6 +28,7 @@ import { labelAfter } from './labels.js';
  * @property {number} [people]
  */
 
+/** @typedef {{label?: string, position?: {x?: number, y?: number}}} SeatEdit */
 /** @typedef {'WALL' | 'TABLE' | 'LABEL'} ShapeKind */
 /** @typedef {import('../../shared/ui/plan-picture.js').Picture} Picture */
 
@@ -73,6 +75,36 @@ export class PlanDraft {
     this.selectedKeys = new Set();
     /** All seats of the area, as the server last reported them. */
     this.seats = seats;
+    /** The stored seats that this user knows to be replacing, by id. */
+    this.seenSeats = new Map(seats.map((seat) => [seat.id, /** @type {SeatEdit} */ (seat)]));
+  }
+
+  /**
+   * Returns the seats whose position or label a colleague has changed, and to which a save would give another one. Each
+   * is returned only once, so that staff can save again.
+   * @param {Map<number | undefined, SeatEdit>} edits by seat id
+   * @param {import('../common/desk.js').Seat[]} storedSeats
+   */
+  takeSeatConflicts(edits, storedSeats) {
+    const conflicts = storedSeats.filter((seat) => {
+      const edit = edits.get(seat.id);
+      const seen = this.seenSeats.get(seat.id) ?? { label: seat.label };
+      return (
+        edit
+        && conflictingFields(
+          comparable(edit),
+          comparable({ position: {}, ...seen }),
+          comparable({ position: {}, ...seat }),
+        ).length
+      );
+    });
+    conflicts.forEach((seat) => this.seenSeats.set(seat.id, seat));
+    return conflicts;
+  }
+
+  /** Notes what this user has saved. @param {number | undefined} id @param {SeatEdit} edit */
+  noteSeatSaved(id, edit) {
+    this.seenSeats.set(id, { ...this.seenSeats.get(id), ...edit });
   }
 
   /** @param {import('../common/desk.js').Schemas['PlanShape']} shape @returns {Item} */
@@ -486,6 +518,12 @@ export class PlanDraft {
     }
   }
 }
+
+/** Returns the fields that are present, as texts. @param {SeatEdit} seat */
+const comparable = ({ label, position }) => ({
+  ...(label === undefined ? {} : { label }),
+  ...(position ? { position: `${position.x ?? 0},${position.y ?? 0}` } : {}),
+});
 
 /** @param {string | undefined} kind as the API names it @returns {Item['kind']} */
 const kindOf = (kind) => (kind === 'TABLE' || kind === 'LABEL' ? kind : 'WALL');

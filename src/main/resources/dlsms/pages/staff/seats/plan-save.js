@@ -23,22 +23,15 @@ export async function savePlan(plan, place) {
   if (newDuplicateLabel) {
     throw new Problem(400, { detail: say('plan.label-twice', { label: newDuplicateLabel }) });
   }
+  await refuseSeatConflicts(plan, place);
   const items = await saveShapes(plan, place); // first, so that nothing is saved if a colleague has drawn too
-  const savedItemsByKey = new Map(plan.saved.map((each) => [each.key, each]));
-  const seats = items.filter((each) => each.kind === 'SEAT');
-  const removedSeats = plan.saved.filter(({ id }) => id && !seats.some((each) => each.id === id));
-  await Promise.all(removedSeats.map((each) => updateSeat(each, { position: {} })));
   await Promise.all(
-    seats.map((each) => {
-      const savedItem = savedItemsByKey.get(each.key);
-      const savedLabel = savedItem?.text ?? plan.seats.find(({ id }) => id === each.id)?.label;
-      const change = {
-        ...(each.text === savedLabel ? {} : { label: each.text }),
-        ...(savedItem?.x === each.x && savedItem.y === each.y ? {} : { position: positionOf(each, plan) }),
-      };
-      return each.id && Object.keys(change).length ? updateSeat(each, change) : undefined;
+    [...seatEdits(plan, items)].map(async ([id, edit]) => {
+      await updateSeat({ id }, edit);
+      plan.noteSeatSaved(id, edit);
     }),
   );
+  const seats = items.filter((each) => each.kind === 'SEAT');
   const newSeats = seats.filter((each) => !each.id);
   const labels = newSeats.map((each) => each.text);
   const createdSeats = newSeats.length
@@ -48,7 +41,49 @@ export async function savePlan(plan, place) {
         position: positionOf(newSeats[at], plan),
       }))
     : [];
+  newSeats.forEach((each, at) =>
+    plan.noteSeatSaved(createdSeats[at].id, { label: each.text, position: positionOf(each, plan) }),
+  );
   plan.markSaved(items, new Map(newSeats.map((each, at) => [each.key, createdSeats[at].id ?? 0])));
+}
+
+/**
+ * Returns the changes to the seats that exist, by id.
+ * @param {PlanDraft} plan @param {Item[]} items
+ */
+function seatEdits(plan, items) {
+  /** @type {Map<number | undefined, import('./draft.js').SeatEdit>} */
+  const edits = new Map();
+  const savedItemsByKey = new Map(plan.saved.map((each) => [each.key, each]));
+  const seats = items.filter((each) => each.id);
+  for (const removed of plan.saved.filter(({ id }) => id && !seats.some((each) => each.id === id))) {
+    edits.set(removed.id, { position: {} });
+  }
+  for (const each of seats) {
+    const savedItem = savedItemsByKey.get(each.key);
+    const savedLabel = savedItem?.text ?? plan.seats.find(({ id }) => id === each.id)?.label;
+    const edit = {
+      ...(each.text === savedLabel ? {} : { label: each.text }),
+      ...(savedItem?.x === each.x && savedItem.y === each.y ? {} : { position: positionOf(each, plan) }),
+    };
+    if (Object.keys(edit).length) {
+      edits.set(each.id, edit);
+    }
+  }
+  return edits;
+}
+
+/** @param {PlanDraft} plan @param {{branch: string, area: string}} place */
+async function refuseSeatConflicts(plan, place) {
+  const edits = seatEdits(plan, plan.items);
+  if (!edits.size) {
+    return;
+  }
+  const { seats } = await ask(`${branchPath(place.branch)}/seats?area=${encodeURIComponent(place.area)}`);
+  const names = plan.takeSeatConflicts(edits, seats).map((seat) => seat.label || seat.id);
+  if (names.length) {
+    throw new Problem(400, { detail: say('plan.colleague-moved', { seats: names.join(', ') }) });
+  }
 }
 
 /**
