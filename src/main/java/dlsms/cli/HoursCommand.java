@@ -8,6 +8,7 @@ import dlsms.wire.v1.ImportServiceGrpc;
 import dlsms.wire.v1.ListOpenDaysRequest;
 import dlsms.wire.v1.ListOpenDaysResponse;
 import dlsms.wire.v1.ListOpeningHoursRequest;
+import dlsms.wire.v1.ListOpeningHoursResponse;
 import dlsms.wire.v1.OpenDay;
 import dlsms.wire.v1.OpeningHours;
 import dlsms.wire.v1.OpeningHoursServiceGrpc;
@@ -43,10 +44,7 @@ final class HoursCommand {
     @Command(name = "list", description = "Lists the opening hours of the library, its branches and its areas.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
-            List<OpeningHours> all = client.call(
-                            OpeningHoursServiceGrpc.getListOpeningHoursMethod(),
-                            ListOpeningHoursRequest.getDefaultInstance())
-                    .getOpeningHoursList();
+            List<OpeningHours> all = listHours(client).getOpeningHoursList();
             output.print(() -> TextTable.of(HEADER, all, HoursCommand::row), () -> Json.list(all, Json::of));
             return ExitCode.OK.number();
         }
@@ -110,8 +108,8 @@ final class HoursCommand {
                         + " fields are those of OpeningHours in the API, for example:",
                 "  {\"branch\": \"Main Library\", \"time_zone\": \"Europe/Berlin\", \"week\":",
                 "   [{\"days\": [\"MONDAY\", \"TUESDAY\"], \"opens\": \"08:00\", \"closes\": \"22:00\"}]}",
-                "Without branch, the hours apply to all seats. Omitted fields are inherited from the"
-                        + " enclosing place. If no enclosing place has a week either, the place is always open."
+                "Without branch, the hours apply to all seats. An omitted zone or week stays."
+                        + " A place without a week inherits it, or else is always open."
                         + " \"closed_all_week\": true closes it."
             })
     int set(
@@ -124,6 +122,7 @@ final class HoursCommand {
                             defaultValue = "",
                             description = "the reason shown to users who lose their reservation")
                     String reason,
+            @Option(names = "--replace", description = "remove the place's week if the file has none") boolean replace,
             @Parameters(paramLabel = "FILE", description = "JSON file with the opening hours") Path file) {
         var hours = OpeningHours.newBuilder();
         JsonFile.read(file, hours, "opening hours");
@@ -132,9 +131,17 @@ final class HoursCommand {
             hours.setReason(reason);
         }
         try (LibraryClient client = cluster.open()) {
+            if (replace) {
+                hours.setExpectedRevision(listHours(client).getRevision());
+            }
             print(output, client.call(OpeningHoursServiceGrpc.getSetOpeningHoursMethod(), hours.build()));
             return ExitCode.OK.number();
         }
+    }
+
+    private static ListOpeningHoursResponse listHours(LibraryClient client) {
+        return client.call(
+                OpeningHoursServiceGrpc.getListOpeningHoursMethod(), ListOpeningHoursRequest.getDefaultInstance());
     }
 
     static void print(Output output, OpeningHours set) {

@@ -25,13 +25,13 @@ import picocli.CommandLine.Parameters;
 @Command(description = "Shows and sets the booking rules.", synopsisSubcommandLabel = "COMMAND")
 final class RulesCommand {
 
+    private static final String REPLACE_HELP = "remove the rules of each place that the file doesn't name";
     private static final List<String> HEADER = List.of("BRANCH", "AREA", "GROUP", "DAYS", "RULES");
 
     @Command(name = "list", description = "Lists the booking rules of the library, its branches and its areas.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
-            ListBookingRulesResponse response = client.call(
-                    BookingRulesServiceGrpc.getListBookingRulesMethod(), ListBookingRulesRequest.getDefaultInstance());
+            ListBookingRulesResponse response = listRules(client);
             List<BookingRules> all = Stream.concat(
                             response.getBookingRulesList().stream(), response.getWeekdayRulesList().stream())
                     .toList();
@@ -43,23 +43,26 @@ final class RulesCommand {
     @Command(
             name = "set",
             description = {
-                "Sets all booking rules of one place from a file with a JSON object. Its fields are those"
+                "Sets booking rules of one place from a file with a JSON object. Its fields are those"
                         + " of BookingRules in the API, for example:",
                 "  {\"branch\": \"Main Library\", \"minutes_max\": 240, \"ahead_hours_max\": 72}",
-                "Without branch, the rules apply to all seats. Omitted fields are inherited from the"
-                        + " enclosing place. A list of such objects sets the rules of several places and groups.",
-                "With first_day and last_day, the rules apply only on those days and replace only rules"
-                        + " that were set for the same days. An object without any rule removes the existing rules.",
+                "Without branch, the rules apply to all seats. Rules that the file doesn't name"
+                        + " stay. A list of such objects sets the rules of several places and groups.",
+                "With first_day and last_day, the rules apply only on those days. An object without any rule"
+                        + " removes the existing rules.",
                 "Likewise, \"weekdays\": [\"SATURDAY\", \"SUNDAY\"] limits the rules to some days of the week."
             })
     int set(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
+            @Option(names = "--replace", description = REPLACE_HELP) boolean replace,
             @Parameters(paramLabel = "FILE", description = "JSON file with the rules") Path file) {
         List<BookingRules> rules = JsonFile.readAll(file, BookingRules::newBuilder, "rules for booking");
         try (LibraryClient client = cluster.open()) {
             List<BookingRules> savedRules = rules.stream()
-                    .map(each -> client.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), each))
+                    .map(each -> client.call(
+                            BookingRulesServiceGrpc.getSetBookingRulesMethod(),
+                            replace ? asReplacement(client, each) : each))
                     .toList();
             output.print(
                     () -> TextTable.of(HEADER, savedRules, RulesCommand::row),
@@ -76,16 +79,17 @@ final class RulesCommand {
             @Mixin Output output,
             @Option(names = "--days", paramLabel = "N", description = "number of past days to evaluate, 1 to 100 (28)")
                     int days,
+            @Option(names = "--replace", description = REPLACE_HELP) boolean replace,
             @Parameters(paramLabel = "FILE", description = "JSON file with the rules, as for 'rules set'") Path file) {
         List<BookingRules> ruleSets = JsonFile.readAll(file, BookingRules::newBuilder, "rules for booking");
         if (ruleSets.isEmpty()) {
             throw new FatalCondition(ExitCode.USAGE, file + " has no rules");
         }
         var request = TryBookingRulesRequest.newBuilder()
-                .setBookingRules(ruleSets.getFirst())
                 .addAllMoreBookingRules(ruleSets.subList(1, ruleSets.size()))
                 .setDayCount(days);
         try (LibraryClient client = cluster.open()) {
+            request.setBookingRules(replace ? asReplacement(client, ruleSets.getFirst()) : ruleSets.getFirst());
             BookingRulesTrial trial = client.call(BookingRulesServiceGrpc.getTryBookingRulesMethod(), request.build());
             output.print(() -> formatTrial(trial) + formatConflicts(trial), () -> Json.of(trial));
             return ExitCode.OK.number();
@@ -106,6 +110,17 @@ final class RulesCommand {
     int exportRules(@Mixin TableFiles table) {
         return table.exportTable(
                 (client, request) -> client.callLong(ImportServiceGrpc.getExportBookingRulesMethod(), request));
+    }
+
+    private static BookingRules asReplacement(LibraryClient client, BookingRules rules) {
+        return rules.toBuilder()
+                .setExpectedRevision(listRules(client).getRevision())
+                .build();
+    }
+
+    private static ListBookingRulesResponse listRules(LibraryClient client) {
+        return client.call(
+                BookingRulesServiceGrpc.getListBookingRulesMethod(), ListBookingRulesRequest.getDefaultInstance());
     }
 
     private static String formatTrial(BookingRulesTrial trial) {

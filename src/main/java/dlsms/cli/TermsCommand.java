@@ -36,7 +36,8 @@ final class TermsCommand {
             @Mixin Output output,
             @Option(names = "--text-file", paramLabel = "FILE", description = "the terms as plain text in UTF-8")
                     Path file,
-            @Option(names = "--url", paramLabel = "URL", description = "URL of the full terms") String url,
+            @Option(names = "--url", paramLabel = "URL", description = "URL of the full terms; '' removes it")
+                    String url,
             @Option(
                             names = "--translation",
                             paramLabel = "TAG=FILE",
@@ -44,10 +45,13 @@ final class TermsCommand {
                     Map<String, Path> translations,
             @Option(names = "--correction", description = "keep the version, so that nobody is asked again")
                     boolean correction) {
-        var request = SetTermsRequest.newBuilder()
-                .setText(file == null ? "" : read("--text-file", file))
-                .setUrl(url == null ? "" : url)
-                .setCorrection(correction);
+        var request = SetTermsRequest.newBuilder().setCorrection(correction);
+        if (file != null) {
+            request.setText(read("--text-file", file));
+        }
+        if (url != null) {
+            request.setUrl(url);
+        }
         if (translations != null) {
             translations.forEach((tag, each) -> request.putTranslations(tag, read("--translation", each)));
         }

@@ -132,6 +132,11 @@ public record Call(
         return new Call(actor, requestId, timeout, freshness, isCancelled, address, inputHash, revision);
     }
 
+    /** Returns whether the caller has read the settings that it changes. Only then may it remove what it omits. */
+    public boolean hasSeenSettings() {
+        return !expectedRevision.isEmpty();
+    }
+
     /** Returns a copy of this call with the given remaining time as its timeout. */
     public Call withTimeout(Duration remainingTime) {
         return new Call(actor, requestId, remainingTime, freshness, isCancelled, address, inputHash, expectedRevision);

@@ -131,6 +131,7 @@ class ArchitectureTest {
     private static final Set<String> RULE_ENTRY_POINTS = Set.of(
             "LibraryRules",
             "Decision",
+            "Preconditions",
             "BookingRuleChecks",
             "SlotRules",
             "DoorAccess",

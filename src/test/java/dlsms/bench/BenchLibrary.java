@@ -23,6 +23,7 @@ import dlsms.wire.library.ReservationServiceGrpc;
 import dlsms.wire.library.SeatServiceGrpc;
 import dlsms.wire.v1.BookingRules;
 import dlsms.wire.v1.BookingRulesServiceGrpc;
+import dlsms.wire.v1.ListOpeningHoursRequest;
 import dlsms.wire.v1.OpeningHours;
 import dlsms.wire.v1.OpeningHoursServiceGrpc;
 import io.grpc.Channel;
@@ -121,10 +122,19 @@ public final class BenchLibrary implements Rush.ReservationTarget {
     }
 
     private void setRules(boolean ruled) {
-        BookingRulesServiceGrpc.newBlockingStub(blockingChannel)
-                .setBookingRules(ruled ? Students.RULES : BookingRules.getDefaultInstance());
-        OpeningHoursServiceGrpc.newBlockingStub(blockingChannel)
-                .setOpeningHours(ruled ? Students.HOURS : OpeningHours.getDefaultInstance());
+        var hours = OpeningHoursServiceGrpc.newBlockingStub(blockingChannel);
+        String revision = hours.listOpeningHours(ListOpeningHoursRequest.getDefaultInstance())
+                .getRevision();
+        hours.setOpeningHours(
+                ruled
+                        ? Students.HOURS
+                        : OpeningHours.newBuilder()
+                                .setTimeZone("")
+                                .setExpectedRevision(revision)
+                                .build());
+        var rules = BookingRulesServiceGrpc.newBlockingStub(blockingChannel);
+        rules.setBookingRules(BookingRules.getDefaultInstance());
+        rules.setBookingRules(ruled ? Students.RULES : Students.SEVERAL_SEATS);
     }
 
     private List<Integer> addSeats(int count) {

@@ -52,6 +52,10 @@ final class Students implements Workload {
             .setGroupsExcluded("guest")
             .build();
 
+    /** The only rule of a run without rules, because a student's reservations may overlap. */
+    static final BookingRules SEVERAL_SEATS =
+            BookingRules.newBuilder().setSeatsAtATimeMax(50).build();
+
     static final OpeningHours HOURS = OpeningHours.newBuilder()
             .setTimeZone("Europe/Berlin")
             .addWeek(WeeklyHours.newBuilder()

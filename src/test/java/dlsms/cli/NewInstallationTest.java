@@ -76,7 +76,8 @@ class NewInstallationTest {
             node.type("terms", "set", "--text-file", file, "--correction");
         }
         try (var node = new CliTestNode(folder, EMPTY)) {
-            assertThat(node.type("terms", "show").out()).isEqualTo("version 1\nKeep quiet.\nNo food.\n");
+            assertThat(node.type("terms", "show").out())
+                    .isEqualTo("version 1\nhttps://library.example\nKeep quiet.\nNo food.\n");
             assertThat(node.type("terms", "remove").out()).contains("no terms of use");
         }
     }

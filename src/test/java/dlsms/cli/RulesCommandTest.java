@@ -34,6 +34,15 @@ class RulesCommandTest {
             awaitSampleRules(node);
             assertThat(typed(node, "try", RULES)).contains("would have been refused");
             typed(node, "set", RULES);
+            assertThat(node.type("rules", "list").out().lines())
+                    .anyMatch(line -> line.contains("slots=") && line.contains("seats_at_a_time_max="));
+            assertThat(node.type(
+                                    "rules",
+                                    "set",
+                                    "--replace",
+                                    folder.resolve("rules.json").toString())
+                            .code())
+                    .isZero();
             assertThat(node.type("rules", "list").out().replaceAll(" +", " ").lines())
                     .contains(
                             "BRANCH AREA GROUP DAYS RULES",

@@ -7,6 +7,7 @@ import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
 import dlsms.core.model.value.Role;
 import dlsms.http.JsonCalls;
+import dlsms.http.SampleSettings;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.time.DayOfWeek;
@@ -265,7 +266,9 @@ class ChoosingDaysTest {
     }
 
     private void setRules(String fields) {
-        staff.ok("POST /v1/bookingRules:set", "{" + fields + "}");
+        staff.ok(
+                "POST /v1/bookingRules:set",
+                SampleSettings.replacing(staff.node(), "/v1/bookingRules:set", "{" + fields + "}"));
     }
 
     private void close(int daysAhead, String reason) {

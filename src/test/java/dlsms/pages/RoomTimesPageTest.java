@@ -9,6 +9,7 @@ import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
 import dlsms.feature.seats.SeatTimes;
 import dlsms.http.JsonCalls;
+import dlsms.http.SampleSettings;
 import dlsms.http.WebNode;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
@@ -204,7 +205,7 @@ class RoomTimesPageTest {
                 "POST /v1/reservations:batchCreate",
                 "{'user':'1','people':6,'weeks':2,'reservations':[{%s}]}"
                         .formatted(item.formatted(at(monday, "14:00"), at(monday, "16:00"))));
-        staff.ok("POST /v1/bookingRules:set", "{'approval_hours':24,'turnover_minutes':15}");
+        replaceRules("{'approval_hours':24,'turnover_minutes':15}");
         JsonCalls.student(node, "dilan")
                 .ok(
                         "POST /v1/reservations",
@@ -241,7 +242,7 @@ class RoomTimesPageTest {
     @Test
     void signedInStudentGoesStraightToTheRoomAndIsToldIfTheRulesRefuseItsTime() {
         publish();
-        staff.ok("POST /v1/bookingRules:set", "{'ahead_days_max':1}");
+        replaceRules("{'ahead_days_max':1}");
         alice.signIn("/");
         alice.open(PAGE);
         browser.press("[data-seat='4'] a.free");
@@ -263,7 +264,7 @@ class RoomTimesPageTest {
     @Test
     void freeTimeLeadsToTheFixedSlotInWhichItStarts() {
         publish();
-        staff.ok("POST /v1/bookingRules:set", "{'slots':'08:00-12:00, 12:00-16:00, 16:00-20:00'}");
+        replaceRules("{'slots':'08:00-12:00, 12:00-16:00, 16:00-20:00'}");
         alice.signIn("/");
         alice.open(PAGE);
         browser.press(".days button:nth-child(2)");
@@ -288,13 +289,13 @@ class RoomTimesPageTest {
                         "{'start_step_minutes':90}", "10:30 AM – 11:30 AM",
                         "{'minutes_min':120}", "10:00 AM – 12:00 PM")
                 .forEach((rules, offered) -> {
-                    staff.ok("POST /v1/bookingRules:set", rules);
+                    replaceRules(rules);
                     followLink(3, 1, "10:00", "11:00");
                     browser.await(".sheet .main", offered);
                     browser.await("[role=alert]", "can’t be reserved at the moment");
                 });
 
-        staff.ok("POST /v1/bookingRules:set", "{}");
+        replaceRules("{}");
         followLink(3, 0, "09:30", "10:30");
         browser.await(".sheet .main", "9:30 AM – 10:00 AM");
         browser.await("[role=alert]", "can’t be reserved at the moment");
@@ -312,7 +313,7 @@ class RoomTimesPageTest {
                         "{'start_step_minutes':90}", "10:30 AM – 12:30 PM",
                         "{'minutes_max':30}", "10:00 AM – 10:30 AM")
                 .forEach((rules, offered) -> {
-                    staff.ok("POST /v1/bookingRules:set", rules);
+                    replaceRules(rules);
                     followLink(3, 1, "10:00", "20:00");
                     browser.await(".sheet .main", offered);
                     assertThat(browser.texts("[role=alert]")).as(rules).isEmpty();
@@ -336,7 +337,7 @@ class RoomTimesPageTest {
 
     @Test
     void linkedRoomIsTheFirstPreferenceInADailyDraw() {
-        staff.ok("POST /v1/bookingRules:set", "{'daily_draw':true,'ahead_days_max':1,'ahead_from':'18:00'}");
+        replaceRules("{'daily_draw':true,'ahead_days_max':1,'ahead_from':'18:00'}");
         alice.signIn("/");
         followLink(3, 1, "10:00", "11:00");
         browser.await(".daily", "Room G1");
@@ -465,5 +466,9 @@ class RoomTimesPageTest {
 
     private Instant at(int day, String time) {
         return today.plusDays(day).atTime(LocalTime.parse(time)).atZone(ZONE).toInstant();
+    }
+
+    private void replaceRules(String rules) {
+        staff.ok("POST /v1/bookingRules:set", SampleSettings.replacing(staff.node(), "/v1/bookingRules:set", rules));
     }
 }

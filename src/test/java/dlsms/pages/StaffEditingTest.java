@@ -191,6 +191,42 @@ class StaffEditingTest {
     }
 
     @Test
+    void planAsksBeforeItUndoesAColleaguesMoveOfTheSameSeat() {
+        JsonCalls colleague = JsonCalls.staff(node);
+        int id = colleague
+                .ok("POST /v1/branches/Main Library/seats", "{'area':'Alcove','label':'N1'}")
+                .get("id")
+                .getAsInt();
+        colleague.ok("PATCH /v1/seats/" + id, "{'position':{'x':400,'y':400}}");
+        open("seats");
+        browser.press("a[href='#seats/Alcove']");
+        browser.find(".item.seat").sendKeys(Keys.ARROW_DOWN);
+        colleague.ok("PATCH /v1/seats/" + id, "{'position':{'x':2222,'y':400}}");
+        browser.pressText("Save");
+        browser.await(".alert", "a colleague has moved or renamed these seats in the meantime: N1");
+        assertThat(seat(id)).contains("\"x\":2222");
+
+        browser.pressText("Save");
+        browser.await(".said", "Plan saved.");
+        assertThat(seat(id)).doesNotContain("\"x\":2222");
+        colleague.ok("PATCH /v1/seats/" + id, "{'retired':true}");
+    }
+
+    @Test
+    void newPersonDoesNotTakeAnotherPersonsCard() {
+        JsonCalls diana = JsonCalls.account(node, "D77", "{'name':'Diana Holt','card':'7300518'}");
+        open("people");
+        browser.pressText("Add a person");
+        browser.fill("dialog [name=name]", "Vera Lind");
+        browser.fill("dialog [name=student_id]", "V77");
+        browser.fill("dialog [name=card]", "7300518");
+        browser.pressText("Add");
+        browser.await("dialog .alert", "is the card of Diana Holt");
+        assertThat(diana.get("/v1/users/me").get("card").getAsString()).isEqualTo("7300518");
+        browser.press("dialog .close");
+    }
+
+    @Test
     void importedHolidayClosesADayThatStaffCanReopen() throws IOException {
         // Use the day after tomorrow: late in the evening, other tests' reservations last until tomorrow.
         var day = node.testNode.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(2);

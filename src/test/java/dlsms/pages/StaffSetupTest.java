@@ -5,20 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
 import dlsms.browser.PageFixture;
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.model.OpeningHours;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
+import dlsms.service.Call;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -175,9 +184,15 @@ class StaffSetupTest {
     @Order(8)
     @Tier.Release
     void missingTimeZoneIsPointedOutAndSettingItKeepsTheHours() {
-        staff.ok(
-                "POST /v1/openingHours:set",
-                "{'branch':'Quay','week':[{'days':['MONDAY'],'opens':'07:15','closes':'12:00'}]}");
+        // Only an earlier release accepted hours without a zone.
+        var week = new LibraryCommand.UsualHours(
+                Optional.empty(), new TreeMap<>(Map.of(DayOfWeek.MONDAY, List.of(OpenSpan.of(435, 720)))));
+        var hours = new LibraryCommand.SetOpeningHours(
+                new Scope("Quay", ""), Optional.of(week), new TreeMap<>(), new TreeSet<>(), false);
+        node.testNode
+                .gateway
+                .change(Call.bySystem("", Duration.ofMinutes(1)), hours, OpeningHours.class)
+                .join();
         browser.open(node.uri("/staff"));
         browser.press(".no-zone button");
         checkLayout("zone");

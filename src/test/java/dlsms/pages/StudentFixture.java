@@ -9,6 +9,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dlsms.browser.Browser;
 import dlsms.browser.Keys;
+import dlsms.http.SampleSettings;
 import dlsms.http.WebNode;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
@@ -105,7 +106,7 @@ public final class StudentFixture implements AutoCloseable {
 
     /** Posts a request as staff, checks that it succeeds, and returns the response body. */
     public String staff(String path, String body) {
-        var answer = node.send(post(node.byStaff(path), body));
+        var answer = node.send(post(node.byStaff(path), SampleSettings.replacing(node, path, body)));
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         return answer.body();
     }

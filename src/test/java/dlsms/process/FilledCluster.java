@@ -126,7 +126,7 @@ final class FilledCluster {
     private int addSeat() {
         return operator.operator()
                 .addSeat(AddSeatRequest.newBuilder()
-                        .setBranch("Main Library") // this branch's rules declare a no-show immediately
+                        .setBranch("Main Library")
                         .setArea("Upgraded Zone")
                         .setRequestId(requestId())
                         .build())

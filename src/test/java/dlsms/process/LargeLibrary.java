@@ -65,7 +65,7 @@ record LargeLibrary(RealNode node, String token) {
                 "booking_id,branch,area,label,student_id,start,end",
                 from,
                 count,
-                n -> "cs_%08d,%s,U%07d,%s 09:00,%4$s 12:00"
+                n -> "cs_%08d,%s,U%07d,%s 09:00+00:00,%4$s 12:00+00:00"
                         .formatted(n, seat(n % seats), n % accounts, first.plusDays(n / seats)));
     }
 
@@ -77,7 +77,7 @@ record LargeLibrary(RealNode node, String token) {
                 "branch,area,label,student_id,start,end,status",
                 0,
                 count,
-                n -> "%s,U%07d,%s 09:00,%3$s 12:00,completed"
+                n -> "%s,U%07d,%s 09:00+00:00,%3$s 12:00+00:00,completed"
                         .formatted(seat(n % seats), n % accounts, last.minusDays(360L * n / count)));
     }
 

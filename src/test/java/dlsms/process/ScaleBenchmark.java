@@ -119,6 +119,7 @@ class ScaleBenchmark {
                         "POST /v1/users:register", "{'student_id':'S1','name':'Ann','password':'password123'}")
                 .get("token")
                 .getAsString();
+        staff.call("POST /v1/bookingRules:set", "{'seats_at_a_time_max':1000,'open_reservations_max':1000}");
         var student = new LargeLibrary(staff.node(), token);
         measure(
                 "reservation",
@@ -196,7 +197,8 @@ class ScaleBenchmark {
                 3,
                 i -> staff.call(
                         "POST /v1/openingHours:set",
-                        "{'week':[{'days':[%s],'opens':'08:00','closes':'%d:00'}]}".formatted(everyDay, 22 - i)));
+                        "{'time_zone':'UTC','week':[{'days':[%s],'opens':'08:00','closes':'%d:00'}]}"
+                                .formatted(everyDay, 22 - i)));
         measure(
                 "closing a seat",
                 3,

@@ -72,6 +72,8 @@ final class ClientCommandGenerator {
                         1,
                         BookingRule.AWAY_MINUTES,
                         10,
+                        BookingRule.SEATS_AT_A_TIME_MAX,
+                        LibraryInvariants.OPEN_RESERVATIONS_MAX,
                         BookingRule.OPEN_RESERVATIONS_MAX,
                         LibraryInvariants.OPEN_RESERVATIONS_MAX))));
         for (int user = 1; user <= USERS + 1; user++) {

@@ -47,8 +47,11 @@ final class PlantedRuleDefects {
         return mutatingCommands(command -> command instanceof LibraryCommand.SetBookingRules set
                 ? new LibraryCommand.SetBookingRules(
                         set.scope(),
-                        new TreeMap<>(
-                                Map.of(BookingRule.OPEN_RESERVATIONS_MAX, LibraryInvariants.OPEN_RESERVATIONS_MAX)))
+                        new TreeMap<>(Map.of(
+                                BookingRule.SEATS_AT_A_TIME_MAX,
+                                LibraryInvariants.OPEN_RESERVATIONS_MAX,
+                                BookingRule.OPEN_RESERVATIONS_MAX,
+                                LibraryInvariants.OPEN_RESERVATIONS_MAX)))
                 : command);
     }
 

@@ -66,7 +66,7 @@ final class Layout {
         random = new SeededRandom(seed, "layout", 0);
         start = Library.MORNING.plus(Duration.ofDays(random.oneOf(2, 12, 22, 29)));
         ruleStyle = RuleMix.Style.of(seed);
-        limitsDeskStaff = random.chance(70) && ruleStyle == RuleMix.Style.MIXED || ruleStyle == RuleMix.Style.PRESET;
+        limitsDeskStaff = random.chance(70) && ruleStyle == RuleMix.Style.MIXED;
         for (String branch : BRANCHES) {
             if (random.chance(60)) {
                 branchesWithGates.add(branch);

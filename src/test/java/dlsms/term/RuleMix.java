@@ -74,12 +74,6 @@ final class RuleMix {
         };
     }
 
-    private static LibraryCommand.SetBookingRules withoutDeskStaffLimits(LibraryCommand.SetBookingRules preset) {
-        var rules = new TreeMap<>(preset.values());
-        rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF);
-        return new LibraryCommand.SetBookingRules(preset.scope(), rules, preset.terms());
-    }
-
     private static List<LibraryCommand.SetBookingRules> mix(
             SeededRandom dice, boolean bindsDeskStaff, LocalDate today) {
         var mix = new RuleMix(dice);
@@ -96,10 +90,7 @@ final class RuleMix {
         mix.addWeekdayQuota();
         mix.addOpenTimeLimit();
         mix.addTurnovers();
-        mix.values.values().forEach(rules -> rules.remove(BookingRule.LIMITS_FOR_DESK_STAFF));
-        if (bindsDeskStaff) {
-            mix.set(Scope.ALL, 100, BookingRule.LIMITS_FOR_DESK_STAFF, 1);
-        }
+        mix.set(Scope.ALL, 100, BookingRule.LIMITS_FOR_DESK_STAFF, bindsDeskStaff ? 1 : 0);
         Stream<LibraryCommand.SetBookingRules> usual = mix.values.entrySet().stream()
                 .map(each -> new LibraryCommand.SetBookingRules(
                         each.getKey(),
@@ -110,7 +101,7 @@ final class RuleMix {
 
     private void add(LibraryCommand.SetBookingRules preset) {
         if (preset.terms().days().isPresent() || !preset.terms().weekdays().isEmpty()) {
-            dateSpecificRules.add(withoutDeskStaffLimits(preset));
+            dateSpecificRules.add(preset);
         } else {
             values.computeIfAbsent(preset.scope(), any -> new TreeMap<>()).putAll(preset.values());
             texts.computeIfAbsent(preset.scope(), any -> new TreeMap<>())
@@ -126,7 +117,7 @@ final class RuleMix {
         set(Scope.ALL, 35, BookingRule.DAY_RESERVATIONS_MAX, 1, 1, 2);
         set(Scope.ALL, 20, BookingRule.WEEK_MINUTES_MAX, 600, 1_500);
         set(Scope.ALL, 10, BookingRule.WEEK_RESERVATIONS_MAX, 5);
-        set(Scope.ALL, 50, BookingRule.SEATS_AT_A_TIME_MAX, 1);
+        set(Scope.ALL, 50, BookingRule.SEATS_AT_A_TIME_MAX, BookingRule.SEATS_AT_A_TIME_MAX.max());
         set(Scope.ALL, 30, BookingRule.SITTING_DOWN_IS_FREE, 1);
         set(Scope.ALL, 8, BookingRule.GAP_MINUTES, 30);
         set(Scope.ALL, 10, BookingRule.CANCEL_BEFORE_MINUTES, 30);

@@ -160,9 +160,7 @@ final class SimulatedTerm implements GroundTruth {
         if (user.value() == 0 || person(user).kind() != Person.Kind.DESK_ASSISTANT) {
             return false;
         }
-        // The setting is missing for a moment while staff replace all rules, and some presets cover only one area.
-        return !layout.limitsDeskStaff
-                || !service.state().rules().at(Scope.ALL, service.now()).isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF);
+        return !service.state().rules().at(Scope.ALL, service.now()).isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF);
     }
 
     @Override

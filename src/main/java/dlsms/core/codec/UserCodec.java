@@ -74,6 +74,7 @@ public final class UserCodec {
         var record = dlsms.wire.command.Standing.newBuilder()
                 .addAllNoShows(details.noShows().stream().map(Micros::of).toList())
                 .setRightsBlocked(details.access().rightsBlocked())
+                .setBlockedByImport(details.access().blockedByImport())
                 .setCalendarRenewals(details.access().calendarRenewals())
                 .setIdChanges(details.access().idChanges())
                 .setEmailChanges(details.access().emailChanges())
@@ -129,6 +130,7 @@ public final class UserCodec {
                                 ? decode(details.getAssignment())
                                 : Assignment.managerOf(details.getBranchesList()),
                         details.getRightsBlocked(),
+                        details.getBlockedByImport(),
                         details.getCalendarRenewals(),
                         details.getIdChanges(),
                         details.getEmailChanges(),

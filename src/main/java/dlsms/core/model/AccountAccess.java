@@ -12,6 +12,7 @@ import java.util.function.Consumer;
  *
  * @param rightsBlocked true if the account is blocked and the block also disables its staff rights. A stored block
  *     without this flag leaves the staff rights in force
+ * @param blockedByImport true if the account is blocked, and an import set the block. Otherwise only staff can lift it
  * @param calendarRenewals a number that increases whenever the user's calendar gets a new URL
  * @param idChanges the number of times that the student ID was replaced; see {@link Guest#revision}
  * @param emailChanges the number of times that the email address was replaced or removed
@@ -23,6 +24,7 @@ import java.util.function.Consumer;
 public record AccountAccess(
         Assignment assignment,
         boolean rightsBlocked,
+        boolean blockedByImport,
         int calendarRenewals,
         int idChanges,
         int emailChanges,
@@ -32,7 +34,7 @@ public record AccountAccess(
         AccountSecurity security) {
 
     public static final AccountAccess NONE = new AccountAccess(
-            Assignment.NONE, false, 0, 0, 0, EndedSessions.NONE, Optional.empty(), false, AccountSecurity.NONE);
+            Assignment.NONE, false, false, 0, 0, 0, EndedSessions.NONE, Optional.empty(), false, AccountSecurity.NONE);
 
     private static final Instant RENEWALS_EPOCH = Instant.parse("2025-01-01T00:00:00Z");
 
@@ -47,6 +49,10 @@ public record AccountAccess(
 
     public AccountAccess withRightsBlocked(boolean value) {
         return copyWith(copy -> copy.rightsBlocked = value);
+    }
+
+    public AccountAccess withBlockedByImport(boolean value) {
+        return copyWith(copy -> copy.blockedByImport = value);
     }
 
     /**
@@ -92,6 +98,7 @@ public record AccountAccess(
         return new AccountAccess(
                 copy.assignment,
                 copy.rightsBlocked,
+                copy.blockedByImport,
                 copy.calendarRenewals,
                 copy.idChanges,
                 copy.emailChanges,
@@ -108,6 +115,7 @@ public record AccountAccess(
     private final class Copy {
         Assignment assignment = assignment();
         boolean rightsBlocked = rightsBlocked();
+        boolean blockedByImport = blockedByImport();
         int calendarRenewals = calendarRenewals();
         int idChanges = idChanges();
         int emailChanges = emailChanges();
@@ -125,6 +133,9 @@ public record AccountAccess(
         }
         if (rightsBlocked) {
             hash.add("rights blocked");
+        }
+        if (blockedByImport) {
+            hash.add("blocked by import");
         }
         if (calendarRenewals > 0) {
             hash.add("calendar").add(calendarRenewals);

@@ -25,9 +25,7 @@ public enum BookingRule {
     CHECK_IN_EARLY_MINUTES(0, 120),
     /**
      * The grace period for checking in, after which the seat is released. It runs from the reservation's start time or
-     * from its creation, whichever is later.
-     *
-     * <p>The value 0 selects the default grace period, which always runs from the start time.
+     * from its creation, whichever is later. The value 0 selects {@link Policy#noShowGrace}.
      */
     CHECK_IN_LATE_MINUTES(0, 1_440),
     /** The maximum length of a break, during which a checked-in user keeps the seat. */

@@ -27,6 +27,9 @@ public record BookingRules(
 
     public static final BookingRules NONE = new BookingRules(0, Scope.ALL, new TreeMap<>());
 
+    /** The values that apply if no scope sets the rule. They keep one person from taking every seat. */
+    public static final BookingRules DEFAULTS = new BookingRules(0, Scope.ALL, defaultValues());
+
     public BookingRules {
         values = RuleTerms.orderedCopy(values);
         since = Collections.unmodifiableSortedMap(new TreeMap<>(since));
@@ -35,6 +38,14 @@ public record BookingRules(
     /** Creates rules that have only numeric values. */
     public BookingRules(int number, Scope scope, SortedMap<BookingRule, Integer> values) {
         this(number, scope, values, RuleTerms.NONE, new TreeMap<>());
+    }
+
+    private static SortedMap<BookingRule, Integer> defaultValues() {
+        var values = new TreeMap<BookingRule, Integer>();
+        values.put(BookingRule.SEATS_AT_A_TIME_MAX, 1);
+        values.put(BookingRule.OPEN_RESERVATIONS_MAX, 100);
+        values.put(BookingRule.LIMITS_FOR_DESK_STAFF, 1);
+        return values;
     }
 
     /** Returns whether a numeric value is set for the rule. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param reservationMax the maximum length of a reservation. Completed reservations stay in memory for this long,
  *     because a new reservation could still overlap them
  * @param aheadMax how far in advance a reservation may start
- * @param noShowGrace the time after the start at which a reservation without a check-in is released
+ * @param noShowGrace the default time to check in, after which a reservation is released
  * @param liveReservationsMax the maximum number of reservations in memory, about 200 bytes each
  * @param waitlistEntriesMax the maximum number of waitlist entries of all users together
  * @param waitlistEntriesPerUserMax the maximum number of waitlist entries per user. At the limit, a new entry replaces

@@ -1,7 +1,7 @@
 package dlsms.feature.account;
 
 import dlsms.core.model.User;
-import dlsms.core.model.value.TypedText;
+import dlsms.core.model.value.CardNumber;
 import dlsms.core.model.value.UserId;
 import dlsms.service.SearchText;
 import java.util.Collection;
@@ -56,7 +56,7 @@ final class AccountSearch {
         return users.stream()
                 .filter(user -> !user.details().card().isEmpty())
                 .collect(Collectors.groupingBy(
-                        user -> TypedText.comparisonKey(user.details().card())))
+                        user -> CardNumber.key(user.details().card())))
                 .values()
                 .stream()
                 .filter(holders -> holders.size() > 1)

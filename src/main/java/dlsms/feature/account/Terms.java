@@ -11,6 +11,7 @@ import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
+import dlsms.service.PartialChanges;
 import dlsms.service.Result;
 import java.util.Map;
 import java.util.Optional;
@@ -32,18 +33,40 @@ public final class Terms {
         return gateway.read(call, state -> state.places().detailsOf(Scope.ALL));
     }
 
-    /** @param translations the text by language tag, as in {@link PrivacyCommand.SetTerms} */
+    /**
+     * Sets the terms. What the caller has neither named nor seen stays, but without a text and a URL they are removed.
+     *
+     * @param translations the text by language tag; an empty one is removed
+     */
     CompletableFuture<Result<TermsOfUse>> set(
-            Call call, String text, String url, boolean isCorrection, Map<String, String> translations) {
-        var normalizedTexts = new TreeMap<String, String>();
-        translations.forEach((tag, each) -> normalizedTexts.put(tag, normalize(each)));
-        var command = new PrivacyCommand.SetTerms(normalize(text), url.strip(), isCorrection, normalizedTexts);
+            Call call,
+            Optional<String> text,
+            Optional<String> url,
+            boolean isCorrection,
+            Map<String, String> translations) {
+        var named = new TreeMap<String, String>();
+        translations.forEach((tag, each) -> named.put(tag, normalize(each)));
+        boolean keepsOmitted = !call.hasSeenSettings() && (text.isPresent() || url.isPresent() || !named.isEmpty());
+        return PartialChanges.apply(gateway, call, PlaceDetails.class, state -> {
+                    TermsOfUse stored = state.terms();
+                    String newText = text.map(Terms::normalize).orElse(keepsOmitted ? stored.text() : "");
+                    String newUrl = url.map(String::strip).orElse(keepsOmitted ? stored.url() : "");
+                    var all = new TreeMap<>(named);
+                    // The translations of an old text must not be accepted as a new version.
+                    if (keepsOmitted && !named.isEmpty() && (isCorrection || newText.equals(stored.text()))) {
+                        stored.translations().forEach(all::putIfAbsent);
+                    }
+                    return validate(new PrivacyCommand.SetTerms(newText, newUrl, isCorrection, all));
+                })
+                .thenApply(result -> result.map(TermsOfUse::of));
+    }
+
+    private Result<PrivacyCommand.SetTerms> validate(PrivacyCommand.SetTerms command) {
         return Inputs.check(
                         validate(LibraryDetail.TERMS_TEXT, "text", command.text()),
                         validate(LibraryDetail.TERMS_URL, "url", command.url()),
                         validateTranslations(command))
-                .then(valid -> gateway.change(call, command, PlaceDetails.class))
-                .thenApply(result -> result.map(TermsOfUse::of));
+                .map(valid -> command);
     }
 
     private static String normalize(String text) {

@@ -9,6 +9,7 @@ import dlsms.wire.v1.TermsOfUse;
 import dlsms.wire.v1.TermsServiceGrpc;
 import dlsms.wire.v1.User;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 
 /** Implements the gRPC service dlsms.v1.TermsService. */
 public final class TermsApi extends TermsServiceGrpc.TermsServiceImplBase {
@@ -34,9 +35,9 @@ public final class TermsApi extends TermsServiceGrpc.TermsServiceImplBase {
         Replies.send(
                 to,
                 incoming -> terms.set(
-                        incoming.call("").withExpectedRevision(request.getExpectedRevision()),
-                        request.getText(),
-                        request.getUrl(),
+                        incoming.callWithInputHash(request).withExpectedRevision(request.getExpectedRevision()),
+                        request.hasText() ? Optional.of(request.getText()) : Optional.empty(),
+                        request.hasUrl() ? Optional.of(request.getUrl()) : Optional.empty(),
                         request.getCorrection(),
                         request.getTranslationsMap()),
                 TermsApi::toMessage);

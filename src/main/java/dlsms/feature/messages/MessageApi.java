@@ -212,9 +212,11 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
                 to,
                 incoming -> parseChoices(request.getChoicesList())
                         .then(choices -> settings.setDefaults(
-                                incoming.call("").withExpectedRevision(request.getExpectedRevision()),
+                                incoming.callWithInputHash(request).withExpectedRevision(request.getExpectedRevision()),
                                 choices,
-                                request.getEarlyReminderHours())),
+                                request.hasEarlyReminderHours()
+                                        ? Optional.of(request.getEarlyReminderHours())
+                                        : Optional.empty())),
                 this::toDefaultsMessage);
     }
 

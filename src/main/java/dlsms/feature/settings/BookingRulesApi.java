@@ -74,7 +74,7 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
                 to,
                 incoming -> command(request)
                         .then(set -> settings.set(
-                                incoming.call("")
+                                incoming.callWithInputHash(request)
                                         .withReason(request.getReason())
                                         .withExpectedRevision(request.getExpectedRevision()),
                                 set)),
@@ -89,7 +89,13 @@ public final class BookingRulesApi extends BookingRulesServiceImplBase {
         Replies.send(
                 to,
                 incoming -> Result.mapAll(all, BookingRulesApi::command)
-                        .then(proposals -> trials.run(incoming.read(), proposals, request.getDayCount())),
+                        .then(inputs -> settings.complete(
+                                incoming.read()
+                                        .withExpectedRevision(
+                                                request.getBookingRules().getExpectedRevision()),
+                                inputs))
+                        .thenCompose(result -> result.then(
+                                proposals -> trials.run(incoming.read(), proposals, request.getDayCount()))),
                 BookingRulesApi::message);
     }
 

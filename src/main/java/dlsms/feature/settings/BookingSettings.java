@@ -8,6 +8,7 @@ import dlsms.core.model.RuleTextFormat;
 import dlsms.core.model.Scope;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.value.TextRule;
 import dlsms.net.gate.Network;
@@ -15,6 +16,8 @@ import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
+import dlsms.service.LocalTimeResolver;
+import dlsms.service.PartialChanges;
 import dlsms.service.Result;
 import java.time.LocalDate;
 import java.util.List;
@@ -65,9 +68,60 @@ public final class BookingSettings {
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
     }
 
-    /** Replaces all rules of a place. Omitted rules are inherited from the enclosing place. */
+    /** Sets rules of a place. It keeps its other rules, unless the caller has seen them. */
     public CompletableFuture<Result<BookingRules>> set(Call call, LibraryCommand.SetBookingRules input) {
-        return validate(input).then(command -> gateway.change(call, command, BookingRules.class));
+        return validate(input)
+                .then(command -> PartialChanges.apply(
+                        gateway,
+                        call,
+                        BookingRules.class,
+                        state -> Inputs.check(checkZone(state, command))
+                                .map(valid -> call.hasSeenSettings() ? command : withStoredRules(state, command))));
+    }
+
+    /** Returns the commands that {@link #set} would propose for each of the inputs. */
+    CompletableFuture<Result<List<LibraryCommand.SetBookingRules>>> complete(
+            Call call, List<LibraryCommand.SetBookingRules> inputs) {
+        return call.hasSeenSettings()
+                ? CompletableFuture.completedFuture(Result.ok(inputs))
+                : gateway.read(
+                        call,
+                        state -> inputs.stream()
+                                .map(each -> withStoredRules(state, each))
+                                .toList());
+    }
+
+    /** Adds the stored rules that the command doesn't name. A command that names nothing removes them all. */
+    public static LibraryCommand.SetBookingRules withStoredRules(
+            LibraryState state, LibraryCommand.SetBookingRules command) {
+        RuleTerms terms = command.terms();
+        Optional<BookingRules> stored = state.places()
+                .find(command.scope())
+                .flatMap(scope -> state.rules().get(scope, terms));
+        if (stored.isEmpty()
+                || command.values().isEmpty()
+                        && terms.texts().isEmpty()
+                        && terms.explanation().isEmpty()) {
+            return command;
+        }
+        BookingRules merged = stored.get()
+                .overriddenBy(new BookingRules(0, command.scope(), command.values(), terms, new TreeMap<>()));
+        String explanation =
+                terms.explanation().isEmpty() ? stored.get().terms().explanation() : terms.explanation();
+        return new LibraryCommand.SetBookingRules(
+                command.scope(),
+                new TreeMap<>(merged.values()),
+                new RuleTerms(merged.terms().texts(), terms.days(), terms.weekdays(), explanation));
+    }
+
+    /** Refuses rules with times of day for a place that has no time zone. */
+    public static Optional<Failure> checkZone(LibraryState state, LibraryCommand.SetBookingRules command) {
+        boolean hasTimes =
+                command.values().keySet().stream().anyMatch(rule -> rule.kind() == BookingRule.Kind.TIME_OF_DAY)
+                        || command.terms().texts().entrySet().stream()
+                                .anyMatch(each -> !each.getValue().isEmpty()
+                                        && each.getKey().textFormat().orElseThrow() == RuleTextFormat.TIMES);
+        return hasTimes ? LocalTimeResolver.checkZone(state, state.calendars(), command.scope()) : Optional.empty();
     }
 
     /** Validates the command and returns it with its strings normalized. */

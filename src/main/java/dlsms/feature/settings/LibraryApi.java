@@ -79,15 +79,14 @@ public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase 
         request.getNamesMap()
                 .forEach((tag, name) ->
                         translations.put(LanguageTags.normalize(tag).orElse(tag), name.strip()));
-        translations.values().removeIf(String::isEmpty);
         var names = new OwnFeatures.Names(request.getName().strip(), translations);
         Replies.send(
                 to,
                 incoming -> places.setSeatFeature(
-                        incoming.call("").withExpectedRevision(request.getExpectedRevision()),
+                        incoming.callWithInputHash(request).withExpectedRevision(request.getExpectedRevision()),
                         request.getFeatureId(),
                         names),
-                library -> toProto(request.getFeatureId(), names));
+                stored -> toProto(request.getFeatureId(), stored));
     }
 
     @Override

@@ -26,6 +26,7 @@ import dlsms.wire.v1.SetSpecialDaysRequest;
 import io.grpc.stub.StreamObserver;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -113,7 +114,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                                                 .withReason(request.getReason())
                                                 .withExpectedRevision(request.getExpectedRevision()),
                                         scope,
-                                        new OpeningSettings.RegularHoursInput(request.getTimeZone(), week),
+                                        new OpeningSettings.RegularHoursInput(zoneOf(request), week),
                                         specialDays,
                                         request.getCancelReservations()))),
                 OpeningHoursProtos::toProto);
@@ -127,11 +128,15 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                 incoming -> OpeningHoursProtos.parseWeek(request)
                         .then(week -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
                                 .then(specialDays -> settings.preview(
-                                        incoming.read(),
+                                        incoming.read().withExpectedRevision(request.getExpectedRevision()),
                                         scope,
-                                        new OpeningSettings.RegularHoursInput(request.getTimeZone(), week),
+                                        new OpeningSettings.RegularHoursInput(zoneOf(request), week),
                                         specialDays))),
                 preview -> ChangePreviewProtos.toProto(preview, messageChannels));
+    }
+
+    private static Optional<String> zoneOf(OpeningHours request) {
+        return request.hasTimeZone() ? Optional.of(request.getTimeZone()) : Optional.empty();
     }
 
     @Override

@@ -8,22 +8,28 @@ import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.TextRule;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
+import dlsms.service.LocalTimeResolver;
+import dlsms.service.PartialChanges;
 import dlsms.service.Result;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads and sets the opening hours of places. Thread-safe. */
 public final class OpeningSettings {
@@ -66,8 +72,11 @@ public final class OpeningSettings {
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
     }
 
-    /** @param zone the time zone; empty to inherit it from the enclosing place */
-    public record RegularHoursInput(String zone, SortedMap<DayOfWeek, List<OpenSpan>> week) {}
+    /**
+     * @param zone the time zone. Absent to keep it, and blank to inherit it from the enclosing place
+     * @param week empty to keep the weekly hours or, if the caller has seen them, to inherit them
+     */
+    public record RegularHoursInput(Optional<String> zone, SortedMap<DayOfWeek, List<OpenSpan>> week) {}
 
     /**
      * Sets a place's time zone, weekly hours and special days.
@@ -81,31 +90,44 @@ public final class OpeningSettings {
             RegularHoursInput regularHours,
             SortedMap<LocalDate, SpecialDay> specialDays,
             boolean cancelReservations) {
-        return buildSetHoursCommand(scope, regularHours, specialDays, cancelReservations)
-                .then(command -> set(call, command));
+        return commandBuilder(call, scope, regularHours, specialDays, cancelReservations)
+                .then(builder -> PartialChanges.apply(gateway, call, OpeningHours.class, builder));
     }
 
     /** Previews the effect of {@link #set} on reservations when {@code cancelReservations} is true. */
     public CompletableFuture<Result<ChangePreview>> preview(
             Call call, Scope scope, RegularHoursInput regularHours, SortedMap<LocalDate, SpecialDay> specialDays) {
-        return buildSetHoursCommand(scope, regularHours, specialDays, true).then(command -> preview(call, command));
+        return commandBuilder(call, scope, regularHours, specialDays, true).then(builder -> preview(call, builder));
     }
 
-    private Result<LibraryCommand.SetOpeningHours> buildSetHoursCommand(
+    /** Returns a function that completes the input with the stored zone and week. */
+    private Result<Function<LibraryState, Result<LibraryCommand.SetOpeningHours>>> commandBuilder(
+            Call call,
             Scope scope,
-            RegularHoursInput regularHours,
+            RegularHoursInput input,
             SortedMap<LocalDate, SpecialDay> specialDays,
             boolean cancelReservations) {
-        Optional<ZoneOffsets> table = TimeZones.offsetTable(regularHours.zone(), gateway.now());
+        Optional<ZoneOffsets> table = input.zone().flatMap(zone -> TimeZones.offsetTable(zone, gateway.now()));
+        boolean keepsWeek = input.week().isEmpty() && !call.hasSeenSettings();
         return Inputs.check(
-                        validateZone(regularHours.zone(), table),
-                        validateSpanCount("week", regularHours.week().values()))
-                .map(valid -> new LibraryCommand.SetOpeningHours(
-                        scope,
-                        Optional.of(new LibraryCommand.UsualHours(table, regularHours.week())),
-                        specialDays,
-                        new TreeSet<>(),
-                        cancelReservations));
+                        validateZone(input.zone().orElse(""), table),
+                        validateSpanCount("week", input.week().values()))
+                .map(valid -> state -> {
+                    Optional<OpeningHours> stored = state.places().find(scope).flatMap(state.calendars()::get);
+                    var regular = new LibraryCommand.UsualHours(
+                            input.zone().isPresent() ? table : stored.flatMap(OpeningHours::zone),
+                            keepsWeek && stored.isPresent()
+                                    ? stored.get().hours().week()
+                                    : input.week());
+                    return check(
+                            state,
+                            new LibraryCommand.SetOpeningHours(
+                                    scope,
+                                    keepsWeek && input.zone().isEmpty() ? Optional.empty() : Optional.of(regular),
+                                    specialDays,
+                                    new TreeSet<>(),
+                                    cancelReservations));
+                });
     }
 
     private static Optional<Failure> validateZone(String zone, Optional<ZoneOffsets> found) {
@@ -132,40 +154,58 @@ public final class OpeningSettings {
                 .filter(reason -> !reason.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        return set(
-                call.withReason(TextRule.REASON.problem(reasons).isEmpty() ? reasons : ""),
-                new LibraryCommand.SetOpeningHours(
-                        scope, Optional.empty(), specialDays, revertedDates, cancelReservations));
+        Call withReason = call.withReason(TextRule.REASON.problem(reasons).isEmpty() ? reasons : "");
+        var command = new LibraryCommand.SetOpeningHours(
+                scope, Optional.empty(), specialDays, revertedDates, cancelReservations);
+        return gateway.read(call, state -> check(state, command))
+                .thenCompose(read -> read.flatMap(checked -> checked)
+                        .then(valid -> gateway.change(withReason, valid, OpeningHours.class)));
     }
 
     /** Previews the effect of {@link #setSpecialDays} on reservations when {@code cancelReservations} is true. */
     public CompletableFuture<Result<ChangePreview>> previewSpecialDays(
             Call call, Scope scope, SortedMap<LocalDate, SpecialDay> specialDays, SortedSet<LocalDate> revertedDates) {
-        return preview(
-                call, new LibraryCommand.SetOpeningHours(scope, Optional.empty(), specialDays, revertedDates, true));
+        var command = new LibraryCommand.SetOpeningHours(scope, Optional.empty(), specialDays, revertedDates, true);
+        return preview(call, state -> check(state, command));
     }
 
-    private CompletableFuture<Result<OpeningHours>> set(Call call, LibraryCommand.SetOpeningHours command) {
-        return check(command).then(valid -> gateway.change(call, command, OpeningHours.class));
+    private CompletableFuture<Result<ChangePreview>> preview(
+            Call call, Function<LibraryState, Result<LibraryCommand.SetOpeningHours>> builder) {
+        return gateway.read(call, builder)
+                .thenCompose(
+                        read -> read.flatMap(built -> built).then(command -> ChangePreview.of(gateway, call, command)));
     }
 
-    private CompletableFuture<Result<ChangePreview>> preview(Call call, LibraryCommand.SetOpeningHours command) {
-        return check(command).then(valid -> ChangePreview.of(gateway, call, command));
-    }
-
-    private static Result<Inputs.Success> check(LibraryCommand.SetOpeningHours command) {
-        var specialDays = new TreeMap<>(command.special());
+    private static Result<LibraryCommand.SetOpeningHours> check(
+            LibraryState state, LibraryCommand.SetOpeningHours command) {
+        Collection<SpecialDay> specialDays = command.special().values();
         return Inputs.check(
-                Inputs.place(command.scope()),
-                validateSpanCount(
-                        "special_days",
-                        specialDays.values().stream().map(SpecialDay::open).toList()),
-                specialDays.values().stream()
-                        .flatMap(day -> Inputs.text(TextRule.REASON, day.reason()).stream())
-                        .findFirst());
+                        Inputs.place(command.scope()),
+                        validateSpanCount(
+                                "special_days",
+                                specialDays.stream().map(SpecialDay::open).toList()),
+                        specialDays.stream()
+                                .flatMap(day -> Inputs.text(TextRule.REASON, day.reason()).stream())
+                                .findFirst(),
+                        checkZone(state, command))
+                .map(valid -> command);
     }
 
-    private static Optional<Failure> validateSpanCount(String field, java.util.Collection<List<OpenSpan>> days) {
+    /** Refuses times of day that would have no time zone. Closing whole days needs none. */
+    private static Optional<Failure> checkZone(LibraryState state, LibraryCommand.SetOpeningHours command) {
+        boolean hasTimes = Stream.concat(
+                        command.usual().stream().flatMap(regular -> regular.week().values().stream()),
+                        command.special().values().stream().map(SpecialDay::open))
+                .anyMatch(spans -> !spans.isEmpty());
+        Calendars calendars = state.places()
+                .find(command.scope())
+                .flatMap(place ->
+                        command.usual().map(regular -> state.calendars().withZone(place, regular.zone())))
+                .orElse(state.calendars());
+        return hasTimes ? LocalTimeResolver.checkZone(state, calendars, command.scope()) : Optional.empty();
+    }
+
+    private static Optional<Failure> validateSpanCount(String field, Collection<List<OpenSpan>> days) {
         return days.stream().anyMatch(open -> open.size() > SPANS_PER_DAY_MAX)
                 ? Optional.of(Inputs.invalid(field, "a day has at most " + SPANS_PER_DAY_MAX + " times of opening"))
                 : Optional.empty();

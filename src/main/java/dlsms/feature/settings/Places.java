@@ -8,18 +8,22 @@ import dlsms.core.model.PlanShape;
 import dlsms.core.model.PublicNotice;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.OwnFeatureCommand;
+import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.TextRule;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
+import dlsms.service.PartialChanges;
 import dlsms.service.Result;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -124,13 +128,32 @@ public final class Places {
     }
 
     /** Adds one of the library's own seat features, or replaces its names. Returns the library's details. */
-    public CompletableFuture<Result<PlaceDetails>> setSeatFeature(Call call, String id, OwnFeatures.Names names) {
+    public CompletableFuture<Result<OwnFeatures.Names>> setSeatFeature(Call call, String id, OwnFeatures.Names names) {
         return Inputs.ownFeature("feature_id", id)
                 .then(feature -> Inputs.check(
                                 Inputs.required(TextRule.FEATURE_NAME, names.name()),
                                 validateNames(names.translations(), TextRule.FEATURE_NAME, tag -> "names." + tag))
-                        .then(valid -> gateway.change(
-                                call, new OwnFeatureCommand.SetSeatFeature(feature, names), PlaceDetails.class)));
+                        .then(valid -> PartialChanges.apply(
+                                gateway,
+                                call,
+                                PlaceDetails.class,
+                                state -> Result.ok(new OwnFeatureCommand.SetSeatFeature(
+                                        feature, withStoredNames(call, state, feature, names)))))
+                        .thenApply(result -> result.map(
+                                library -> OwnFeatures.of(library).all().get(feature))));
+    }
+
+    /** Adds the translations that the caller has neither named nor seen. An empty one is removed. */
+    private static OwnFeatures.Names withStoredNames(
+            Call call, LibraryState state, SeatFeature feature, OwnFeatures.Names names) {
+        var translations = new TreeMap<>(names.translations());
+        OwnFeatures.Names stored =
+                OwnFeatures.of(state.places().detailsOf(Scope.ALL)).all().get(feature);
+        if (stored != null && !call.hasSeenSettings()) {
+            stored.translations().forEach(translations::putIfAbsent);
+        }
+        translations.values().removeIf(String::isEmpty);
+        return new OwnFeatures.Names(names.name(), translations);
     }
 
     /** Removes one of the library's own seat features. Returns the library's details. */

@@ -95,6 +95,7 @@ final class AccessRuleScenarios {
     }
 
     private void othersMustConfirm() {
+        campus.library.allowManySeats();
         Student dana = campus.dana;
         Slot morning = campus.from("08:30", "11:00");
         refused(Refusal.TOO_FEW_GUESTS, ann.reservesFor(4, ROOM, morning));
@@ -133,6 +134,7 @@ final class AccessRuleScenarios {
         ben.joins("doctoral");
         accepted(ben.reserves(DOCTORAL_DESK, morning));
 
+        campus.library.allowManySeats();
         refused(Refusal.RESERVATION_NEEDED, ann.sitsDown(ROOM, campus.at("09:00")));
         refused(Refusal.RESERVATION_NEEDED, ann.moves(there, ROOM));
         Reservation asked = accepted(ann.reserves(ROOM, morning));

@@ -71,7 +71,8 @@ class DeskStaffLimitsTest {
 
     @Test
     void ruleBindsMovesFromAndToItsPlace() {
-        campus.sets("[{minutes_max: 60}, {branch: 'Main', area: 'Silent', limits_for_desk_staff: true}]");
+        campus.sets("[{minutes_max: 60, limits_for_desk_staff: false},"
+                + " {branch: 'Main', area: 'Silent', limits_for_desk_staff: true}]");
         Reservation outside = accepted(clerk.reserves(TABLE, allDay));
         refused(Refusal.LONGER_THAN_ALLOWED, clerk.moves(outside, DESK));
 
@@ -84,7 +85,8 @@ class DeskStaffLimitsTest {
 
     @Test
     void searchRefusesWhatTheRulesWouldRefuse() {
-        campus.sets("[{minutes_max: 60}, {branch: 'Main', area: 'Silent', limits_for_desk_staff: true}]");
+        campus.sets("[{minutes_max: 60, limits_for_desk_staff: false},"
+                + " {branch: 'Main', area: 'Silent', limits_for_desk_staff: true}]");
         assertThat(searches(clerk, "Silent")).isPresent();
         assertThat(searches(clerk, "Groups")).isEmpty();
         assertThat(searches(manager, "Silent")).isEmpty();

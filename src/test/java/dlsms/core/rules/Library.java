@@ -2,12 +2,14 @@ package dlsms.core.rules;
 
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.Actor;
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.Stay;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
@@ -22,12 +24,14 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import dlsms.core.rules.context.Decision;
 import dlsms.engine.raft.LogPosition;
+import dlsms.feature.settings.BookingSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -51,6 +55,11 @@ public final class Library {
 
     public static final Instant MORNING = Instant.parse("2026-03-02T08:00:00Z");
     public static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "staff");
+
+    /** Lifts the default limits on the seats and reservations of one user, as far as a rule can. */
+    public static final LibraryCommand.SetBookingRules MANY_SEATS = new LibraryCommand.SetBookingRules(
+            Scope.ALL,
+            new TreeMap<>(Map.of(BookingRule.SEATS_AT_A_TIME_MAX, 1_000, BookingRule.OPEN_RESERVATIONS_MAX, 1_000)));
 
     /** The commands that {@link #open} applies. */
     static final List<LibraryCommand> SETUP = List.of(
@@ -146,6 +155,11 @@ public final class Library {
         var library = new Library(policy, level);
         SETUP.forEach(library::does);
         return library;
+    }
+
+    /** Adds {@link #MANY_SEATS} to the library's rules. */
+    public void allowManySeats() {
+        does(BookingSettings.withStoredRules(state, MANY_SEATS));
     }
 
     public Outcome does(LibraryCommand command) {

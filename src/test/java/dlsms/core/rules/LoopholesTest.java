@@ -127,6 +127,7 @@ class LoopholesTest {
     @Test
     void seatsMissedAtTheSameTimeCountAsOneNoShow() {
         rules(Map.of(BookingRule.NO_SHOWS_MAX, 2));
+        library.allowManySeats();
         reserved(1, hours(0, 1));
         reserved(2, hours(0, 1));
         library.later(Duration.ofMinutes(15));

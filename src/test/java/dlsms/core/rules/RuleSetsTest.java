@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
@@ -91,14 +92,19 @@ class RuleSetsTest {
         RuleBook book = library.state.rules();
         assertThat(book.all())
                 .allMatch(
-                        set -> book.at(
-                                        set.scope(),
-                                        set.terms()
-                                                .days()
-                                                .map(RuleTerms.Days::first)
-                                                .orElse(LocalDate.EPOCH))
-                                .isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF),
-                        "binds desk staff");
+                        set -> {
+                            BookingRules rules = book.at(
+                                    set.scope(),
+                                    set.terms()
+                                            .days()
+                                            .map(RuleTerms.Days::first)
+                                            .orElse(LocalDate.EPOCH));
+                            return rules.isEnabled(BookingRule.LIMITS_FOR_DESK_STAFF)
+                                    && rules.upperLimit(BookingRule.SEATS_AT_A_TIME_MAX)
+                                            <= (name.contains("group-tables") ? 6 : 1)
+                                    && rules.upperLimit(BookingRule.OPEN_RESERVATIONS_MAX) <= 100;
+                        },
+                        "limits the seats of students and desk staff");
         if (WALKS.containsKey(name)) {
             WALKS.get(name).accept(this);
         } else {
@@ -173,7 +179,7 @@ class RuleSetsTest {
         refused(Refusal.NOT_OPEN_YET, 1, hours(2, 3));
         refused(Refusal.LONGER_THAN_ALLOWED, 1, hours(0, 4));
         Reservation there = reserveAndCheckIn(1, hours(0, 3));
-        refused(Refusal.TOO_MANY_OPEN, 2, hours(0, 1));
+        refused(Refusal.HAS_SEAT_THEN, 2, hours(0, 1));
         library.does(student(1), new LibraryCommand.StepAway(there.id()));
         later(15);
         assertThat(library.status(there)).contains(Reservation.Status.COMPLETED);

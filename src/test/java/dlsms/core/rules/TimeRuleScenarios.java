@@ -236,6 +236,7 @@ final class TimeRuleScenarios {
             Instant start = campus.library.now().plus(Duration.ofHours(8));
             campus.uses(ann, DESK, new Slot(start, start.plus(Duration.ofHours(1))));
         }
+        campus.library.allowManySeats();
         Slot evening = campus.from("2026-03-31 18:00", "20:00");
         refused(Refusal.MONTH_HAS_ENOUGH, ann.reservesSeveral(DESK, lastDay, evening));
         Reservation last = accepted(ann.moves(accepted(ann.reserves(DESK, evening)), OTHER_DESK));

@@ -72,7 +72,7 @@ class TermsOverHttpTest extends SingleNodeTestBase {
         for (String removing : List.of(
                 "{'text':'No food.'}",
                 "{'text':'Be quiet.','correction':true,'translations':{'de':''}}",
-                "{'url':'https://library.example/terms','correction':true}",
+                "{'text':'','url':'https://library.example/terms','correction':true}",
                 "{}")) {
             staff.ok(SET, translated);
             assertThat(staff.ok(SET, removing).toString()).doesNotContain("Ruhe.");

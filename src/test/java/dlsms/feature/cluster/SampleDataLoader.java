@@ -3,14 +3,23 @@ package dlsms.feature.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.Outcome;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.rules.Library;
 import dlsms.core.statemachine.CommandAnswer;
+import dlsms.feature.settings.TimeZones;
 import dlsms.integration.auth.FastPasswords;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * Adds the sample data to a single node. It proposes all commands at once, so that they share a few disk writes.
@@ -23,10 +32,21 @@ public final class SampleDataLoader {
     public static void addMissing(Gateway gateway) {
         List<SampleData.MissingRecord> missing =
                 valueOf(gateway.read(call(), state -> SampleData.findMissing(state, FastPasswords.SAMPLE_HASH)));
-        List<CompletableFuture<Result<Outcome>>> answers = missing.stream()
-                .map(record -> gateway.propose(call(), record.command(), CommandAnswer::outcome))
+        Stream<LibraryCommand> settings = missing.isEmpty() ? Stream.empty() : settings(gateway.now());
+        List<CompletableFuture<Result<Outcome>>> answers = Stream.concat(
+                        missing.stream().map(SampleData.MissingRecord::command), settings)
+                .map(command -> gateway.propose(call(), command, CommandAnswer::outcome))
                 .toList();
         answers.forEach(answer -> assertThat(valueOf(answer)).isNotInstanceOf(Outcome.Rejected.class));
+    }
+
+    /** Like a trial's branches, the library has a time zone and lets one student hold many seats. */
+    private static Stream<LibraryCommand> settings(Instant now) {
+        var utc = new LibraryCommand.UsualHours(TimeZones.offsetTable("UTC", now), new TreeMap<>());
+        return Stream.of(
+                Library.MANY_SEATS,
+                new LibraryCommand.SetOpeningHours(
+                        Scope.ALL, Optional.of(utc), new TreeMap<>(), new TreeSet<>(), false));
     }
 
     private static Call call() {

@@ -196,10 +196,10 @@ class MappedImportsTest {
     }
 
     @Test
-    void accountDatesNeverUnblockAndAreNeverGuessed() {
+    void accountDatesLiftTheirBlockAndAreNeverGuessed() {
         store("users", "userid,dateexpiry\nk1,2020-01-01", "");
-        assertThat(store("users", "userid,dateexpiry\nk1,2099-01-01", "")).isEmpty();
-        assertThat(store("users", "userid,Valid until\nalind,2020-01-01", "")).isEmpty();
+        assertThat(store("users", "userid,dateexpiry\nk1,2099-01-01", "")).containsExactly("k1; blocked: yes → no");
+        assertThat(store("users", "userid,Expiry date\nalind,2020-01-01", "")).isEmpty();
         assertThat(problems(preview("users", "userid,dateexpiry\nk1,01/02/2027", "")))
                 .contains("not a clear date");
     }

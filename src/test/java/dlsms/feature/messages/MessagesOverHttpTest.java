@@ -96,7 +96,8 @@ class MessagesOverHttpTest extends SingleNodeTestBase {
         assertThat(choice(own, "RESERVATIONS")).doesNotContain("true");
         assertThat(choice(own, "REMINDERS")).contains("\"mail\":true").doesNotContain("phone\":true");
 
-        assertThat(staff.ok(SET_DEFAULTS, "{}")).isEqualTo(builtIn);
+        String seen = "{'expected_revision':" + staff.get("/v1/messageDefaults").get("revision") + "}";
+        assertThat(staff.ok(SET_DEFAULTS, seen)).isEqualTo(builtIn);
         assertThat(choice(settings("{}"), "REMINDERS")).isEqualTo(choice(builtIn, "REMINDERS"));
     }
 

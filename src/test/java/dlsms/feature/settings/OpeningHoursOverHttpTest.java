@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -155,7 +156,9 @@ class OpeningHoursOverHttpTest extends SingleNodeTestBase {
         assertThat(set("set", closed.toString()))
                 .as("what was read can be written")
                 .isEqualTo(closed);
-        JsonObject open = set("set", "{\"branch\":\"Main Library\",\"time_zone\":\"Asia/Tokyo\"}");
+        String revision =
+                JsonCalls.staff(node).get("/v1/openingHours").get("revision").getAsString();
+        JsonObject open = set("set", "{\"branch\":\"Main Library\",\"expected_revision\":\"" + revision + "\"}");
         assertThat(open.has("closed_all_week") && open.get("closed_all_week").getAsBoolean())
                 .isFalse();
         assertThat(day(monday).getAsJsonArray("open_periods")).hasSize(1);

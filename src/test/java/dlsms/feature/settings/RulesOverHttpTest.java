@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,21 +31,22 @@ class RulesOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
-    void startTooFarInThePastIsRefusedWithTheEarliestValidStart() {
+    void timeToCheckInCountsFromReservingExceptInTheOriginalApi() {
         Instant now = node.testNode.clock.now();
-        String wanted = "{\"seat_id\":3,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
-                .formatted(now.minusSeconds(1_200), now.plusSeconds(3_600));
-        JsonObject refused = json(node.send(post(node.by(ALICE, "/v1/reservations"), wanted)));
-        assertThat(refused.get("reason").getAsString()).isEqualTo("STARTED_TOO_LONG_AGO");
-        JsonObject details = refused.getAsJsonObject("details");
-        assertThat(details.get("check_in_late_minutes").getAsString()).isEqualTo("15");
-        Instant earliest = Instant.parse(details.get("possible_from_time").getAsString());
-        assertThat(earliest)
-                .isBetween(now.minusSeconds(1), node.testNode.clock.now().plusSeconds(1));
+        String wanted = "{\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
+        Instant start = now.minusSeconds(600).truncatedTo(ChronoUnit.SECONDS);
+        int seat = 3;
+        List<Instant> deadlines = new ArrayList<>();
+        for (String path : List.of("/v1/reservations", "/reservations")) {
+            JsonObject made = json(
+                    node.send(post(node.by(ALICE, path), wanted.formatted(seat++, start, now.plusSeconds(3_600)))));
+            JsonObject stored = json(node.send(node.by(ALICE, "/v1/reservations/" + made.get("id"))));
+            deadlines.add(Instant.parse(
+                    stored.getAsJsonObject("next_step").get("by_time").getAsString()));
+        }
 
-        assertThat(node.send(post(node.by(ALICE, "/reservations"), wanted)).statusCode())
-                .as("as clients of the original system know it")
-                .isEqualTo(201);
+        assertThat(deadlines.getFirst()).isAfter(now.plusSeconds(899));
+        assertThat(deadlines.getLast()).isEqualTo(start.plusSeconds(900));
     }
 
     @Test

@@ -78,16 +78,14 @@ class RulesPageTest {
 
     @Test
     void colleaguesValueIsReplacedOnlyAfterAWarningAndTheirOtherRulesStay() {
-        browser.pressText("+ Seats at the same time");
-        browser.await("[data-rule=seats_at_a_time_max]", "No limit");
-        browser.keys("1");
+        browser.fill("[name=seats_at_a_time_max]", "3");
         set("{'branch':'Main Library','seats_at_a_time_max':2,'away_minutes':20}");
         browser.pressText("Save");
         browser.await(".alert", "Seats at the same time (Main Library): 2");
         checkLayout("colleague");
         assertThat(rules("")).contains("\"seats_at_a_time_max\":2");
         save();
-        assertThat(rules("")).contains("\"seats_at_a_time_max\":1", "\"away_minutes\":20");
+        assertThat(rules("")).contains("\"seats_at_a_time_max\":3", "\"away_minutes\":20");
     }
 
     @Test
@@ -106,7 +104,8 @@ class RulesPageTest {
                 node.by(WebNode.ALICE, "/v1/reservations"),
                 "{\"seat_id\":3,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                         .formatted(start, start.plusSeconds(36_000))));
-        assertThat(shownRules()).containsExactly("Check in within");
+        assertThat(shownRules())
+                .containsExactly("Current and upcoming reservations", "Seats at the same time", "Check in within");
         checkLayout("empty");
         browser.pressText("+ Hours per day");
         browser.keys("240");

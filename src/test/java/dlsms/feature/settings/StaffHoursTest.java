@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.browser.Browser;
 import dlsms.browser.DoubleTaps;
 import dlsms.browser.PageFixture;
+import dlsms.http.SampleSettings;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
 import dlsms.tier.NeedsBrowser;
@@ -61,7 +62,8 @@ class StaffHoursTest {
     }
 
     private static void set(String method, String body) {
-        assertThat(node.send(post(node.byStaff("/v1/openingHours:" + method), body))
+        String path = "/v1/openingHours:" + method;
+        assertThat(node.send(post(node.byStaff(path), SampleSettings.replacing(node, path, body)))
                         .statusCode())
                 .isEqualTo(200);
     }

@@ -8,6 +8,7 @@ import dlsms.core.model.Guest;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.User;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
@@ -159,9 +160,9 @@ final class PenaltyCheck {
                 .settings(reservation)
                 .positiveValue(BookingRule.CHECK_IN_LATE_MINUTES)
                 .map(minutes -> usableFrom.plus(Duration.ofMinutes(minutes)))
-                .orElse(reservation
-                        .slot()
-                        .start()
+                .orElse((observations.state.has(Behaviour.CHECK_IN_FROM_RESERVING)
+                                ? usableFrom
+                                : reservation.slot().start())
                         .plus(observations.state.policy().noShowGrace()));
         return Collections.min(
                 List.of(ofNewReservation, inheritedDeadlines.getOrDefault(reservation.id(), Instant.MAX)));

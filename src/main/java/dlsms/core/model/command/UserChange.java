@@ -73,6 +73,13 @@ public record UserChange(
         return new UserChange(name, role, texts, next, forgive, assignment, studentId, unlink);
     }
 
+    /** Returns a copy that leaves the flag unchanged. */
+    public UserChange without(AccountFlag flag) {
+        var next = new TreeMap<>(flags);
+        next.remove(flag);
+        return new UserChange(name, role, texts, next, forgive, assignment, studentId, unlink);
+    }
+
     public UserChange withBlocked(Optional<Boolean> next) {
         return with(AccountFlag.BLOCKED, next);
     }

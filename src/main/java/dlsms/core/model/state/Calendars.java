@@ -1,6 +1,7 @@
 package dlsms.core.model.state;
 
 import dlsms.core.hours.Calendar;
+import dlsms.core.hours.Hours;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Scope;
@@ -63,6 +64,20 @@ public final class Calendars {
             }
         }
         return Calendar.ALWAYS_OPEN;
+    }
+
+    /** Returns whether the scope has or inherits a time zone. Otherwise its calendar uses UTC. */
+    public boolean hasZone(Scope scope) {
+        return table.applicableRecords(scope).stream()
+                .anyMatch(each -> each.zone().isPresent());
+    }
+
+    /** Returns a copy in which the scope has another time zone, or inherits it. */
+    public Calendars withZone(Scope scope, Optional<ZoneOffsets> zone) {
+        Hours hours = get(scope).map(OpeningHours::hours).orElse(Hours.NONE);
+        return recordNumberFor(scope)
+                .map(number -> with(new OpeningHours(number, scope, zone, hours)))
+                .orElse(this);
     }
 
     /** Returns the effective calendar of the seat. */

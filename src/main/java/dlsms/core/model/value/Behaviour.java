@@ -13,7 +13,15 @@ public enum Behaviour {
     /** An import ends the password of a self-registered account. */
     SELF_REGISTRATION_CHECK(Level.SEVEN),
     /** A new cluster has a retention period for names, and a decision to keep them forever is stored. */
-    DEFAULT_NAME_RETENTION(Level.SEVEN);
+    DEFAULT_NAME_RETENTION(Level.SEVEN),
+    /** A place without a value for a rule has the one in {@code BookingRules.DEFAULTS}. */
+    DEFAULT_BOOKING_LIMITS(Level.SEVEN),
+    /** The default time to check in counts from reserving, if that is later than the start. */
+    CHECK_IN_FROM_RESERVING(Level.SEVEN),
+    /** An account records that an import blocked it, and imports lift only such blocks. */
+    IMPORTED_BLOCKS(Level.SEVEN),
+    /** No account gets a card that another one has, however its number is written. */
+    UNIQUE_CARDS(Level.SEVEN);
 
     private final Level level;
 

@@ -8,6 +8,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.Scope;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.BookingAttempt;
 import dlsms.core.rules.context.Interruptions;
@@ -94,8 +95,7 @@ public final class Excuses {
             case CONFIRMED_LATE -> reservation.party().confirmedLate();
             case LEFT_TO_GUESTS -> HostDepartures.wasLeftToGuests(context, reservation);
             case NO_CHECK_IN_NEEDED -> details.noCheckIn();
-            case MADE_AFTER_CHECK_IN_DEADLINE ->
-                context.state().policy().isCheckInOverdue(reservation, reservation.created());
+            case CHECK_IN_TIME_SHORTENED -> hadLessTimeToCheckIn(context, reservation);
             case MADE_AFTER_CANCELLATION_DEADLINE -> wasMadeAfterCancellationDeadline(context, reservation);
             case CANCELLED_BY_LIBRARY ->
                 isOneOf(end, Cause.CANCELLED) && details.stay().resumableUntil().isEmpty();
@@ -125,6 +125,18 @@ public final class Excuses {
 
     private static Slot sinceStart(RuleContext context, Reservation reservation) {
         return new Slot(reservation.slot().start(), context.now());
+    }
+
+    private static boolean hadLessTimeToCheckIn(RuleContext context, Reservation reservation) {
+        boolean wasOverdue = context.state().policy().isCheckInOverdue(reservation, reservation.created());
+        if (!context.has(Behaviour.CHECK_IN_FROM_RESERVING)) {
+            return wasOverdue;
+        }
+        boolean countsFromStart = reservation.status() == Reservation.Status.CONFIRMED
+                && reservation.checkInDeadline().isEmpty();
+        return wasOverdue
+                || countsFromStart
+                        && reservation.created().isAfter(reservation.slot().start());
     }
 
     private static boolean wasMadeAfterCancellationDeadline(RuleContext context, Reservation reservation) {

@@ -101,6 +101,7 @@ public final class HoursImports {
         List<PlaceHours> places =
                 cells.problemCount() > 0 ? hours : HoursZones.addTo(hours, table, gateway.now(), cells);
         HoursTable.reportPlaceInUnknownColumn(table, job, cells);
+        HoursZones.checkAreSet(places, job, cells);
         int problemsBefore = cells.problemCount();
         var displacedCounter = new DisplacedCounter();
         List<PlaceChange> changes = places.stream()

@@ -2,6 +2,8 @@ package dlsms.feature.imports.hours;
 
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Scope;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.PlaceRowGroups;
@@ -9,6 +11,7 @@ import dlsms.feature.imports.table.SeatTable;
 import dlsms.feature.settings.TimeZones;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
+import dlsms.service.LocalTimeResolver;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -69,5 +72,22 @@ final class HoursZones {
             }
         }
         return List.copyOf(places.values());
+    }
+
+    /** Reports the places that get times of day, but have no time zone even with those of the table. */
+    static void checkAreSet(List<PlaceHours> places, ImportJob job, CellReader cells) {
+        Calendars calendars = job.read(LibraryState::calendars);
+        for (PlaceHours place : places) {
+            if (place.zone().isPresent()) {
+                Optional<Scope> scope = job.read(state -> state.places().find(place.scope()));
+                calendars = scope.isPresent() ? calendars.withZone(scope.get(), place.zone()) : calendars;
+            }
+        }
+        Calendars withNewZones = calendars;
+        places.stream()
+                .filter(place -> place.hasTimes()
+                        && job.read(state -> LocalTimeResolver.checkZone(state, withNewZones, place.scope()))
+                                .isPresent())
+                .forEach(place -> cells.reportProblem(place.row(), ZONE.name(), LocalTimeResolver.ZONE_MISSING));
     }
 }

@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The opening hours of one place in a table.
@@ -77,6 +78,11 @@ record PlaceHours(
         var open = new TreeMap<>(all);
         open.values().removeIf(List::isEmpty);
         return open.isEmpty() ? all : open;
+    }
+
+    boolean hasTimes() {
+        return Stream.concat(week.values().stream(), special.values().stream())
+                .anyMatch(rows -> !rows.openSpans().isEmpty());
     }
 
     /** Returns whether the place would become closed all week merely because its time cells are empty. */

@@ -17,6 +17,8 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.CardNumber;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
 import dlsms.feature.imports.table.CellReader;
@@ -69,22 +71,31 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     private final int codeLifetimeDays;
     private final Optional<AccountDates> dates;
 
+    /** False during an upgrade, while a row that lifts a block would also lift one that staff have set. */
+    private final boolean liftsBlocks;
+
     public PeopleTable() {
         this(CODE_LIFETIME_DAYS);
     }
 
     public PeopleTable(int codeLifetimeDays) {
-        this(codeLifetimeDays, Optional.empty());
+        this(codeLifetimeDays, Optional.empty(), false);
     }
 
-    private PeopleTable(int codeLifetimeDays, Optional<AccountDates> dates) {
+    private PeopleTable(int codeLifetimeDays, Optional<AccountDates> dates, boolean liftsBlocks) {
         this.codeLifetimeDays = codeLifetimeDays;
         this.dates = dates;
+        this.liftsBlocks = liftsBlocks;
+    }
+
+    @Override
+    public PeopleTable forLibrary(LibraryState state) {
+        return new PeopleTable(codeLifetimeDays, dates, state.has(Behaviour.IMPORTED_BLOCKS));
     }
 
     @Override
     public PeopleTable forFile(SheetFile.Table file, LocalDate today) {
-        return new PeopleTable(codeLifetimeDays, AccountDates.of(file, today));
+        return new PeopleTable(codeLifetimeDays, AccountDates.of(file, today), liftsBlocks);
     }
 
     @Override
@@ -200,7 +211,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
         for (ProfileField field : ProfileField.values()) {
             change = change.with(field, reader.readText(line, PeopleColumns.of(field), field::validate));
         }
-        reader.requireUnique(line, CARD, change.texts().getOrDefault(ProfileField.CARD, ""));
+        reader.requireUnique(line, CARD, CardNumber.key(change.texts().getOrDefault(ProfileField.CARD, "")));
         Optional<String> status = reader.readText(line, STATUS, TextRule.GROUP);
         if (!change.texts().containsKey(ProfileField.GROUP)) {
             change = change.with(
@@ -211,11 +222,16 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
             change = change.with(flag, reader.parseBoolean(line, PeopleColumns.of(flag)));
         }
         Optional<Boolean> blocked = change.blocked()
-                .or(() -> status.flatMap(StudentStatus::parse)
-                        .filter(StudentStatus.LEFT::equals)
-                        .map(left -> true))
-                .or(() -> dates.filter(each -> each.isBlocked(line, reader)).map(any -> true));
+                .or(() -> readImpliedBlock(status, line, reader).filter(isBlocked -> isBlocked || liftsBlocks));
         return new LibraryCommand.UserRow(id, change.withBlocked(blocked), "");
+    }
+
+    /** Returns whether the row's status or dates block the account, or empty if the row has neither. */
+    private Optional<Boolean> readImpliedBlock(Optional<String> status, SheetFile.Line line, CellReader reader) {
+        Optional<Boolean> hasLeft = status.flatMap(StudentStatus::parse).map(StudentStatus.LEFT::equals);
+        return hasLeft.orElse(false)
+                ? hasLeft
+                : dates.map(each -> each.isBlocked(line, reader)).or(() -> hasLeft);
     }
 
     private static Optional<String> readName(SheetFile.Line line, CellReader reader) {
@@ -236,6 +252,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
         checkAgainstExisting(lines, STUDENT_ID, existing.stream().map(User::studentId), reader);
         checkAgainstExisting(
                 lines, CARD, existing.stream().map(user -> user.details().card()), reader);
+        TakenCards.check(lines, existing, reader);
         checkZeroGroups(lines, existing, reader);
         statusLines(lines, true)
                 .findFirst()

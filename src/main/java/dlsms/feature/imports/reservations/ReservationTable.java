@@ -17,6 +17,7 @@ import dlsms.core.model.ImportSource;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.command.ImportReservations.Extras;
@@ -37,6 +38,7 @@ import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.dates.DateTimeCells;
 import dlsms.integration.sheet.dates.DateTimeCells.ParsedDateTime;
 import dlsms.integration.sheet.text.ErrorValues;
+import dlsms.service.LocalTimeResolver;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -146,12 +148,25 @@ final class ReservationTable {
         if (seat.isEmpty()) {
             return Optional.empty(); // without the seat there is no time zone
         }
+        if (!calendars.hasZone(Scope.of(seat.get())) && hasLocalTime(line)) {
+            cells.reportProblem(line, START, LocalTimeResolver.ZONE_MISSING);
+        }
         // Use the JDK's time zone rules, because the offsets in the state go back only to last year.
         ZoneId zone = ZoneId.of(calendars.at(seat.get()).zone().zone());
         Optional<ReservationRow> row = readSlot(line, zone)
                 .map(slot -> status.filter(Status::occupiesSeat).isPresent() ? endAtCheckOut(line, slot, zone) : slot)
                 .flatMap(slot -> status.map(statusInFile -> toRow(line, user, seat.get(), zone, slot, statusInFile)));
         return cells.problemCount() == problemCountBefore ? row : Optional.empty();
+    }
+
+    private boolean hasLocalTime(SheetFile.Line line) {
+        return Stream.of(START, END, CREATED, CHECKED_IN, CHECKED_OUT, RELEASED)
+                .map(line::cell)
+                .anyMatch(cell -> !isEmptyCell(cell)
+                        && dateParser
+                                .parse(cell)
+                                .flatMap(ParsedDateTime::offset)
+                                .isEmpty());
     }
 
     /**

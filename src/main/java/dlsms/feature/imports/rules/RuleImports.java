@@ -13,6 +13,7 @@ import dlsms.feature.imports.table.ImportProgress;
 import dlsms.feature.imports.table.ImportQueue;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.Upload;
+import dlsms.feature.settings.BookingSettings;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetWriter;
 import dlsms.service.Call;
@@ -53,7 +54,7 @@ public record RuleImports(Gateway gateway, ImportQueue queue) {
                 .collect(Collectors.toSet());
         List<SetBookingRules> commands = new ArrayList<>();
         ruleSets.forEach((target, ruleSet) -> {
-            SetBookingRules command = ruleSet.command();
+            SetBookingRules command = job.read(state -> BookingSettings.withStoredRules(state, ruleSet.command()));
             Map<String, String> newFields = RuleTable.fields(command.values(), command.terms());
             String group = target.scope().group();
             String title =
@@ -88,6 +89,7 @@ public record RuleImports(Gateway gateway, ImportQueue queue) {
         return job.dryRun(command).outcome() instanceof Outcome.Rejected rejected
                 ? Optional.of(rejected.text())
                 : gateway.checkLevel(command.requiredLevel())
+                        .or(() -> job.read(state -> BookingSettings.checkZone(state, command)))
                         .map(failure -> Problem.of(failure).text());
     }
 

@@ -1,6 +1,5 @@
 package dlsms.feature.imports.table;
 
-import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Scope;
 import dlsms.core.model.state.Calendars;
@@ -225,7 +224,7 @@ public final class CellReader {
 
     /**
      * Returns a function that converts local times to instants. It uses the time zone named in the cell or, if the cell
-     * is empty, the place's time zone.
+     * is empty, the place's time zone. Without either, the function reports a problem.
      */
     Function<LocalDateTime, Instant> readZone(SheetFile.Line line, Column column, Scope place) {
         String cell = line.cell(column);
@@ -237,19 +236,22 @@ public final class CellReader {
                 reportProblem(line, column, "'" + cell + "' is not a time zone, such as Europe/Berlin");
             }
         }
-        return zoneOf(place)::toInstant;
+        return time -> {
+            Scope scope = storedScopeOf(place);
+            if (!calendars.hasZone(scope)) {
+                reportProblem(line, column, "local times need a time zone, such as Europe/Berlin");
+            }
+            return calendars.at(scope).zone().toInstant(time);
+        };
     }
 
-    private ZoneOffsets zoneOf(Scope input) {
+    private Scope storedScopeOf(Scope input) {
         return calendars.all().stream()
                 .map(OpeningHours::scope)
                 .filter(place -> TypedText.areEquivalent(place.branch(), input.branch())
                         && TypedText.areEquivalent(place.area(), input.area()))
                 .findFirst()
-                .map(calendars::at)
-                .orElseGet(() ->
-                        input.area().isEmpty() ? calendars.at(input) : calendars.at(new Scope(input.branch(), "")))
-                .zone();
+                .orElseGet(() -> input.area().isEmpty() ? input : storedScopeOf(new Scope(input.branch(), "")));
     }
 
     /** Reports a problem if an earlier row has the same key. Empty keys are ignored. */

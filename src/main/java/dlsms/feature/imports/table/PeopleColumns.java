@@ -80,12 +80,12 @@ public final class PeopleColumns {
 
     static final Column BLOCKED = Column.of("blocked", "Is blocked", "Gesperrt", "Sperre", "停用", "已停用");
 
-    public static final Column VALID_UNTIL = Column.withTitlesOnly("valid_until", "dateexpiry")
+    public static final Column VALID_UNTIL = Column.of("valid_until", "dateexpiry")
             .withProposedTitles("Expiration date", "Expiry date")
             .asDates();
 
     public static final Column BLOCKED_UNTIL =
-            Column.withTitlesOnly("blocked_until", "debarred").asDates();
+            Column.of("blocked_until", "debarred").asDates();
 
     public static final List<Column> ALL = Stream.of(
                     Stream.of(STUDENT_ID, NAME, FIRST_NAME, LAST_NAME, GROUP, STATUS, CARD, BLOCKED),

@@ -76,9 +76,9 @@ export const topics = {
     term_minutes_max: limit(seatTime(1, 527_040)),
     term_reservations_max: limit(number(1, 10_000)),
     term_starts: { ...list('04-01, 10-01'), byDefault: '01-01' },
-    open_reservations_max: limit(number(1, 1_000)),
+    open_reservations_max: { ...number(1, 1_000), ...shownDefault(100) },
     open_minutes_max: limit(seatTime(1, 527_040)),
-    seats_at_a_time_max: limit(number(1, 1_000)),
+    seats_at_a_time_max: { ...number(1, 1_000), ...shownDefault(1) },
     gap_minutes: zeroOrUnset(shortDuration(0, 1_440)),
     sitting_down_is_free: flag,
     no_shows_use_quota: flag,
@@ -131,7 +131,7 @@ export const topics = {
   groups: {
     groups_only: { ...list('doctoral, staff'), unset: 'lending.everybody' },
     groups_excluded: list('guest'),
-    limits_for_desk_staff: flag,
+    limits_for_desk_staff: { ...flag, byDefault: true },
   },
   rooms: {
     people_min: limit(number(1, 1_000)),

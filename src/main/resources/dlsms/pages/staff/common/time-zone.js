@@ -4,17 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { say } from '../../shared/base/words.js';
 import { showChangeDialog } from './change-dialog.js';
-import {
-  fetchAllHours,
-  selectBranch,
-  attempt,
-  dismissDialog,
-  desk,
-  refreshAreas,
-  refreshBranches,
-  zoneOf,
-} from './desk.js';
-import { guardedSave } from './guarded-save.js';
+import { fetchAllHours, selectBranch, dismissDialog, desk, refreshAreas, refreshBranches, zoneOf } from './desk.js';
 
 export const browserZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
@@ -53,17 +43,6 @@ export const zoneField = (zone, { label = say('staff.time-zone'), inherited: inh
   <datalist id="zones">${suggestions.map((each) => html`<option value=${each}></option>`)}</datalist>`;
 
 /**
- * Returns the request that sets a branch's zone. It repeats the weekly hours, which the API would otherwise remove.
- * @param {import('./desk.js').Schemas['OpeningHours'][]} hours
- * @param {string} branch
- * @param {string} zone
- */
-function withZone(hours, branch, zone) {
-  const branchHours = hours.find((each) => each.branch === branch && !each.area);
-  return { branch, time_zone: zone, week: branchHours?.week, closed_all_week: branchHours?.closed_all_week };
-}
-
-/**
  * Reloads the branches after seats were added, sets the time zone of any new branches, and selects the first new
  * branch. Closes the dialog even if the server refuses the time zone, because the seats have already been created.
  * @param {string} [zone]
@@ -76,7 +55,7 @@ export async function setUpNewBranches(zone) {
     const hours = newBranchIds.length ? await fetchAllHours() : [];
     for (const branch of newBranchIds) {
       if (zone && zoneOf(hours, branch) !== zone) {
-        await ask('/v1/openingHours:set', { verb: 'POST', body: withZone(hours, branch, zone) });
+        await ask('/v1/openingHours:set', { verb: 'POST', body: { branch, time_zone: zone } });
       }
     }
   } finally {
@@ -89,30 +68,22 @@ export const zoneNotice = () =>
   desk.lacksZone
     ? html`
   <div class="warning row no-zone no-print"><span class="grow">${say('zone.missing')}</span>
-    <button @click=${() => attempt(editZone)}>${say('zone.set')}</button></div>`
+    <button @click=${editZone}>${say('zone.set')}</button></div>`
     : nothing;
 
-async function editZone() {
-  let hours = await fetchAllHours();
-  const reload = async () => {
-    const latest = await ask('/v1/openingHours');
-    hours = latest.opening_hours; // the request repeats the week
-    return { revision: latest.revision };
-  };
+function editZone() {
+  const request = (/** @type {Record<string, string>} */ values) => ({
+    branch: desk.branch,
+    time_zone: values.time_zone,
+  });
   showChangeDialog({
     title: say('zone.set'),
     content: () => html`<p>${say('zone.effect')}</p>${zoneField(browserZone())}`,
     action: () => say('staff.save'),
     said: say('zone.saved'),
-    previewRequest: (values) => ({
-      path: '/v1/openingHours:preview',
-      body: withZone(hours, desk.branch, values.time_zone),
-    }),
+    previewRequest: (values) => ({ path: '/v1/openingHours:preview', body: request(values) }),
     send: async (values, displaces) => {
-      await guardedSave(reload, (precondition) => {
-        const body = { ...withZone(hours, desk.branch, values.time_zone), cancel_reservations: displaces };
-        return ask('/v1/openingHours:set', { verb: 'POST', body: { ...body, ...precondition } });
-      });
+      await ask('/v1/openingHours:set', { verb: 'POST', body: { ...request(values), cancel_reservations: displaces } });
       await selectBranch(desk.branch);
       dismissDialog();
     },

@@ -67,7 +67,7 @@ const fieldsOf = (feature) =>
     ...Object.keys(languages).map((tag) => [`name_${tag}`, feature?.names?.[tag] ?? '']),
   ]);
 
-/** Returns the function that saves the form. The API replaces all names. @param {OwnFeature} [feature] */
+/** Returns the function that saves the form. It replaces all names. @param {OwnFeature} [feature] */
 function saverOf(feature) {
   let latest = feature;
   return async (/** @type {Record<string, string>} */ values) => {

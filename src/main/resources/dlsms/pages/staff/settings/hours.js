@@ -44,6 +44,7 @@ const state = {
   days: [],
   /** @type {Schemas['OpeningHours'][]} */
   all: [],
+  revision: '',
 };
 
 /** @param {string} date @param {number} days */
@@ -68,6 +69,7 @@ async function read() {
   useZone(calendar.time_zone);
   state.days = calendar.days;
   state.all = hoursResponse.opening_hours;
+  state.revision = hoursResponse.revision;
   noteZone(state.all);
 }
 
@@ -139,14 +141,14 @@ const inheritedHoursText = () =>
  * Returns the initial value of the time zone field. This is the zone set for the selected branch or area, if any.
  * Otherwise it is empty if a zone is inherited, and the browser's zone if not.
  */
-const prefilledZone = () => ownHours()?.time_zone || (state.area || libraryHours()?.time_zone ? '' : browserZone());
+const prefilledZone = () => ownHours()?.time_zone || (desk.lacksZone ? browserZone() : '');
 
 function weekButton() {
   const hasNoHoursYet = !state.area && !hasWeek(ownHours()) && !hasWeek(libraryHours());
   const edit = () => {
     const reload = watchHours(state.all, place());
     editWeek(
-      { ...place(), time_zone: prefilledZone() },
+      { ...place(), time_zone: prefilledZone(), expected_revision: state.revision },
       hasNoHoursYet ? proposedWeek : ownHours(),
       inheritedHoursText(),
       (body) => save('set', body, () => reload(describeWeek, body)),

@@ -83,13 +83,14 @@ const post = (method, body) =>
  */
 export async function runTrial() {
   const [first, ...others] = unsavedEdits().flatMap(editRequests);
-  return post('try', { booking_rules: first, more_booking_rules: others });
+  return post('try', { booking_rules: { ...first, expected_revision: draft.revision }, more_booking_rules: others });
 }
 
 /** Returns the revision of the rules. */
 export async function loadRules() {
   const { booking_rules: regular = [], weekday_rules: byWeekday = [], revision } = await ask('/v1/bookingRules');
   draft.all = [...regular, ...byWeekday];
+  draft.revision = revision;
   return revision;
 }
 
@@ -120,7 +121,7 @@ function takeConflicts(edits) {
   return names;
 }
 
-/** The API replaces all rules of a scope, so the edits are applied on top of colleagues' latest changes. */
+/** A save replaces all rules of a scope, so the edits are applied on top of colleagues' latest changes. */
 async function reload() {
   const revision = await loadRules();
   const conflicts = unsavedEdits().flatMap((edits) =>

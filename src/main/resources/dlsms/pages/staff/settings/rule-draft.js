@@ -32,6 +32,8 @@ export const draft = {
    * @type {Rules[]}
    */
   all: [],
+  /** The revision with which `all` was read. */
+  revision: '',
   /**
    * For each rule in effect in the selected scope, where and when that rule was set.
    * @type {Schemas['RuleSource'][]}

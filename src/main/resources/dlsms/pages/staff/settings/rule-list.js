@@ -18,14 +18,7 @@ import { draft, editRule, editsOf, isLimitedToDays, layersOf, layersOn, defining
 import { focusRule, ruleRow } from './rule-row.js';
 
 /** The rules that are offered without a search. */
-const suggestedRules = [
-  'day_minutes_max',
-  'minutes_max',
-  'ahead_days_max',
-  'seats_at_a_time_max',
-  'away_minutes',
-  'no_shows_max',
-];
+const suggestedRules = ['day_minutes_max', 'minutes_max', 'ahead_days_max', 'away_minutes', 'no_shows_max'];
 
 const filter = { query: '', showsAll: false };
 

@@ -5,7 +5,7 @@ import { currentZone } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
 import { reasonField } from '../common/components.js';
-import { show } from '../common/desk.js';
+import { desk, show } from '../common/desk.js';
 import { zoneField } from '../common/time-zone.js';
 import { weekdayName, weekdays } from '../common/weekdays.js';
 import { addButton, toSpan, spanFields } from './spans.js';
@@ -19,7 +19,8 @@ const defaultHours = { opens: '08:00', closes: '20:00' };
 export const proposedWeek = { week: [{ days: weekdays.slice(0, 5), ...defaultHours }] };
 
 /**
- * @param {{branch: string, area: string, time_zone: string}} place
+ * @param {{branch: string, area: string, time_zone: string, expected_revision: string}} place the revision lets an
+ *   empty week replace the stored one
  * @param {Partial<OpeningHours> | undefined} initialHours the hours to start from
  * @param {string} inheritedText a description of the inherited hours
  * @param {(request: object) => Promise<void>} save
@@ -77,7 +78,7 @@ export function editWeek(place, initialHours, inheritedText, save) {
       week.slice(1, 5).forEach((spans) => spans.splice(0, spans.length, ...week[0].map((each) => ({ ...each }))));
       show();
     }}>${say('staff.like-monday')}</button></div>
-    ${zoneField(place.time_zone, { inherited: currentZone() })}
+    ${zoneField(place.time_zone, { inherited: desk.lacksZone ? undefined : currentZone() })}
     ${initialHours === proposedWeek && !displaces ? nothing : reasonField()}`,
     action: () => say('staff.save'),
     said: say('staff.said-hours'),

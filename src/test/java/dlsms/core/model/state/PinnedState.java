@@ -126,7 +126,8 @@ public final class PinnedState {
                         levelThreeRecords(),
                         PinnedLevelFour.records(),
                         PinnedLevelFive.records(),
-                        PinnedLevelSix.records())
+                        PinnedLevelSix.records(),
+                        PinnedLevelSeven.records())
                 .flatMap(List::stream)
                 .toList();
     }

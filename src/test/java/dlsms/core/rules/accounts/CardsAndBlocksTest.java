@@ -10,6 +10,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.Role;
@@ -61,6 +62,33 @@ class CardsAndBlocksTest {
     }
 
     @Test
+    void cardsThatDifferOnlyInSeparatorsAreTheSame() {
+        change(ANN, card("73-00 518"));
+
+        assertThat(change(BEN, card("7300518"))).isEqualTo(Refusal.CARD_TAKEN.rejected());
+        assertThat(change(ANN, card("7300518"))).isInstanceOf(Outcome.Changed.class);
+        library.does(
+                new LibraryCommand.ImportUsers(List.of(new LibraryCommand.UserRow("S2", card("73:00:518"), "")), 1));
+        assertThat(user(ANN).details().card()).isEmpty();
+    }
+
+    @Test
+    void blockFromBeforeTheUpgradeCountsAsOneByStaff() {
+        Library old = Library.openAt(Level.OLDEST);
+        old.does(importOfAnn(true));
+        old.does(new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
+        old.does(importOfAnn(true));
+        old.does(importOfAnn(false));
+
+        assertThat(old.state.user(ANN).orElseThrow().details().isBlocked()).isTrue();
+    }
+
+    private static LibraryCommand importOfAnn(boolean isBlocked) {
+        var row = new LibraryCommand.UserRow("S1", UserChange.NONE.withBlocked(Optional.of(isBlocked)), "");
+        return new LibraryCommand.ImportUsers(List.of(row), 1);
+    }
+
+    @Test
     void importTakesACardFromItsPreviousHolder() {
         change(ANN, card("1"));
         change(BEN, card("2"));
@@ -82,7 +110,7 @@ class CardsAndBlocksTest {
         assertThat(Stream.of("04:a2:1b", "04 A2 1B", "4a21b", "00-04-A2-1B").map(this::holder))
                 .containsOnly(Optional.of(ANN));
 
-        change(BEN, card("4A21B"));
+        storeUnchecked(BEN, card("4A21B"));
         assertThat(Stream.of("04A21B", "4A21B", "04:A2:1B").map(this::holder))
                 .containsExactly(Optional.of(ANN), Optional.of(BEN), Optional.empty());
     }

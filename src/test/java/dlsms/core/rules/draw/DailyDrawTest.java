@@ -88,6 +88,7 @@ class DailyDrawTest {
 
     @Test
     void everyPathToTheDayIsRefusedFromTheReleaseUntilTheLastEntryIsServed() {
+        library.allowManySeats();
         Reservation tonight = accepted(ben.reserves(DESK, campus.from("22:00", "23:00")));
         ann.entersDraw(tuesday, anyIn(""));
         campus.waitsUntil("18:00");

@@ -93,6 +93,7 @@ class BookingRulesTest {
                         .retryableFrom(slot(30, 90).start()));
         assertThat(reserve(1, slot(30, 90))).isInstanceOf(Outcome.Reserved.class);
         library.later(Duration.ofMinutes(7));
+        library.allowManySeats();
         assertThat(reserve(2, slot(0, 60))).as("at once").isInstanceOf(Outcome.Reserved.class);
     }
 

@@ -44,6 +44,7 @@ class CalendarRulesTest {
     @Test
     void slotCanEndOnTheNextDay() {
         campus.sets("{slots: '06:00-12:00, 18:00-22:00, 22:00-06:00'}");
+        campus.library.allowManySeats();
         refused(Refusal.NOT_A_SLOT, ann.reserves(DESK, campus.from("22:00", "00:00")));
         accepted(ann.reserves(DESK, campus.from("22:00", "06:00")));
         accepted(ann.reserves(OTHER_DESK, campus.from("18:00", "12:00")));
@@ -89,6 +90,7 @@ class CalendarRulesTest {
         useBerlinTime();
         campus.sets(
                 "[{month_reservations_max: 1}, {first_day: '2026-04-01', last_day: '2026-04-01', minutes_max: 30}]");
+        campus.library.allowManySeats();
         accepted(ann.reserves(DESK, campus.from("2026-03-31 21:00", "22:00")));
         refused(Refusal.MONTH_HAS_ENOUGH, ann.reserves(TABLE, campus.from("2026-03-31 21:59", "23:00")));
         refused(Refusal.LONGER_THAN_ALLOWED, ann.reserves(DESK, campus.from("2026-03-31 22:00", "23:00")));

@@ -167,6 +167,7 @@ class EligibilityTest {
 
     @Test
     void guestCannotBackTwoRoomsOfOneHost() {
+        campus.library.allowManySeats();
         accepted(ben.confirms(accepted(ann.reserves(ROOM, afternoon, ben))));
         refused(Refusal.GUEST_BUSY, ben.confirms(accepted(ann.reserves(OTHER_ROOM, afternoon, ben))));
     }

@@ -26,6 +26,7 @@ class SpacingAndPenaltyRulesTest {
     @Test
     void gapAppliesBeforeAndAfterAStayAndToExtensions() {
         campus.sets("{gap_minutes: 60}");
+        campus.library.allowManySeats();
         Reservation first = accepted(ann.reserves(DESK, campus.from("10:00", "12:00")));
         refused(Refusal.GAP_TOO_SHORT, ann.reserves(DESK, campus.from("12:00", "14:00")));
         refused(Refusal.GAP_TOO_SHORT, ann.reserves(OTHER_DESK, campus.from("11:55", "14:00")));

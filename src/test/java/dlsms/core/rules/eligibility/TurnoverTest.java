@@ -307,6 +307,7 @@ class TurnoverTest {
     @Test
     void runningStayMovesToAnOfferedSeatOnlyAfterTheTurnover() {
         campus.sets("{turnover_minutes: 15, day_minutes_max: 240, offer_minutes: 30}");
+        campus.library.allowManySeats();
         Reservation first = accepted(ann.sitsDown(Campus.DESK, campus.at("11:00")));
         accepted(ben.sitsDown(Campus.OTHER_DESK, campus.at("11:00")));
         ben.waitsFor(Campus.DESK);

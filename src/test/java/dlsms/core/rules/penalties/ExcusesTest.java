@@ -23,7 +23,7 @@ class ExcusesTest {
         assertThat(Stream.of(Consequence.values()).map(consequence -> consequence + ": " + waiving(consequence)))
                 .containsExactly(
                         "NO_SHOW: [INTERRUPTED, SCREENS_OFFLINE, SEAT_REPORTED, CONFIRMED_LATE,"
-                                + " MADE_AFTER_CHECK_IN_DEADLINE]",
+                                + " CHECK_IN_TIME_SHORTENED]",
                         "LATE_RETURN: [INTERRUPTED, SCREENS_OFFLINE, SEAT_REPORTED, OWN_SEAT_REPORT, LEFT_TO_GUESTS,"
                                 + " NO_CHECK_IN_NEEDED]",
                         "LATE_CANCELLATION: [INTERRUPTED, SCREENS_OFFLINE, SEAT_REPORTED, PENDING, CONFIRMED_LATE]",

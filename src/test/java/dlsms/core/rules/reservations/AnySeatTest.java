@@ -41,6 +41,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,11 @@ class AnySeatTest {
     private final Student ann = campus.ann;
     private final Student ben = campus.ben;
     private final Slot morning = campus.from("09:00", "13:00");
+
+    @BeforeEach
+    void letOneStudentTakeSeatAfterSeat() {
+        library.allowManySeats();
+    }
 
     private static List<Integer> seats(Outcome outcome) {
         assertThat(outcome).isInstanceOf(Outcome.ReservedSeveral.class);
@@ -104,6 +110,7 @@ class AnySeatTest {
         ben.checksIn(before);
         campus.waitsUntil("09:30");
         ben.checksOut(before);
+        campus.sets("{minutes_max: 90}");
 
         assertThat(seats(ann.reservesAny(campus.from("09:00", "11:00"), anyIn("Silent"))))
                 .containsExactly(OTHER_DESK.value());
@@ -224,6 +231,7 @@ class AnySeatTest {
     @Test
     void waitingUserIsOfferedOnlyAMatchingSeatWhichOthersThenSkip() {
         campus.sets("{hold_minutes: 10}");
+        library.allowManySeats();
         Reservation withPower = accepted(ben.reserves(DESK, morning));
         assertThat(ann.reservesAny(morning, anyIn("", "power"))).isInstanceOf(Outcome.WaitlistJoined.class);
 
@@ -264,7 +272,6 @@ class AnySeatTest {
         refused(Refusal.NO_SEAT_FITS, ann.reservesAny(morning, anyIn("", "window")));
         refused(Refusal.END_NOT_AFTER_START, ann.reservesAny(new Slot(morning.end(), morning.start()), anyIn("")));
         refused(Refusal.TOO_LONG, ann.reservesAny(new Slot(morning.start(), campus.at("9999-12-31 00:00")), anyIn("")));
-        refused(Refusal.STARTED_TOO_LONG_AGO, ann.reservesAny(campus.from("07:00", "12:00"), anyIn("")));
         refused(
                 Refusal.NOT_ALLOWED,
                 ben.does(new LibraryCommand.ReserveAny(ann.criteria(morning, anyIn("")), 1, false)));

@@ -33,6 +33,7 @@ class ReserveSeveralTest {
 
     @Test
     void severalSeatsAndTimesCanBeReservedAtOnce() {
+        library.allowManySeats();
         var made = (Outcome.ReservedSeveral) reserve(at(1, hours(1, 2)), at(2, hours(1, 2)), at(1, hours(25, 26)));
         assertThat(made.reservations()).extracting(each -> each.id().value()).containsExactly(1, 2, 3);
         assertThat(library.state.reservationsOf(new UserId(1))).isEqualTo(made.reservations());

@@ -162,11 +162,10 @@ class ReserveTest {
 
     /** Users have 15 minutes to check in, so such a reservation would be a no-show at once. */
     @Test
-    void slotThatBeganAnHourAgoIsRefused() {
+    void slotThatBeganAnHourAgoLeavesTheFullTimeToCheckIn() {
         library.waitUntil(hour(2));
 
-        assertThat(library.reserve(1, 1, hours(1, 3)))
-                .isEqualTo(Refusal.STARTED_TOO_LONG_AGO.rejected(15).retryableFrom(hour(2)));
+        assertThat(library.reserved(1, 1, hours(1, 3)).checkInDeadline()).contains(hour(2).plusSeconds(900));
     }
 
     @Test

@@ -124,6 +124,7 @@ class DisplacementTest {
 
     @Test
     void closingSeveralSeatsMayCancelMoreReservationsThanItMayMove() {
+        library.allowManySeats();
         int movesMax = library.state.policy().duePerTickMax();
         library.does(new LibraryCommand.AddSeat("Main", "Silent", true, false, false));
         for (int hour = 0; hour <= movesMax; hour++) {

@@ -318,7 +318,7 @@ class HoursImportsTest {
                 .isTrue();
         assertThat(open("2027-03-02")).isEqualTo("[]");
         byte[] exported = ok(one.hoursImports.export(call(), false).join());
-        assertThat(take(exported, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 1, 0, 0));
+        assertThat(take(exported, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 2, 0, 0));
     }
 
     @Test

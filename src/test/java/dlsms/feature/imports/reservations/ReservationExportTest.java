@@ -76,7 +76,9 @@ class ReservationExportTest extends ReservationImportFixture {
         ok(propose(
                 STAFF,
                 new LibraryCommand.SetBookingRules(
-                        Scope.ALL, new TreeMap<>(Map.of(BookingRule.CHECK_IN_LATE_MINUTES, 7)))));
+                        Scope.ALL,
+                        new TreeMap<>(
+                                Map.of(BookingRule.CHECK_IN_LATE_MINUTES, 7, BookingRule.SEATS_AT_A_TIME_MAX, 9)))));
         take(
                 TITLES + row(5, 3_000, 3_060, "completed") + (",6" + hours(-72, -71) + ",cancelled\n").repeat(2)
                         + "S2021002,6" + hours(5, 6) + ",confirmed",

@@ -31,6 +31,7 @@ class RuleImportsTest {
     void start(@TempDir Path folder) throws IOException {
         node = WebNode.withSampleData(folder);
         staff = JsonCalls.staff(node);
+        staff.ok("POST /v1/bookingRules:set", "{}");
         tables = new ImportExportClient(staff);
     }
 
@@ -62,16 +63,19 @@ class RuleImportsTest {
     }
 
     @Test
-    void rowsReplaceTheRulesOfTheirPlaceOnly() {
+    void rowsChangeOnlyTheRulesThatTheyName() {
         tables.take(
                 KIND, "branch,rule,value\n,minutes_min,15\nMain Library,minutes_max,60\nmain library,away_minutes,9");
         JsonObject before = staff.get("/v1/bookingRules");
         String corrected = "Bibliothek;Regel;Wert\nMAIN LIBRARY;Minutes max;90";
         assertThat(tables.take(KIND, corrected, "validate_only"))
-                .contains("minutes_max: 60 → 90, away_minutes: 9 → not set", "\"missing\":1");
+                .contains("minutes_max: 60 → 90", "\"missing\":1")
+                .doesNotContain("away_minutes");
         assertThat(staff.get("/v1/bookingRules")).isEqualTo(before);
         tables.take(KIND, corrected);
-        assertThat(tables.rows(KIND)).hasSize(2).endsWith("Main Library,,,,,minutes_max,90,");
+        assertThat(tables.rows(KIND))
+                .hasSize(3)
+                .endsWith("Main Library,,,,,minutes_max,90,", "Main Library,,,,,away_minutes,9,");
     }
 
     @Test

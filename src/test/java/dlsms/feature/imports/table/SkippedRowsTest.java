@@ -355,7 +355,9 @@ class SkippedRowsTest {
         JsonObject report = take("bookingRules", table, SKIP);
         assertThat(skippedRows(report)).containsExactly(2, 3, 4);
         tables.take("bookingRules", file(report).replace("Oka", "Oak"));
-        assertThat(tables.rows("bookingRules")).hasSize(4);
+        assertThat(tables.rows("bookingRules"))
+                .filteredOn(row -> row.startsWith("Oak"))
+                .hasSize(4);
     }
 
     @Test

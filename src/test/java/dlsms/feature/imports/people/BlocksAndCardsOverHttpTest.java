@@ -1,0 +1,96 @@
+package dlsms.feature.imports.people;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.http.JsonCalls;
+import dlsms.http.WebNode;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests which blocks and cards an import of people may change. */
+class BlocksAndCardsOverHttpTest {
+
+    private WebNode node;
+    private JsonCalls staff;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        node = WebNode.empty(folder);
+        staff = JsonCalls.staff(node);
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private JsonObject imports(String table) {
+        String file = Base64.getEncoder().encodeToString(table.getBytes(StandardCharsets.UTF_8));
+        return staff.ok("POST /v1/users:import", "{'file':'" + file + "'}");
+    }
+
+    private JsonObject user(String id) {
+        return staff.get("/v1/users/student:" + id);
+    }
+
+    private List<Boolean> blocks(String... ids) {
+        return List.of(ids).stream()
+                .map(id -> user(id).get("blocked").getAsBoolean())
+                .toList();
+    }
+
+    @Test
+    void importLiftsItsOwnBlocksAndNeverThoseOfStaff() {
+        String table =
+                "student_id,name,valid_until,blocked_until\nA,Ana,%s,\nB,Bo,2999-01-01,%s\nC,Cy,%1$s,\nD,Di,%1$s,\n";
+        imports(table.formatted("2999-01-01", ""));
+        staff.ok("PATCH /v1/users/student:C", "{'blocked':true}");
+        imports(table.formatted("2020-01-01", "2999-01-01"));
+        assertThat(blocks("A", "B", "C", "D")).containsOnly(true);
+
+        staff.ok("PATCH /v1/users/student:D", "{'blocked':true}");
+        staff.ok("PATCH /v1/users/student:A", "{'group':'doctoral'}");
+        imports("student_id,name\nA,Ana\n");
+        assertThat(blocks("A"))
+                .as("after a file that says nothing about blocks")
+                .containsOnly(true);
+
+        imports(table.formatted("2999-01-01", ""));
+        imports("student_id,blocked\nC,no\n");
+        assertThat(blocks("A", "B", "C", "D")).containsExactly(false, false, true, true);
+    }
+
+    @Test
+    void statusLiftsAnImportedBlock() {
+        imports("student_id,name,status\nA,Ana,withdrawn\n");
+        assertThat(blocks("A")).containsOnly(true);
+        imports("student_id,name,status\nA,Ana,active\n");
+        assertThat(blocks("A")).containsOnly(false);
+    }
+
+    @Test
+    void cardPassesOnlyBetweenPeopleWhomTheFileLists() {
+        imports("student_id,name,card\nD,Diana Holt,7300518\n");
+
+        assertThat(imports("student_id,name,card\nV,Vera Lind,73-00-518\n")
+                        .get("problems")
+                        .toString())
+                .contains("is the card of Diana Holt (D)");
+        assertThat(imports("student_id,name,card\nV,Vera,A:1\nW,Wim,A1\n")
+                        .get("problems")
+                        .toString())
+                .contains("row 2");
+        assertThat(user("D").get("card").getAsString()).isEqualTo("7300518");
+
+        imports("student_id,name,card\nV,Vera Lind,7300518\nD,Diana Holt,7300519\n");
+        assertThat(user("V").get("card").getAsString()).isEqualTo("7300518");
+    }
+}
