@@ -8,6 +8,7 @@ import dlsms.core.backup.PostBackupErasures;
 import dlsms.core.model.Policy;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.UserId;
@@ -109,6 +110,26 @@ class RestoredErasuresTest {
         assertThat(DataTools.restore(options(backup, folder.resolve("renewed"), false), Optional.of(old), true))
                 .contains("block again: S2021003, S2021002");
         assertThat(blockedUsers(folder.resolve("renewed"))).isEmpty();
+    }
+
+    @Test
+    void laterBlockOfAnImportCanStillBeLiftedByAnImport() throws IOException {
+        Path old = folder.resolve("old");
+        Path backup = folder.resolve("lib.backup");
+        try (var node = TestNode.withSampleData(old)) {
+            Files.write(backup, DecodedRecords.backup(node.database()));
+            var row = new LibraryCommand.UserRow("S2021002", UserChange.NONE.withBlocked(Optional.of(true)), "");
+            var block = new LibraryCommand.ImportUsers(List.of(row), 3);
+            node.gateway
+                    .propose(Call.bySystem("", Duration.ofMinutes(1)), block, CommandAnswer::outcome)
+                    .join();
+        }
+
+        restore(backup, folder.resolve("new"), Optional.of(old));
+
+        assertThat(blockedUsers(folder.resolve("new")))
+                .singleElement()
+                .matches(user -> user.details().access().blockedByImport());
     }
 
     private static List<User> blockedUsers(Path data) {

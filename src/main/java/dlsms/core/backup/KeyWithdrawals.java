@@ -113,7 +113,9 @@ final class KeyWithdrawals {
                 details.pausedUntil(),
                 details.signInCode(),
                 details.signedOutTime(),
-                details.access().withRightsBlocked(user.isPrivileged()),
+                details.access()
+                        .withRightsBlocked(user.isPrivileged())
+                        .withBlockedByImport(blocked.access().blockedByImport()),
                 details.history(),
                 details.identities(),
                 details.subscriptions());
