@@ -9,12 +9,6 @@ check_one_server() {
   follow_page one-server
   began=$SECONDS
   check_reservation lib1 127.0.0.1
-  # shellcheck disable=SC2016
-  on lib1 'systemctl is-active dlsms-backup-hourly.timer; systemctl start dlsms-backup-hourly
-    age --decrypt --identity backup-key.txt --output lib.backup "$(ls /var/lib/dlsms-backups/*.hourly.backup.age | tail -1)"
-    dlsms restore lib.backup --data restored --no-newer-folder' >/dev/null ||
-    wrong "no hourly backup can be decrypted and restored"
-  say "an hourly backup was decrypted and restored"
   mkdir "$work/machines/lib1/root/root/new"
   cp "$work"/packages/new/*.deb "$work/machines/lib1/root/root/new/"
   run_step "$(step_for 'lib1, later')"
@@ -22,6 +16,12 @@ check_one_server() {
   on lib1 'systemctl is-active dlsms dlsms-front dlsms-backup.timer; grep -q FRONT_NAME /etc/dlsms/dlsms.conf' ||
     wrong "the upgrade has changed services or settings"
   say "the server was upgraded and has the reservation"
+  # shellcheck disable=SC2016
+  on lib1 'systemctl is-active dlsms-backup-hourly.timer; systemctl start dlsms-backup-hourly
+    age --decrypt --identity backup-key.txt --output lib.backup "$(ls /var/lib/dlsms-backups/*.hourly.backup.age | tail -1)"
+    dlsms restore lib.backup --data restored --no-newer-folder' >/dev/null ||
+    wrong "no hourly backup can be decrypted and restored"
+  say "an hourly backup was decrypted and restored"
   check_years_of_one_server
 }
 

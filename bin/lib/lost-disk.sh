@@ -63,10 +63,12 @@ check_other_data_folder() {
 check_lost_disk() {
   servers=(lib1)
   start_machines
-  cp "$work"/packages/old/*.deb "$work/machines/lib1/root/root/"
+  cp "$work"/packages/new/*.deb "$work/machines/lib1/root/root/"
   follow_page one-server
   began=$SECONDS
   check_reservation lib1 127.0.0.1
+  check_defaults 'kettle otter mainly forty' 10.77.0.200
+  expect "the backup timer" active "$(on lib1 'systemctl is-active dlsms-backup.timer')"
   replace_server
   must "$(<"$(step_for 'lib1, lost')")"
   await "the new server has the reservation" has_reservation

@@ -20,20 +20,17 @@ start_store() {
   await "S3 answers" engine_curl --output /dev/null --no-show-error "$store_url"
 }
 
-sign_in() {
-  local password
-  password=$(<"$checkout/compose/secrets/staff_password")
-  staff=$(call '' /v1/sessions "{\"student_id\":\"librarian\",\"password\":\"$password\"}" | field token)
-}
+operator_token() { compose exec -T n2 cat /data/operator-token; }
 
 # Creates a reservation, and the keys that must survive a restore.
 create_keys() {
   local student seat day
   day=$(date -u -d '2 days' +%F)
-  sign_in
+  staff=$(operator_token)
   seat=$(call "$staff" /v1/branches/Main/seats '{"area":"A"}' | field id)
-  student=$(call '' /v1/users:register '{"student_id":"S1","password":"a good password","name":"Student"}' | field token)
-  call "$student" /v1/reservations "{\"seat_id\":$seat,\"start_time\":\"${day}T10:00\",\"end_time\":\"${day}T11:00\"}" >/dev/null
+  student=$(import_student "$staff" Y1 Student)
+  call "$student" /v1/reservations \
+    "{\"seat_id\":$seat,\"start_time\":\"${day}T10:00:00Z\",\"end_time\":\"${day}T11:00:00Z\"}" >/dev/null
   calendar=$(call "$student" /v1/users/me/calendarAddress | field path)
   gate_key=$(call "$staff" /v1/deviceKeys '{"name":"Door","kind":"GATE","branch":"Main"}' | field key)
   api_key=$(call "$staff" /v1/apiKeys '{"name":"Campus app"}' | field token)
@@ -105,11 +102,10 @@ check_refused_restores() {
 # Then withdraws a key and restores the same file again.
 check_repeated_restore() {
   local leaver
-  leaver=$(call '' /v1/users:register '{"student_id":"S2","password":"a good password","name":"Leaver"}' | field token)
-  leaver=$(call "$leaver" /v1/users/me | field id)
+  leaver=$(call "$(import_student "$(operator_token)" S2 Leaver)" /v1/users/me | field id)
   check_encrypted_backup
   compose stop n1 2>/dev/null
-  sign_in
+  staff=$(operator_token)
   call "$staff" "/v1/users/$leaver:erase" '{}' >/dev/null
   restore_over_cluster
   call "$staff" "/v1/users/$(call "$api_key" /v1/users/me | field id):signOut" '{}' >/dev/null
@@ -120,7 +116,7 @@ check_repeated_restore() {
 restore_over_cluster() { # options
   restore "backups/${backup#compose/}" --key backup-key.txt --force "$@" || wrong "$(tail -20 "$work/step.log")"
   cat "$work/step.log"
-  sign_in
+  staff=$(operator_token)
   [[ $(call "$staff" /v1/users) == *Student* && $(call "$staff" /v1/users) != *Leaver* ]] || wrong "the erasure was lost"
 }
 

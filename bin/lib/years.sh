@@ -8,7 +8,7 @@
 tools_for_years=(faketime python3-aiosmtpd)
 days=0
 later=() # command prefix for running a client on that day
-student='"student_id":"Y1","password":"walnut lantern quietly ninety"'
+student="\"student_id\":\"Y1\",\"password\":\"$student_password\""
 
 has_tools_for_years() { command -v faketime >/dev/null && /usr/bin/python3 -c 'import aiosmtpd' 2>/dev/null; }
 
@@ -50,7 +50,7 @@ prepare_years() { # where the guide's block for email runs
   await "a student is created" create_student
 }
 
-# Nobody can register in a strict installation, and a created account is staff at first.
+# A created account is staff at first.
 create_student() {
   token=$(on lib1 'cat /var/lib/dlsms/operator-token')
   call POST /v1/users "{$student,\"name\":\"Y\"}" || true # an earlier attempt may have created it
@@ -143,8 +143,9 @@ check_day_of_compose() { # day
   move_compose_to "$1"
   day=$(date -u -d "$(($1 + 1)) days" +%F)
   token=$(call '' /v1/sessions "{$student}" | field token) || wrong "no sign-in on day $1"
-  call "$token" /v1/reservations "{\"seat_id\":1,\"start_time\":\"${day}T10:00\",\"end_time\":\"${day}T11:00\"}" \
-    >/dev/null || wrong "no reservation on day $1"
+  call "$token" /v1/reservations \
+    "{\"seat_id\":1,\"start_time\":\"${day}T10:00:00Z\",\"end_time\":\"${day}T11:00:00Z\"}" >/dev/null ||
+    wrong "no reservation on day $1"
   await "a backup is uploaded on day $1" is_backup_recent
   say "day $1: a student signs in and reserves, and the backup works"
 }
@@ -165,7 +166,6 @@ check_years_of_compose() {
   start_mail_server 192.0.2.1 nsenter -t "$engine_pid" --net --pid
   follow email "$use_mail_server"
   await_healthy
-  student='"student_id":"S1","password":"a good password"' # from create_keys
   check_day_of_compose 100
   renew_front_when_told 385 1
   check_day_of_compose 400
