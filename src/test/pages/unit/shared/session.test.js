@@ -90,6 +90,12 @@ test('an idle session ends although the server does not answer', async () => {
   assert.ok(hasLeft());
 });
 
+test('after a university session has ended elsewhere, the next sign-in asks for the password', () => {
+  localStorage.setItem('dlsms.from-university', 'yes');
+  session.endSession('TOKEN_EXPIRED');
+  assert.match(document.cookie, /^dlsms_left=yes; Path=\/sign-in;/);
+});
+
 test('a response that arrives after the end is not delivered', async () => {
   let respond;
   globalThis.fetch = () => new Promise((resolve) => (respond = resolve));

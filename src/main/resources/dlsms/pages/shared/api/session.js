@@ -110,6 +110,10 @@ function leavePage(address) {
 export function endSession(reason = '') {
   if (!isLeaving) {
     discardStoredSession();
+    if (isFromUniversity()) {
+      // The session at the university may still be open, so the next sign-in must ask for the password.
+      document.cookie = 'dlsms_left=yes; Path=/sign-in; Max-Age=86400; SameSite=Lax';
+    }
     sessionStorage.setItem(endReasonKey, reason);
     leavePage();
   }
