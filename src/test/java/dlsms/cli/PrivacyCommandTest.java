@@ -35,14 +35,16 @@ class PrivacyCommandTest {
         try (var node = start(folder, Map.of())) {
             assertThat(node.type("privacy").out())
                     .startsWith("# Record of processing activities")
-                    .contains("How long: forever", "No period is set after which unused accounts end")
+                    .contains("400 days after the end", "No period is set after which unused accounts end")
                     .contains("**Not set up:** PostgreSQL, Redis, Mail server, Push services of browsers, Webhooks,"
                             + " Sign-in services, Nightly backups")
                     .doesNotContain("Operators", "Alice", "S2021001");
+            await().until(() -> node.type("retention", "--keep-names", "0").code() == 0);
+            assertThat(node.type("privacy").out()).contains("How long: forever");
             node.type("retention", "400");
             node.type("user", "change", "S2021002", "--role", "operator", "--card", "B7");
             assertThat(node.type("privacy").out()).contains("400 days after the end", "**Operators (1):**");
-            await().until(() -> node.type("retention", "--keep-names", "60").code() == 0);
+            assertThat(node.type("retention", "--keep-names", "60").code()).isZero();
             assertThat(node.type("accounts", "unused", "18").code()).isZero();
             assertThat(node.type("privacy").out())
                     .contains("60 days after the end", "older than 60 days", "not been used for 18 months")

@@ -16,6 +16,7 @@ import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.Offer;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.Ownership;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.PlaceNameField;
 import dlsms.core.model.PlanShape;
@@ -83,6 +84,7 @@ class StoredNamesTest {
             entry("message-channel", MessageChannel.class),
             entry("message-group", MessagePreferences.Group.class),
             entry("notice-kind", PersonalNotice.Kind.class),
+            entry("ownership", Ownership.class),
             entry("place-change", Allocation.PlaceChange.Kind.class),
             entry("presence", PresenceRequirement.class),
             entry("profile-field", ProfileField.class),

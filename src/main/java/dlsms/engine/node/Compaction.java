@@ -10,7 +10,6 @@ import dlsms.engine.raft.NodeId;
 import dlsms.engine.raft.RaftStatus;
 import java.time.Duration;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -160,14 +159,25 @@ final class Compaction {
         long high = lastIndex + 1;
         while (high - low > 1) {
             long middle = low + (high - low) / 2;
-            List<LogEntry> middleEntries = log.read(new LogReadRequest(middle, 1));
-            if (!middleEntries.isEmpty() && middleEntries.getFirst().stampMicros() < cutoffMicros) {
+            if (isExpired(middle, lastIndex)) {
                 low = middle;
             } else {
                 high = middle;
             }
         }
         return low;
+    }
+
+    /** Only commands have a time stamp, so any other entry expires with the next command. */
+    private boolean isExpired(long index, long lastIndex) {
+        for (long next = index; next <= lastIndex; next++) {
+            for (LogEntry entry : log.read(new LogReadRequest(next, 1))) {
+                if (entry.kind() == LogEntry.Kind.COMMAND) {
+                    return entry.stampMicros() < cutoffMicros;
+                }
+            }
+        }
+        return false;
     }
 
     /**

@@ -214,11 +214,13 @@ class StaffRolesTest {
     }
 
     @Test
-    void screenCannotSendMessages() {
+    void screenCannotTakeASeatOrSendMessages() {
         JsonObject session = staff.ok(
                 "POST /v1/users:register", "{'student_id':'screen-0123456789','password':'password123','name':'Hall'}");
         var screen = new JsonCalls(node, session.get("token").getAsString());
 
+        String hour = "{'end_time':'%s'}".formatted(node.testNode.clock.now().plusSeconds(3_600));
+        assertThat(screen.outcome("POST /v1/seats/26:sitDown", hour)).isEqualTo(NOT_ALLOWED);
         assertThat(screen.outcome("POST /v1/users/me:sendEmailCode", "{'email':'a@example.org'}"))
                 .isEqualTo(NOT_ALLOWED);
         assertThat(screen.outcome("POST /v1/users/me:sendTestNotification", "{}"))

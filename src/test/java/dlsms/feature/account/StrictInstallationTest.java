@@ -326,7 +326,6 @@ class StrictInstallationTest {
         String weak = "'password':'password1234'";
         String code = SignInClient.code(signIns.staff(), "S2021001");
         Map<String, String> calls = Map.of(
-                "POST /v1/users:register", "{'student_id':'screen-0123456789ab','name':'Screen'," + weak + "}",
                 "POST /v1/sessions:redeem", "{'student_id':'S2021001','code':'" + code + "'," + weak + "}",
                 "POST /v1/users", "{'student_id':'L2','name':'L2'," + weak + "}",
                 "POST /v1/users/1:setPassword", "{" + weak + "}");

@@ -288,23 +288,4 @@ class UniversitySignInFlowTest {
             browser.find(".area.free strong");
         }
     }
-
-    /** Anybody can register a screen account, so it is read-only. */
-    @Test
-    void screenAccountCannotTakeASeat() {
-        String account = "{\"student_id\":\"screen-0123456789\",\"password\":\"password123\",\"name\":\"Hall\"}";
-        var screen = node.send(post(node.request("/v1/users:register"), account));
-        assertThat(screen.statusCode()).isEqualTo(200);
-        String token = "Bearer " + WebNode.json(screen).get("token").getAsString();
-        assertThat(node.send(node.request("/v1/branches").header("Authorization", token))
-                        .statusCode())
-                .isEqualTo(200);
-        String sitDown = "{\"end_time\":\"" + node.testNode.clock.now().plusSeconds(3_600) + "\"}";
-        assertThat(node.send(post(node.request("/v1/seats/26:sitDown").header("Authorization", token), sitDown))
-                        .statusCode())
-                .isEqualTo(403);
-        assertThat(node.send(post(node.request("/v1/users:register"), account.replace("screen-", "s")))
-                        .body())
-                .contains("REGISTRATION_OFF");
-    }
 }

@@ -66,6 +66,7 @@ class RemediesTest {
                         Remedy.RESIZE_PODS,
                         Remedy.SET_TIME_BACK,
                         Remedy.RENEW_API_KEY,
+                        Remedy.ADOPT_KEYS,
                         Remedy.RENEW_CERTIFICATES,
                         Remedy.INSTALL_AUTHORITY_KEY);
     }
@@ -118,6 +119,19 @@ class RemediesTest {
             assertThat(program.get("/v1/users/me").get("id"))
                     .isEqualTo(old.getAsJsonObject("user").get("id"));
         }
+        awaitResolved("keys");
+    }
+
+    @Test
+    void commandGivesALeaversKeyItsRightsBack() throws IOException {
+        JsonElement leaver = staff().ok("PATCH /v1/users/1", "{'role':'STAFF'}").get("id");
+        JsonObject key = new JsonCalls(node, node.token(leaver.getAsInt(), Role.STAFF))
+                .ok("POST /v1/apiKeys", "{'name':'Mary\\u0027s app','role':'STAFF'}");
+        staff().ok("PATCH /v1/users/1", "{'role':'STUDENT'}");
+
+        follow(awaitFinding("keys"));
+
+        new JsonCalls(node, key.get("token").getAsString()).get("/v1/users");
         awaitResolved("keys");
     }
 

@@ -226,13 +226,12 @@ class ReportsTest {
     @Test
     void onlyTheGroupsWithTheMostNoShowsAreListed() {
         var attendance = new Attendance();
-        for (int user = 1; user <= Attendance.GROUPS_MAX; user++) {
-            attendance.add(of(user, Status.COMPLETED));
+        for (int user = 1; user <= (Attendance.GROUPS_MAX + 1) * Attendance.GROUP_PEOPLE_MIN; user++) {
+            attendance.add(of(user, user == 9 ? Status.NO_SHOW : Status.COMPLETED));
         }
-        attendance.add(of(99, Status.NO_SHOW));
-        assertThat(attendance.countsByGroup(user -> "g" + user.value()))
+        assertThat(attendance.countsByGroup(user -> "g" + user.value() % (Attendance.GROUPS_MAX + 1)))
                 .hasSize(Attendance.GROUPS_MAX)
-                .startsWith(new Attendance.Group("g99", new Attendance.Counts(0, 1)));
+                .startsWith(new Attendance.Group("g9", new Attendance.Counts(4, 1)));
     }
 
     @Test

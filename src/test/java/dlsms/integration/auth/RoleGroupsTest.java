@@ -38,9 +38,9 @@ class RoleGroupsTest {
     }
 
     @Test
-    void otherGroupsRemoveTheRoleAndAMissingClaimKeepsIt() throws Exception {
+    void otherGroupsOrAMissingClaimRemoveTheRole() throws Exception {
         assertThat(assignment(Map.of("groups", List.of("choir")))).contains(Assignment.NONE);
-        assertThat(assignment(Map.of())).isEmpty();
+        assertThat(assignment(Map.of())).contains(Assignment.NONE);
     }
 
     @ParameterizedTest

@@ -82,10 +82,10 @@ class DirectoryRoleResolverTest {
     }
 
     @Test
-    void missingOrUnreadableGroupChangesNoRole() throws LDAPException {
+    void missingOrEmptyGroupRevokesButAnErrorChangesNoRole() throws LDAPException {
         String others = campus.addGroup("others", "member: cn=Bob," + FakeDirectory.BASE);
-        assertThat(role("cn=missing," + FakeDirectory.BASE, others, false)).isEmpty();
-        assertThat(role(others, campus.addGroup("hidden"), false)).isEmpty();
+        assertThat(role("cn=missing," + FakeDirectory.BASE, others, false)).contains(Role.STUDENT);
+        assertThat(role(others, campus.addGroup("empty"), false)).contains(Role.STUDENT);
         assertThat(role("no DN", others, false)).isEmpty();
     }
 }

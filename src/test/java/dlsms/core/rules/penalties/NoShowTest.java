@@ -113,7 +113,7 @@ class NoShowTest {
                         Optional.empty(),
                         Optional.empty(),
                         false)));
-        assertThat(standing()).isEqualTo(AccountDetails.NEW);
+        assertThat(standing().penalties()).isEqualTo(AccountDetails.NEW.penalties());
         assertThat(reserve(soon())).isInstanceOf(Outcome.Reserved.class);
     }
 

@@ -11,6 +11,7 @@ import dlsms.core.model.Cluster;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NameRetention;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.Ownership;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Seat;
@@ -69,7 +70,7 @@ class CatalogueTest {
     void anyoneCanRegisterAndUserIdsStartAtOne() {
         Outcome outcome = library.does(STRANGER, new LibraryCommand.Register("S1", "Ann", "hash", Role.STUDENT));
 
-        var ann = new User(new UserId(1), "S1", "Ann", "hash", Role.STUDENT, library.now(), AccountDetails.NEW);
+        var ann = new User(new UserId(1), "S1", "Ann", "hash", Role.STUDENT, library.now(), AccountDetails.NEW).with(Ownership.CLAIMED);
         assertThat(outcome).isEqualTo(new Outcome.Registered(ann));
         assertThat(library.state.user(new UserId(1))).contains(ann);
         assertThat(library.state.userByStudentId("S1")).contains(ann);

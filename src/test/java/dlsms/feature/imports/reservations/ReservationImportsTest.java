@@ -141,6 +141,7 @@ class ReservationImportsTest extends ReservationImportFixture {
     @Test
     void importingOlderHistoryDoesNotHideNewerReservations() {
         int days = 1_440;
+        ok(propose(STAFF, new NameRetentionCommand.KeepNames(0)));
         take(
                 TITLES + row(1, 3 * days, 3 * days + 120, "completed") + row(2, 3 * days, 3 * days + 60, "no-show"),
                 false);
@@ -192,7 +193,7 @@ class ReservationImportsTest extends ReservationImportFixture {
         assertThat(take(table, false).counts().added()).isEqualTo(2);
         ok(propose(STAFF, new NameRetentionCommand.KeepNames(2)));
         await().until(() ->
-                one.gateway.machine().history().nameRetention().droppedBefore().isAfter(Instant.EPOCH));
+                one.gateway.machine().history().nameRetention().droppedBefore().isAfter(ago(14_400)));
         ImportReport again = take(table + row(5, 28_800, 28_860, "completed"), false);
         assertThat(again.counts().added()).isEqualTo(1);
         assertThat(again.format()).endsWith("without 2 rows of days that are in the totals already");
