@@ -48,6 +48,10 @@ class RestoredKeysTest {
 
     private static final Map<String, String> CONFIGURED = Map.of("DLSMS_JWT_SECRET", "s".repeat(32));
 
+    /** In a trial, staff sign in with any password. */
+    private static final Map<String, String> TRIAL =
+            Map.of("DLSMS_JWT_SECRET", "s".repeat(32), "DLSMS_SAMPLE_DATA", "true");
+
     @TempDir
     private Path folder;
 
@@ -114,7 +118,7 @@ class RestoredKeysTest {
 
     @Test
     void sessionFromAfterADemotionDoesNotGetTheEarlierRights() throws IOException {
-        environment = CONFIGURED;
+        environment = TRIAL;
         String account = "{'student_id':'L1','password':'password123'%s}";
         try (var node = start("old")) {
             node.ok("POST /v1/users", account.formatted(",'name':'L1'"));
@@ -150,7 +154,7 @@ class RestoredKeysTest {
 
     @Test
     void promotionAfterARestoreEndsASessionThatAnAdministratorGotBefore() throws IOException {
-        environment = CONFIGURED;
+        environment = TRIAL;
         String account = "{'student_id':'%s','password':'password123'}";
         Path backup = backup("old");
         try (var node = start("old")) {
@@ -173,6 +177,7 @@ class RestoredKeysTest {
 
     @Test
     void keyEndsIfItsIssuerIsLost() throws IOException {
+        environment = Map.of("DLSMS_SAMPLE_DATA", "true");
         try (var node = start("old")) {
             issueKeys(node, "app");
         }

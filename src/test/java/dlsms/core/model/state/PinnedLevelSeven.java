@@ -2,6 +2,9 @@ package dlsms.core.model.state;
 
 import dlsms.core.model.AccountAccess;
 import dlsms.core.model.AccountDetails;
+import dlsms.core.model.AccountSecurity;
+import dlsms.core.model.IssuedKey;
+import dlsms.core.model.Ownership;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.User;
 import dlsms.core.model.command.UserChange;
@@ -17,7 +20,13 @@ final class PinnedLevelSeven {
     private PinnedLevelSeven() {}
 
     static List<StateRecord> records() {
-        return List.of(userBlockedByImport());
+        return List.of(userBlockedByImport(), userWithAdoptedKey());
+    }
+
+    private static User userWithAdoptedKey() {
+        var key = new IssuedKey(IssuedKey.API, new UserId(1), new UserId(2), PinnedState.time(1), PinnedState.time(2));
+        return new User(new UserId(71), "api:app", "App", "", Role.STUDENT, Instant.EPOCH, AccountDetails.NEW)
+                .with(AccountSecurity.NONE.withKeys(List.of(key)).with(Ownership.VERIFIED));
     }
 
     private static User userBlockedByImport() {
