@@ -115,6 +115,8 @@ class DefaultsPagesTest {
         browser.open(link);
         browser.find("header time");
         assertThat(browser.ask("return location.hash")).isEqualTo("");
+        browser.open(node.uri("/hall"));
+        browser.find("header time");
 
         signIns.staff().ok("POST /v1/users/student:api:screen-Entrance:signOut", "{}");
         browser.open(node.uri("/hall"));

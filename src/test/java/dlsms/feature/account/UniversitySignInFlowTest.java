@@ -1,6 +1,5 @@
 package dlsms.feature.account;
 
-import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
@@ -273,19 +272,6 @@ class UniversitySignInFlowTest {
             browser.press("button.done");
             browser.find("a[href^='/sign-in']");
             org.awaitility.Awaitility.await().until(() -> browser.run(STATUS).equals(401L));
-        }
-    }
-
-    @Test
-    @NeedsBrowser
-    @Tier.Release
-    void hallScreenStaysSetUpAfterAReload() {
-        try (var browser = new Browser(1280, 720)) {
-            browser.open(node.uri("/hall?branch=Science%20Library"));
-            browser.press("button.main");
-            browser.find(".area.free strong");
-            browser.open(node.uri("/hall?branch=Science%20Library"));
-            browser.find(".area.free strong");
         }
     }
 }

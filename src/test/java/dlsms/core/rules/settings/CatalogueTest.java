@@ -70,7 +70,8 @@ class CatalogueTest {
     void anyoneCanRegisterAndUserIdsStartAtOne() {
         Outcome outcome = library.does(STRANGER, new LibraryCommand.Register("S1", "Ann", "hash", Role.STUDENT));
 
-        var ann = new User(new UserId(1), "S1", "Ann", "hash", Role.STUDENT, library.now(), AccountDetails.NEW).with(Ownership.CLAIMED);
+        var ann = new User(new UserId(1), "S1", "Ann", "hash", Role.STUDENT, library.now(), AccountDetails.NEW)
+                .with(Ownership.CLAIMED);
         assertThat(outcome).isEqualTo(new Outcome.Registered(ann));
         assertThat(library.state.user(new UserId(1))).contains(ann);
         assertThat(library.state.userByStudentId("S1")).contains(ann);
