@@ -1,5 +1,6 @@
 package dlsms.sample;
 
+import dlsms.http.JsonCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -30,6 +31,9 @@ public final class SampleLibraryRunner implements AutoCloseable {
         this.node = node;
         this.grpc = GrpcTestNode.forNode(node.testNode);
         this.historyDays = historyDays;
+        // A trial's settings are added only to a library that has none.
+        JsonCalls.staff(node).ok("POST /v1/bookingRules:set", "{}");
+        JsonCalls.staff(node).ok("POST /v1/openingHours:set", "{'time_zone':''}");
         new SampleRules(node.testNode.gateway).proposeMissing();
         await().until(() -> node.send(node.byStaff("/v1/openingHours")).body().contains("Berlin"));
         node.testNode.clock.advance(ahead);

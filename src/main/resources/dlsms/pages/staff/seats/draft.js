@@ -75,8 +75,11 @@ export class PlanDraft {
     this.selectedKeys = new Set();
     /** All seats of the area, as the server last reported them. */
     this.seats = seats;
-    /** The stored seats that this user knows to be replacing, by id. */
-    this.seenSeats = new Map(seats.map((seat) => [seat.id, /** @type {SeatEdit} */ (seat)]));
+    /**
+     * The stored seats that this user knows to be replacing, by id.
+     * @type {Map<number | undefined, SeatEdit>}
+     */
+    this.seenSeats = new Map(seats.map((seat) => [seat.id, seat]));
   }
 
   /**
