@@ -1,6 +1,5 @@
 package dlsms.sample;
 
-import dlsms.http.JsonCalls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -9,6 +8,7 @@ import dlsms.client.ClientSettings;
 import dlsms.client.NodeAddress;
 import dlsms.core.model.value.Role;
 import dlsms.feature.cluster.SampleRules;
+import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.service.grpc.GrpcTestNode;
 import java.time.Duration;
