@@ -30,7 +30,8 @@ class TermTest {
     private static final int SEEDS_MAX = 40;
 
     /** Seeds of each style of rules that together use everything. If a change makes them miss, more are tried. */
-    private static final List<Integer> COVERING_SEEDS = List.of(1, 2, 3, 4, 5, 6, 8, 11, 13, 30, 33, 42, 46, 54, 122);
+    private static final List<Integer> COVERING_SEEDS =
+            List.of(1, 2, 3, 4, 5, 6, 8, 11, 13, 30, 33, 42, 46, 54, 122, 199);
 
     private static final int COVERAGE_SEEDS_MAX = 150;
 
