@@ -39,7 +39,8 @@ class PrivacyCommandTest {
                     .contains("**Not set up:** PostgreSQL, Redis, Mail server, Push services of browsers, Webhooks,"
                             + " Sign-in services, Nightly backups")
                     .doesNotContain("Operators", "Alice", "S2021001");
-            await().until(() -> node.type("retention", "--keep-names", "forever").code() == 0);
+            await().until(() ->
+                    node.type("retention", "--keep-names", "forever").code() == 0);
             assertThat(node.type("privacy").out()).contains("How long: forever");
             node.type("retention", "400");
             node.type("user", "change", "S2021002", "--role", "operator", "--card", "B7");
