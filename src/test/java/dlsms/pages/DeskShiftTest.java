@@ -66,9 +66,12 @@ class DeskShiftTest {
 
     /** Opens the staff pages as a new user with this role in the main library, and returns the menu. */
     private static List<String> signIn(String role) {
+        return signIn(role, "'branches':['Main Library']");
+    }
+
+    private static List<String> signIn(String role, String branches) {
         accounts += 1;
-        int user = JsonCalls.account(
-                        node, role + accounts, "{'staff_of':{'role':'" + role + "','branches':['Main Library']}}")
+        int user = JsonCalls.account(node, role + accounts, "{'staff_of':{'role':'" + role + "'," + branches + "}}")
                 .id();
         browser.open(URI.create("about:blank"));
         node.setSessionCookie(browser, user, Role.STUDENT);
@@ -173,7 +176,7 @@ class DeskShiftTest {
 
     @Test
     void searchesDropTheMatchesOfThePreviousText() {
-        signIn("MANAGER");
+        signIn("MANAGER", "'all_branches':true");
         browser.fill("#find", "Alice");
         browser.await("#found", "Alice Johnson");
         browser.press(".top button.main");
@@ -193,7 +196,7 @@ class DeskShiftTest {
 
     @Test
     void searchesSayWhenTheyAreCutOffEmptyOrFailed() {
-        signIn("MANAGER");
+        signIn("MANAGER", "'all_branches':true");
         browser.fill("#find", "S2021");
         browser.await(".finder", "Showing the first 8 matches.");
         browser.fill("#find", "987654");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.model.AccountFlag;
 import dlsms.core.model.Allocation;
 import dlsms.core.model.Application;
+import dlsms.core.model.BlockCause;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryDetail;
@@ -70,6 +71,7 @@ class StoredNamesTest {
             entry("account-flag", AccountFlag.class),
             entry("application-status", Application.Status.class),
             entry("application-leaving", Application.Why.class),
+            entry("block-cause", BlockCause.class),
             entry("booking-rule", BookingRule.class),
             entry("cause", Cause.class),
             entry("device-kind", DeviceKeys.Kind.class),

@@ -71,7 +71,7 @@ class DoctorTest {
                     "PROBLEM +certificates +n3: .*node.crt expires at .* Renew it",
                     "ok +email +n1, n2, n3, n4, n5: The node can connect",
                     "ok +clocks +n1, n2, n3, n4, n5",
-                    "WARNING +security +n1, n2, n3, n4, n5: Without --strict",
+                    "WARNING +security +n1, n2, n3, n4, n5: This is a trial",
                     "off +sign-in");
 
             Files.writeString(front, "not a certificate");

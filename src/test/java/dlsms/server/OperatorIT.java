@@ -138,11 +138,11 @@ class OperatorIT {
     @Test
     @Order(5)
     void retentionCanBeSetAndDisplayed() {
-        assertThat(nodes.dlsms("retention")).isEqualTo("forever\n");
-        assertThat(nodes.dlsms("retention", "400")).isEqualTo("400 days\n");
-        assertThat(nodes.dlsms("retention")).isEqualTo("400 days\n");
+        assertThat(nodes.dlsms("retention")).isEqualTo("forever\nnames: 400 days\n");
+        assertThat(nodes.dlsms("retention", "400")).isEqualTo("400 days\nnames: 400 days\n");
+        assertThat(nodes.dlsms("retention")).isEqualTo("400 days\nnames: 400 days\n");
         assertThat(nodes.dlsms("status", "--json")).contains("\"retention_days\":400");
-        assertThat(nodes.dlsms("retention", "forever")).isEqualTo("forever\n");
+        assertThat(nodes.dlsms("retention", "forever")).isEqualTo("forever\nnames: 400 days\n");
     }
 
     /** Returns the ids of the voting members. */

@@ -12,6 +12,7 @@ import dlsms.core.model.command.UserChange;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.accounts.ImportedBlocks;
 import dlsms.core.statemachine.CommandAnswer;
 import dlsms.core.storage.DecodedRecords;
 import dlsms.core.storage.LibraryStore;
@@ -113,7 +114,7 @@ class RestoredErasuresTest {
     }
 
     @Test
-    void laterBlockOfAnImportCanStillBeLiftedByAnImport() throws IOException {
+    void restoreKeepsWhoSetALaterBlock() throws IOException {
         Path old = folder.resolve("old");
         Path backup = folder.resolve("lib.backup");
         try (var node = TestNode.withSampleData(old)) {
@@ -129,7 +130,17 @@ class RestoredErasuresTest {
 
         assertThat(blockedUsers(folder.resolve("new")))
                 .singleElement()
-                .matches(user -> user.details().access().blockedByImport());
+                .matches(user -> !ImportedBlocks.isBlockedByStaff(user));
+
+        try (var node = TestNode.withSampleData(old)) {
+            Files.write(backup, DecodedRecords.backup(node.database()));
+            var block = new LibraryCommand.ChangeUser(new UserId(2), UserChange.NONE.withBlocked(Optional.of(true)));
+            node.gateway
+                    .propose(Call.bySystem("", Duration.ofMinutes(1)), block, CommandAnswer::outcome)
+                    .join();
+        }
+        restore(backup, folder.resolve("newer"), Optional.of(old));
+        assertThat(blockedUsers(folder.resolve("newer"))).singleElement().matches(ImportedBlocks::isBlockedByStaff);
     }
 
     private static List<User> blockedUsers(Path data) {

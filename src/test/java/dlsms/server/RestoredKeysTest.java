@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonParser;
 import dlsms.core.model.Policy;
 import dlsms.core.model.PushSubscription;
 import dlsms.core.model.User;
@@ -193,6 +194,42 @@ class RestoredKeysTest {
 
         assertThat(DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("old"))))
                 .contains("stay withdrawn: api:app");
+    }
+
+    @Test
+    void keyOfADemotedOwnerEndsUnlessItWasAdopted() throws IOException {
+        environment = Map.of("DLSMS_SAMPLE_DATA", "true");
+        try (var node = start("old")) {
+            node.ok("PATCH /v1/users/1", "{'role':'STAFF'}");
+            String owner =
+                    node.field("token", "POST /v1/sessions", "{'student_id':'S2021001','password':'password123'}");
+            for (String name : List.of("adopted", "left")) {
+                String key = node.send(owner, "POST /v1/apiKeys", "{'name':'%s','role':'STAFF'}".formatted(name))
+                        .body();
+                remember(
+                        name,
+                        JsonParser.parseString(key)
+                                .getAsJsonObject()
+                                .get("token")
+                                .getAsString(),
+                        "GET /v1/node",
+                        "");
+            }
+        }
+        Path backup = backup("old");
+        try (var node = start("old")) {
+            node.ok("POST /v1/users/student:api:adopted:adoptKeys", "{}");
+            node.ok("PATCH /v1/users/1", "{'role':'STUDENT'}");
+        }
+
+        assertThat(DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("old"))))
+                .contains("api:left");
+
+        try (var node = start("new")) {
+            assertThat(accepted(node)).containsExactly("adopted");
+            node.ok("PATCH /v1/users/1", "{'role':'STUDENT'}");
+            assertThat(accepted(node)).containsExactly("adopted");
+        }
     }
 
     @Test

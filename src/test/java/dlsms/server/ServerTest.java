@@ -18,6 +18,8 @@ import dlsms.server.metrics.MetricDescriptions;
 import dlsms.tier.Tier;
 import dlsms.wire.library.AuthServiceGrpc;
 import dlsms.wire.library.LoginRequest;
+import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.CreateSessionRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -32,7 +34,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -224,7 +225,7 @@ class ServerTest {
 
     @Test
     @Tier.All
-    void firstStaffAccountIsCreatedOnceAndCanSignIn() throws Exception {
+    void firstStaffAccountIsCreatedOnceWithItsPassword() throws Exception {
         server.close();
         Path password = Files.writeString(folder.resolve("password"), "correct horse\n");
         var options = new EnumMap<>(options());
@@ -234,22 +235,23 @@ class ServerTest {
             server = new Server(ServerConfig.read(options, Map.of()));
             grpc = NodeAddress.parse(portIn("grpc"));
 
-            assertThat(await().atMost(SERVES_WITHIN).until(this::logIn, OptionalInt::isPresent))
-                    .hasValue(1);
+            await().atMost(SERVES_WITHIN).until(this::signIn, "SECOND_FACTOR_MISSING"::equals);
             server.close();
+            Files.writeString(password, "another horse\n");
         }
     }
 
-    private OptionalInt logIn() {
-        var request = LoginRequest.newBuilder()
+    /** Returns the reason for the refusal. */
+    private String signIn() {
+        var request = CreateSessionRequest.newBuilder()
                 .setStudentId("librarian")
                 .setPassword("correct horse")
                 .build();
         try (var client = new LibraryClient(ClientSettings.of(List.of(grpc)))) {
-            return OptionalInt.of(
-                    client.call(AuthServiceGrpc.getLoginMethod(), request).getUserId());
+            client.call(AccountServiceGrpc.getCreateSessionMethod(), request);
+            return "";
         } catch (ClusterError e) {
-            return OptionalInt.empty();
+            return e.reason();
         }
     }
 

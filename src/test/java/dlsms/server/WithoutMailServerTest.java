@@ -20,11 +20,11 @@ class WithoutMailServerTest {
 
     @Test
     void staffAreToldThatNobodyGetsAnEmail(@TempDir Path folder) {
-        try (var node = DataFolderNode.start(folder, Map.of());
+        try (var node = DataFolderNode.start(folder, Map.of("DLSMS_SAMPLE_DATA", "true"));
                 var browser = new Browser(1366, 768)) {
             node.awaitNewestLevel();
-            int seat =
-                    Integer.parseInt(node.field("id", "POST /v1/branches/Main/seats", "{'area':'Hall','label':'Z1'}"));
+            int seat = Integer.parseInt(
+                    node.field("id", "POST /v1/branches/Main%20Library/seats", "{'area':'Hall','label':'Z1'}"));
             addUser(node, "ada", "{'email':'ada@uni.example'}");
             Instant start = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(2));
             node.ok(
@@ -37,6 +37,8 @@ class WithoutMailServerTest {
             browser.fill("input[name=password]", "12345678");
             browser.press("button.main");
 
+            browser.set(".menu select.branch", "Main Library");
+            browser.await(".place", "Main Library");
             Librarian.expandAreas(browser);
             browser.press(".seat-chip[aria-label^='Seat Z1']");
             browser.pressText("Close seats");

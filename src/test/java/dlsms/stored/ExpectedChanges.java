@@ -23,7 +23,9 @@ final class ExpectedChanges {
             // The text of an audit entry lists more fields.
             new Change(2, ".*\\.audit_entries\\[.* (Reserved|SatDown|ReservationImported)]\\.text"),
             // Calendar entries say how to check in.
-            new Change(5, "calendar .*\\.DESCRIPTION"));
+            new Change(5, "calendar .*\\.DESCRIPTION"),
+            // Reports merge small groups.
+            new Change(6, ".*/report\\?.* \\.groups.*"));
 
     /** A restore drops the queued messages, and gives the events later indexes, which are part of a notice's id. */
     private static final String CHANGED_BY_RESTORE =

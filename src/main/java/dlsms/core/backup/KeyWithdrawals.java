@@ -4,6 +4,7 @@ import dlsms.core.codec.UserCodec;
 import dlsms.core.model.AccountAccess;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountSecurity;
+import dlsms.core.model.IssuedKey;
 import dlsms.core.model.SecondFactor;
 import dlsms.core.model.User;
 import dlsms.core.model.value.MachineAccountIds;
@@ -92,15 +93,19 @@ final class KeyWithdrawals {
                 disabledWebhooks);
     }
 
-    /** Returns the account's newer details if it was blocked after the backup, and must stay blocked. */
+    /** Returns the account's newer details if it got a block after the backup, and must stay blocked. */
     private Optional<AccountDetails> findLaterBlock(User user) {
-        if (withdrawsAll || user.details().isBlocked()) {
+        if (withdrawsAll) {
             return Optional.empty();
         }
         return newerStates.stream()
                 .flatMap(state -> Stream.ofNullable(state.users().get(user.number())))
                 .filter(newer -> !newer.isErased() && newer.details().isBlocked())
                 .map(User::details)
+                .filter(newer -> !user.details().isBlocked()
+                        || !newer.access()
+                                .importedBlocks()
+                                .equals(user.details().access().importedBlocks()))
                 .findFirst();
     }
 
@@ -115,7 +120,7 @@ final class KeyWithdrawals {
                 details.signedOutTime(),
                 details.access()
                         .withRightsBlocked(user.isPrivileged())
-                        .withBlockedByImport(blocked.access().blockedByImport()),
+                        .withImportedBlocks(blocked.access().importedBlocks()),
                 details.history(),
                 details.identities(),
                 details.subscriptions());
@@ -138,7 +143,7 @@ final class KeyWithdrawals {
             // revoked if staff made the same change.
             newer = newer.with(
                     newer.security().with(newer.security().revokedSessions().revokeForAccountChange(newer, user, now)));
-            if (needsSignOut(user, newer)) {
+            if (needsSignOut(user, newer) || hasKeyOfDemotedOwner(newer, state)) {
                 return withoutKeys(user);
             }
             restored = mergeRevocations(restored, newer.details());
@@ -171,6 +176,20 @@ final class KeyWithdrawals {
         return hasLostRights || hasUnsafeApiKeys;
     }
 
+    /** The restore gives a demoted person's rights back, which that person's API keys must not get. */
+    private boolean hasKeyOfDemotedOwner(User program, CredentialState newerState) {
+        return program.isPrivileged()
+                && program.security().validKeysAt(now).stream()
+                        .filter(IssuedKey::isApiKey)
+                        .anyMatch(key -> {
+                            User owner = backup.users().get(key.owner().value());
+                            User newer = newerState.users().get(key.owner().value());
+                            return owner != null
+                                    && newer != null
+                                    && !newer.rights().includes(owner.rights());
+                        });
+    }
+
     // If the user was signed out everywhere after the backup, copies the exact time of that sign-out. A key is bound to
     // the time of the account's latest sign-out, so keys issued before the sign-out become invalid and keys issued
     // after it stay valid.
@@ -200,15 +219,15 @@ final class KeyWithdrawals {
         return mergedAccess.with(mergeRevocations(access.security(), newer.security()));
     }
 
-    /** Merges in the security data recorded after the backup: ended sessions, used codes, keys and their origins. */
+    /** Merges in the security data recorded after the backup: ended sessions, used codes, keys and their owners. */
     private AccountSecurity mergeRevocations(AccountSecurity security, AccountSecurity newer) {
         return security.with(security.revokedSessions().merge(newer.revokedSessions(), now))
                 .withKeys(Stream.concat(
-                                security.keys().stream(),
-                                newer.keys().stream()
-                                        .filter(key -> security.keys().stream()
+                                security.keys().stream()
+                                        .filter(key -> newer.keys().stream()
                                                 .noneMatch(known -> known.withOwner(key.owner())
-                                                        .equals(key))))
+                                                        .equals(key))),
+                                newer.keys().stream())
                         .toList())
                 .withKnownToAdministrator(security.knownToAdministrator() || newer.knownToAdministrator())
                 .withSecondFactor(security.secondFactor()

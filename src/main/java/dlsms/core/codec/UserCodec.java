@@ -3,6 +3,7 @@ package dlsms.core.codec;
 import dlsms.core.model.AccountAccess;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountSecurity;
+import dlsms.core.model.BlockCause;
 import dlsms.core.model.EndedSessions;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.TermsOfUse;
@@ -74,7 +75,9 @@ public final class UserCodec {
         var record = dlsms.wire.command.Standing.newBuilder()
                 .addAllNoShows(details.noShows().stream().map(Micros::of).toList())
                 .setRightsBlocked(details.access().rightsBlocked())
-                .setBlockedByImport(details.access().blockedByImport())
+                .addAllImportedBlocks(details.access().importedBlocks().stream()
+                        .map(Enum::name)
+                        .toList())
                 .setCalendarRenewals(details.access().calendarRenewals())
                 .setIdChanges(details.access().idChanges())
                 .setEmailChanges(details.access().emailChanges())
@@ -130,7 +133,9 @@ public final class UserCodec {
                                 ? decode(details.getAssignment())
                                 : Assignment.managerOf(details.getBranchesList()),
                         details.getRightsBlocked(),
-                        details.getBlockedByImport(),
+                        details.getImportedBlocksList().stream()
+                                .map(BlockCause::valueOf)
+                                .toList(),
                         details.getCalendarRenewals(),
                         details.getIdChanges(),
                         details.getEmailChanges(),
@@ -284,21 +289,36 @@ public final class UserCodec {
 
     static ImportUsers encode(LibraryCommand.ImportUsers command) {
         var list = ImportUsers.newBuilder().setCodeDays(command.codeDays());
-        command.users()
-                .forEach(row -> list.addUsers(ImportedUser.newBuilder()
-                        .setStudentId(row.studentId())
-                        .setChange(encode(row.change()))
-                        .setCodeHash(row.codeHash())));
+        command.users().forEach(row -> list.addUsers(encode(row)));
         return list.build();
+    }
+
+    private static ImportedUser.Builder encode(LibraryCommand.UserRow row) {
+        var user = ImportedUser.newBuilder()
+                .setStudentId(row.studentId())
+                .setChange(encode(row.change()))
+                .setCodeHash(row.codeHash());
+        row.blocks().forEach((cause, applies) -> {
+            if (applies) {
+                user.addBlocks(cause.name());
+            } else {
+                user.addLiftedBlocks(cause.name());
+            }
+        });
+        return user;
+    }
+
+    private static LibraryCommand.UserRow decode(ImportedUser user) {
+        var blocks = new TreeMap<BlockCause, Boolean>();
+        user.getBlocksList().forEach(cause -> blocks.put(BlockCause.valueOf(cause), true));
+        user.getLiftedBlocksList().forEach(cause -> blocks.put(BlockCause.valueOf(cause), false));
+        return new LibraryCommand.UserRow(
+                user.getStudentId(), decodeChange(user.getChange()), user.getCodeHash(), blocks);
     }
 
     static LibraryCommand decode(ImportUsers command) {
         return new LibraryCommand.ImportUsers(
-                command.getUsersList().stream()
-                        .map(row -> new LibraryCommand.UserRow(
-                                row.getStudentId(), decodeChange(row.getChange()), row.getCodeHash()))
-                        .toList(),
-                command.getCodeDays());
+                command.getUsersList().stream().map(user -> decode(user)).toList(), command.getCodeDays());
     }
 
     static LibraryCommand decode(SetTerms command) {

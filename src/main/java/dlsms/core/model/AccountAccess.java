@@ -4,6 +4,7 @@ import dlsms.core.model.value.Assignment;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.StableHash;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -12,7 +13,7 @@ import java.util.function.Consumer;
  *
  * @param rightsBlocked true if the account is blocked and the block also disables its staff rights. A stored block
  *     without this flag leaves the staff rights in force
- * @param blockedByImport true if the account is blocked, and an import set the block. Otherwise only staff can lift it
+ * @param importedBlocks why imports have blocked the account. Only staff can lift a block without such a cause
  * @param calendarRenewals a number that increases whenever the user's calendar gets a new URL
  * @param idChanges the number of times that the student ID was replaced; see {@link Guest#revision}
  * @param emailChanges the number of times that the email address was replaced or removed
@@ -24,7 +25,7 @@ import java.util.function.Consumer;
 public record AccountAccess(
         Assignment assignment,
         boolean rightsBlocked,
-        boolean blockedByImport,
+        List<BlockCause> importedBlocks,
         int calendarRenewals,
         int idChanges,
         int emailChanges,
@@ -34,12 +35,22 @@ public record AccountAccess(
         AccountSecurity security) {
 
     public static final AccountAccess NONE = new AccountAccess(
-            Assignment.NONE, false, false, 0, 0, 0, EndedSessions.NONE, Optional.empty(), false, AccountSecurity.NONE);
+            Assignment.NONE,
+            false,
+            List.of(),
+            0,
+            0,
+            0,
+            EndedSessions.NONE,
+            Optional.empty(),
+            false,
+            AccountSecurity.NONE);
 
     private static final Instant RENEWALS_EPOCH = Instant.parse("2025-01-01T00:00:00Z");
 
     public AccountAccess {
         assignment = Defaults.shared(assignment, Assignment.NONE);
+        importedBlocks = List.copyOf(importedBlocks);
         endedSessions = Defaults.shared(endedSessions, EndedSessions.NONE);
     }
 
@@ -51,8 +62,8 @@ public record AccountAccess(
         return copyWith(copy -> copy.rightsBlocked = value);
     }
 
-    public AccountAccess withBlockedByImport(boolean value) {
-        return copyWith(copy -> copy.blockedByImport = value);
+    public AccountAccess withImportedBlocks(List<BlockCause> value) {
+        return copyWith(copy -> copy.importedBlocks = value);
     }
 
     /**
@@ -98,7 +109,7 @@ public record AccountAccess(
         return new AccountAccess(
                 copy.assignment,
                 copy.rightsBlocked,
-                copy.blockedByImport,
+                copy.importedBlocks,
                 copy.calendarRenewals,
                 copy.idChanges,
                 copy.emailChanges,
@@ -115,7 +126,7 @@ public record AccountAccess(
     private final class Copy {
         Assignment assignment = assignment();
         boolean rightsBlocked = rightsBlocked();
-        boolean blockedByImport = blockedByImport();
+        List<BlockCause> importedBlocks = importedBlocks();
         int calendarRenewals = calendarRenewals();
         int idChanges = idChanges();
         int emailChanges = emailChanges();
@@ -134,9 +145,7 @@ public record AccountAccess(
         if (rightsBlocked) {
             hash.add("rights blocked");
         }
-        if (blockedByImport) {
-            hash.add("blocked by import");
-        }
+        importedBlocks.forEach(cause -> hash.add("imported block").add(cause.name()));
         if (calendarRenewals > 0) {
             hash.add("calendar").add(calendarRenewals);
         }

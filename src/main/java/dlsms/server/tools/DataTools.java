@@ -83,19 +83,22 @@ public final class DataTools {
             boolean overwrite,
             boolean hasNoNewerFolder) {}
 
-    private static String restoreWithKeyOptions(RestoreOptions options, Restore.KeyOptions keyOptions) {
+    private static Restore.Target parseTarget(RestoreOptions options) {
         NodeId id = parseNodeId(options.id().orElseGet(() -> readSourceNodeId(options.file())));
         String address = options.peerAddress()
                 .map(text -> HostPort.parse("--peer-address", text).toString())
                 .orElse("");
+        return new Restore.Target(options.dataDir(), id, address, options.overwrite());
+    }
+
+    private static String restoreInto(Restore.Target target, RestoreOptions options, Restore.KeyOptions keyOptions) {
         return readBackup(options.file(), input -> {
             DataFolder.create(options.dataDir());
-            var target = new Restore.Target(options.dataDir(), id, address, options.overwrite());
             Restore.Summary result = Restore.into(target, input, keyOptions);
             // Delete the old cluster's operator token. If the file existed, the node would report READY before it has
             // written a new token.
             options.dataDir().resolve(OperatorToken.FILE_NAME).toFile().delete();
-            return "cluster " + result.clusterId() + " with node " + id + " in " + options.dataDir()
+            return "cluster " + result.clusterId() + " with node " + target.self() + " in " + options.dataDir()
                     + ", of a backup of "
                     + describe(result.backup()) + "\n" + describeNextIds(result.appliedState()) + "\n"
                     + RestoreReport.of(result, keyOptions.withdrawAll());
@@ -115,6 +118,7 @@ public final class DataTools {
 
     /** @param renewSecrets whether all keys of the old cluster are withdrawn */
     public static String restore(RestoreOptions options, Optional<Path> erasuresFrom, boolean renewSecrets) {
+        Restore.Target target = parseTarget(options);
         Path source = erasuresFrom.orElse(options.dataDir());
         Optional<PostBackupErasures> erasures = readErasures(source, options.file());
         if (erasures.isEmpty() && erasuresFrom.isPresent()) {
@@ -131,7 +135,7 @@ public final class DataTools {
                     + " --no-newer-folder that no readable one is left");
         }
         List<Path> folders = Stream.of(source, options.dataDir()).distinct().toList();
-        String restored = restoreWithKeyOptions(options, new Restore.KeyOptions(renewSecrets, folders));
+        String restored = restoreInto(target, options, new Restore.KeyOptions(renewSecrets, folders));
         if (erasures.isEmpty()) {
             return restored + "\nerasures and blocks after the backup are not known: repeat them";
         }

@@ -5,6 +5,7 @@ import dlsms.core.hours.SpecialDay;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.AccountFlag;
 import dlsms.core.model.Actor;
+import dlsms.core.model.BlockCause;
 import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.PlanShape;
 import dlsms.core.model.ProfileField;
@@ -264,7 +265,11 @@ public record Step(Kind kind, int delayUnits, int actor, int user, int seat, int
             case IMPORT_USERS ->
                 new LibraryCommand.ImportUsers(
                         List.of(
-                                new LibraryCommand.UserRow(spellingVariant("S" + user), userChange(), "code"),
+                                new LibraryCommand.UserRow(
+                                        spellingVariant("S" + user),
+                                        userChange(),
+                                        "code",
+                                        new TreeMap<>(Map.of(BlockCause.values()[from & 3], length % 3 == 0))),
                                 new LibraryCommand.UserRow("I" + from % 3, UserChange.NONE, "")),
                         length % 100 + 1);
             case IMPORT_SEATS ->

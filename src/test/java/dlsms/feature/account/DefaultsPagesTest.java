@@ -61,7 +61,7 @@ class DefaultsPagesTest {
         signIns.staff().ok("PATCH /v1/users/1", "{'role':'STAFF'}");
 
         signInWithAWeakPassword();
-        assertThat(browser.texts(".trial")).isEmpty();
+        assertThat(browser.texts(".trial-label")).isEmpty();
         keepNamesForever();
         setUpDisplay();
     }
@@ -118,7 +118,7 @@ class DefaultsPagesTest {
         browser.open(node.uri("/hall"));
         browser.find("header time");
 
-        signIns.staff().ok("POST /v1/users/student:api:screen-Entrance:signOut", "{}");
+        signIns.staff().ok("POST /v1/users/student:api:display:Entrance:signOut", "{}");
         browser.open(node.uri("/hall"));
         browser.await("[role=alert]", "invalid, expired or revoked");
         browser.find("input[name=key]");
@@ -128,7 +128,7 @@ class DefaultsPagesTest {
     void shorterHistoryIsConfirmedAndDoesNotReplaceAColleaguesPeriodUnseen() throws IOException {
         start(TestNode.withSampleData(folder), SignInConfigs.TRIAL);
         Librarian.signIn(node, browser);
-        browser.await(".trial", "Trial");
+        browser.await(".trial-label", "Trial");
         browser.press("nav [href='#retention']");
         browser.fill("[name=retention_days]", "36");
         signIns.staff().ok("PATCH /v1/settings", "{'retention_days':3650}");

@@ -66,6 +66,7 @@ class SkippedRowsPageTest {
     }
 
     private void importHistory(int rows) throws IOException {
+        JsonCalls.staff(node).ok("POST /v1/openingHours:set", "{'time_zone':'UTC'}");
         var tables = new ImportExportClient(JsonCalls.staff(node));
         tables.take(
                 "seats",

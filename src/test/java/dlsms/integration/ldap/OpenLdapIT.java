@@ -63,12 +63,12 @@ class OpenLdapIT {
                             assertThat(person.role()).contains(Role.STAFF);
                             assertThat(person.identity()).isPresent();
                         }));
-        // Users may not read the group, so a direct bind cannot determine their role.
+        // Users may not read the group, so with a direct bind it grants nothing.
         assertThat(ask(slapd.settings(BY_LOGIN, Optional.of(staff)), "s77", FakeDirectory.PASSWORD))
                 .isInstanceOfSatisfying(
                         DirectoryResult.Authenticated.class,
                         confirmed -> assertThat(confirmed.person())
-                                .satisfies(person -> assertThat(person.role()).isEmpty())
+                                .satisfies(person -> assertThat(person.role()).contains(Role.STUDENT))
                                 .extracting(person -> person.identity())
                                 .isEqualTo(((DirectoryResult.Authenticated) answer)
                                         .person()

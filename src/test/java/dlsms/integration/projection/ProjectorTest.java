@@ -362,6 +362,8 @@ class ProjectorTest {
                                 + " ORDER BY log_index, ordinal"))
                 .containsExactly(
                         "1|0|desk|Founded|null|null",
+                        "1|1|desk|NamesKept|null|null",
+                        "1|2|desk|NamesDropped|null|null",
                         "2|0|desk|UserRegistered|null|null",
                         "3|0|desk|SeatAdded|null|null",
                         "4|0|desk|Reserved|null|CONFIRMED",

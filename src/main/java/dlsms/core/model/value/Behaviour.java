@@ -18,10 +18,12 @@ public enum Behaviour {
     DEFAULT_BOOKING_LIMITS(Level.SEVEN),
     /** The default time to check in counts from reserving, if that is later than the start. */
     CHECK_IN_FROM_RESERVING(Level.SEVEN),
-    /** An account records that an import blocked it, and imports lift only such blocks. */
+    /** An account records why an import blocked it, and imports lift only such blocks. */
     IMPORTED_BLOCKS(Level.SEVEN),
     /** No account gets a card that another one has, however its number is written. */
-    UNIQUE_CARDS(Level.SEVEN);
+    UNIQUE_CARDS(Level.SEVEN),
+    /** An erasure removes the reasons of the staff's latest changes that affected the person. */
+    ANNOUNCEMENT_ERASURE(Level.SEVEN);
 
     private final Level level;
 

@@ -3,17 +3,20 @@ package dlsms.feature.imports.people;
 import static dlsms.feature.imports.table.PeopleColumns.BLOCKED_UNTIL;
 import static dlsms.feature.imports.table.PeopleColumns.VALID_UNTIL;
 
+import dlsms.core.model.BlockCause;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.dates.DateTimeCells;
 import java.time.LocalDate;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Decides from a library system's dates whether an account is expired or restricted on the day of an import. */
-record AccountDates(LocalDate today, DateTimeCells dateParser) {
+record AccountDates(LocalDate today, Set<String> columns, DateTimeCells dateParser) {
 
     /** How database exports write a missing date. */
     private static final Set<String> MISSING_DATE_VALUES = Set.of("", "NULL", "\\N", "0000-00-00");
@@ -26,21 +29,30 @@ record AccountDates(LocalDate today, DateTimeCells dateParser) {
         if (Stream.of(VALID_UNTIL, BLOCKED_UNTIL).map(Column::name).noneMatch(file.columns()::contains)) {
             return Optional.empty();
         }
-        return Optional.of(new AccountDates(today, file.dateParser(VALID_UNTIL, BLOCKED_UNTIL)));
+        return Optional.of(
+                new AccountDates(today, Set.copyOf(file.columns()), file.dateParser(VALID_UNTIL, BLOCKED_UNTIL)));
     }
 
     /**
-     * Returns whether the account is expired or restricted. Older versions of Koha store a restriction as 0 or 1
-     * instead of a date.
+     * Returns for each of the line's date columns whether it blocks the account. Older versions of Koha store a
+     * restriction as 0 or 1 instead of a date.
      */
-    boolean isBlocked(SheetFile.Line line, CellReader reader) {
-        boolean isExpired =
-                readDate(line, VALID_UNTIL, reader).filter(today::isAfter).isPresent();
-        boolean isRestricted = CellReader.parseBoolean(line.cell(BLOCKED_UNTIL))
-                .orElseGet(() -> readDate(line, BLOCKED_UNTIL, reader)
-                        .filter(today::isBefore)
-                        .isPresent());
-        return isExpired || isRestricted;
+    Map<BlockCause, Boolean> readBlocks(SheetFile.Line line, CellReader reader) {
+        Map<BlockCause, Boolean> blocks = new EnumMap<>(BlockCause.class);
+        if (columns.contains(VALID_UNTIL.name())) {
+            blocks.put(
+                    BlockCause.VALID_UNTIL,
+                    readDate(line, VALID_UNTIL, reader).filter(today::isAfter).isPresent());
+        }
+        if (columns.contains(BLOCKED_UNTIL.name())) {
+            blocks.put(
+                    BlockCause.BLOCKED_UNTIL,
+                    CellReader.parseBoolean(line.cell(BLOCKED_UNTIL))
+                            .orElseGet(() -> readDate(line, BLOCKED_UNTIL, reader)
+                                    .filter(today::isBefore)
+                                    .isPresent()));
+        }
+        return blocks;
     }
 
     /** Reads a date as it is written. A time of day after it, as in FOLIO's exports, is ignored. */

@@ -10,6 +10,7 @@ import static dlsms.feature.imports.table.PeopleColumns.STUDENT_ID;
 
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountFlag;
+import dlsms.core.model.BlockCause;
 import dlsms.core.model.Policy;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.User;
@@ -21,6 +22,7 @@ import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.CardNumber;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
+import dlsms.core.rules.accounts.ImportedBlocks;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportCodes;
 import dlsms.feature.imports.table.ImportReport;
@@ -39,7 +41,10 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -71,7 +76,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     private final int codeLifetimeDays;
     private final Optional<AccountDates> dates;
 
-    /** False during an upgrade, while a row that lifts a block would also lift one that staff have set. */
+    /** False during an upgrade, while accounts don't record why they are blocked. */
     private final boolean liftsBlocks;
 
     public PeopleTable() {
@@ -221,17 +226,32 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
         for (AccountFlag flag : AccountFlag.values()) {
             change = change.with(flag, reader.parseBoolean(line, PeopleColumns.of(flag)));
         }
-        Optional<Boolean> blocked = change.blocked()
-                .or(() -> readImpliedBlock(status, line, reader).filter(isBlocked -> isBlocked || liftsBlocks));
-        return new LibraryCommand.UserRow(id, change.withBlocked(blocked), "");
+        SortedMap<BlockCause, Boolean> blocks = new TreeMap<>();
+        if (change.blocked().isEmpty()) {
+            status.flatMap(StudentStatus::parse)
+                    .ifPresent(known -> blocks.put(BlockCause.STATUS, known == StudentStatus.LEFT));
+            dates.ifPresent(each -> blocks.putAll(each.readBlocks(line, reader)));
+        }
+        if (!liftsBlocks) {
+            return new LibraryCommand.UserRow(
+                    id, blocks.containsValue(true) ? change.withBlocked(Optional.of(true)) : change, "");
+        }
+        return new LibraryCommand.UserRow(id, change, "", blocks);
     }
 
-    /** Returns whether the row's status or dates block the account, or empty if the row has neither. */
-    private Optional<Boolean> readImpliedBlock(Optional<String> status, SheetFile.Line line, CellReader reader) {
-        Optional<Boolean> hasLeft = status.flatMap(StudentStatus::parse).map(StudentStatus.LEFT::equals);
-        return hasLeft.orElse(false)
-                ? hasLeft
-                : dates.map(each -> each.isBlocked(line, reader)).or(() -> hasLeft);
+    @Override
+    public Optional<String> findIgnoredChange(User user, Supplier<LibraryCommand.UserRow> rowOfUser) {
+        if (!liftsBlocks || !ImportedBlocks.isBlockedByStaff(user)) {
+            return Optional.empty();
+        }
+        LibraryCommand.UserRow row = rowOfUser.get();
+        boolean wouldLift = row.change()
+                .blocked()
+                .map(isBlocked -> !isBlocked)
+                .orElse(!row.blocks().isEmpty() && !row.blocks().containsValue(true));
+        return wouldLift
+                ? Optional.of("stays blocked: only staff can lift a block that they or a release before 2.0 have set")
+                : Optional.empty();
     }
 
     private static Optional<String> readName(SheetFile.Line line, CellReader reader) {
@@ -326,6 +346,9 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
 
     @Override
     public String changeRemark(User before, User after) {
+        if (!after.rights().includes(before.rights())) {
+            return "loses its staff rights, and so do the API keys that it owns; ";
+        }
         if (!before.isSelfRegistered() || after.isSelfRegistered()) {
             return "";
         }
@@ -356,7 +379,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
 
     @Override
     public LibraryCommand.UserRow withCode(LibraryCommand.UserRow row, ImportCodes codes) {
-        return new LibraryCommand.UserRow(row.studentId(), row.change(), codes.hash(row.studentId()));
+        return new LibraryCommand.UserRow(row.studentId(), row.change(), codes.hash(row.studentId()), row.blocks());
     }
 
     @Override

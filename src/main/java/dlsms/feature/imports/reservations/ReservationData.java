@@ -43,6 +43,15 @@ record ReservationData(
                 && !now.isBefore(retention.expiryOf(entry.toCommandRow().toReservation(0)));
     }
 
+    /** Returns whether the reservation is older than the period for which names are kept. */
+    boolean losesItsName(ReservationRow entry, Instant now) {
+        return retention
+                .names()
+                .cutoff(now)
+                .filter(entry.slot().end()::isBefore)
+                .isPresent();
+    }
+
     /**
      * Calls {@code receiver} once for each reservation that ends after {@code from}. Reservations that end earlier may
      * be included too. Reads from disk.

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -67,6 +68,11 @@ public interface ImportTable<W, R extends StateRecord> {
 
     /** Returns a warning if {@link #repair} discards a value of this line. */
     default Optional<ImportReport.Conflict> findWarning(SheetFile.Line line) {
+        return Optional.empty();
+    }
+
+    /** Returns a warning if the record's row asks for a change that an import doesn't make. */
+    default Optional<String> findIgnoredChange(R record, Supplier<W> row) {
         return Optional.empty();
     }
 

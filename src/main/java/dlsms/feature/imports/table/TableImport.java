@@ -82,11 +82,11 @@ public final class TableImport<W, R extends StateRecord> {
                 cells.problemCount());
         return ImportReport.ofPreview(
                         file.format(), file.ignoredTitles(), List.copyOf(listedChanges), counts, cells.problems())
-                .with(collectWarnings())
+                .with(collectWarnings(existing))
                 .with(displacedCounter.counts());
     }
 
-    private ImportReport.Review collectWarnings() {
+    private ImportReport.Review collectWarnings(List<R> existing) {
         List<ImportReport.Conflict> listedWarnings = new ArrayList<>();
         int count = 0;
         for (SheetFile.Line line : file.lines()) {
@@ -94,6 +94,14 @@ public final class TableImport<W, R extends StateRecord> {
                     rows.cells().isSkipped(line) ? Optional.empty() : table.findWarning(line);
             if (warning.isPresent() && ++count <= ImportReport.LISTED_MAX) {
                 listedWarnings.add(warning.get());
+            }
+        }
+        for (R record : existing) {
+            int row = rows.rowOf(record);
+            Optional<String> warning =
+                    row == 0 ? Optional.empty() : table.findIgnoredChange(record, () -> rows.parseRow(row));
+            if (warning.isPresent() && ++count <= ImportReport.LISTED_MAX) {
+                listedWarnings.add(new ImportReport.Conflict(row, table.title(record), warning.get(), false));
             }
         }
         return new ImportReport.Review(listedWarnings, count, 0, 0);

@@ -4,6 +4,7 @@ import dlsms.core.model.StateRecord;
 import dlsms.core.model.state.Calendars;
 import dlsms.integration.sheet.SheetFile;
 import java.util.AbstractList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -75,6 +76,12 @@ public final class ValidatedRows<W, R extends StateRecord> {
         return lines.subList(from, Math.min(from + ImportJob.BATCH_ROWS, lines.size())).stream()
                 .map(line -> table.parseRow(line, scratchReader))
                 .toList();
+    }
+
+    /** Parses the valid row with this number. */
+    W parseRow(int number) {
+        int index = Collections.binarySearch(lines, null, (line, unused) -> Integer.compare(line.row(), number));
+        return table.parseRow(lines.get(index), new CellReader(calendars));
     }
 
     /** Returns the number of the row that refers to a record, or 0 if there is none. */

@@ -27,4 +27,4 @@ export const retentionReminder = () =>
     : nothing;
 
 export const trialLabel = () =>
-  signInMethods(show)?.trial ? html`<p class="trial">${say('staff.trial')}</p>` : nothing;
+  signInMethods(show)?.trial ? html`<p class="trial-label">${say('staff.trial')}</p>` : nothing;

@@ -119,7 +119,7 @@ final class PinnedLevelFour {
         var access = new AccountAccess(
                 new Assignment(StaffRole.DESK, List.of("Main"), false),
                 true,
-                false,
+                List.of(),
                 1,
                 2,
                 3,

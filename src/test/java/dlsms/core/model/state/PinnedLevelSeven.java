@@ -3,6 +3,7 @@ package dlsms.core.model.state;
 import dlsms.core.model.AccountAccess;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.AccountSecurity;
+import dlsms.core.model.BlockCause;
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.Ownership;
 import dlsms.core.model.StateRecord;
@@ -30,7 +31,8 @@ final class PinnedLevelSeven {
     }
 
     private static User userBlockedByImport() {
-        AccountDetails details = AccountDetails.NEW.with(AccountAccess.NONE.withBlockedByImport(true));
+        AccountDetails details =
+                AccountDetails.NEW.with(AccountAccess.NONE.withImportedBlocks(List.of(BlockCause.STATUS)));
         var user = new User(new UserId(70), "S70", "Gil", "", Role.STUDENT, Instant.EPOCH, details);
         return UserChange.NONE.withBlocked(Optional.of(true)).applyTo(user);
     }

@@ -77,6 +77,41 @@ class BlocksAndCardsOverHttpTest {
     }
 
     @Test
+    void eachColumnLiftsOnlyItsOwnBlock() {
+        imports("student_id,name,status,blocked_until,blocked\nA,Ana,withdrawn,,\nB,Bo,,2999-01-01,\nC,Cy,,,yes\n");
+
+        imports("student_id,valid_until\nA,\nB,2999-01-01\nC,2999-01-01\n");
+        assertThat(blocks("A", "B", "C")).containsOnly(true);
+        imports("student_id,status\nA,active\nB,active\nC,active\n");
+        assertThat(blocks("A", "B", "C")).containsExactly(false, true, true);
+        imports("student_id,blocked\nB,yes\nC,no\n");
+        imports("student_id,blocked_until\nB,\n");
+        assertThat(blocks("B", "C")).containsOnly(false);
+    }
+
+    @Test
+    void reportNamesTheBlocksThatOnlyStaffCanLift() {
+        imports("student_id,name\nA,Ana\nB,Bo\nC,Cy\n");
+        List.of("B", "C").forEach(id -> staff.ok("PATCH /v1/users/student:" + id, "{'blocked':true}"));
+
+        assertThat(imports("student_id,blocked\nA,no\nB,no\nC,yes\n").getAsJsonArray("conflicts"))
+                .singleElement()
+                .asString()
+                .contains("\"B\"", "stays blocked");
+    }
+
+    @Test
+    void staffAreBlockedByTheirStatusButNotByAnExpiredCard() {
+        imports("student_id,name\nL,Lena\n");
+        staff.ok("PATCH /v1/users/student:L", "{'role':'STAFF'}");
+
+        imports("student_id,valid_until,blocked_until\nL,2020-01-01,2999-01-01\n");
+        assertThat(blocks("L")).containsOnly(false);
+        assertThat(imports("student_id,status\nL,withdrawn\n").toString()).contains("loses its staff rights");
+        assertThat(blocks("L")).containsOnly(true);
+    }
+
+    @Test
     void cardPassesOnlyBetweenPeopleWhomTheFileLists() {
         imports("student_id,name,card\nD,Diana Holt,7300518\n");
 

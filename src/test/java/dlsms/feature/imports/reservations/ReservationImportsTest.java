@@ -188,6 +188,15 @@ class ReservationImportsTest extends ReservationImportFixture {
     }
 
     @Test
+    void previewCountsTheRowsThatAreTooOldToKeepTheirNames() {
+        int days = 1_440;
+        String table = TITLES + row(5, 402 * days, 402 * days + 60, "completed") + row(6, days, days + 60, "no-show");
+
+        assertThat(take(table, true).format())
+                .endsWith("with 1 rows that will remain only as totals, because names are kept for 400 days");
+    }
+
+    @Test
     void importSkipsDaysThatAreAlreadyInTheTotals() {
         String table = TITLES + row(5, 14_400, 14_460, "completed") + row(6, 14_400, 14_460, "no-show");
         assertThat(take(table, false).counts().added()).isEqualTo(2);
