@@ -124,6 +124,9 @@ public final class ErasureFilter {
         if (value instanceof UserRecord user) {
             return isErased.test(user.getId());
         }
+        if (value instanceof List<?> list) {
+            return list.stream().anyMatch(this::isAboutErasedUser);
+        }
         return value instanceof Message message
                 && message.getAllFields().entrySet().stream()
                         .anyMatch(field -> field.getKey().getName().equals("user_id")

@@ -63,6 +63,10 @@ public record Announcement(
         return new Announcement(number, firstIndex, lastIndex, time, "", UserSet.EMPTY, UserSet.EMPTY);
     }
 
+    public Announcement withoutReason() {
+        return new Announcement(number, firstIndex, lastIndex, time, "", people, told);
+    }
+
     public boolean affectsSeveralUsers() {
         return people.size() > 1;
     }

@@ -127,6 +127,22 @@ class MessageRulesTest {
     }
 
     @Test
+    void erasureRemovesTheReasonsOfChangesThatAffectedThePerson() {
+        Library library = Library.open();
+        List<Announcement.Part> parts = List.of(
+                new Announcement.Part(1, Library.MORNING, "In hospital", List.of(new UserId(1), new UserId(2))),
+                new Announcement.Part(2, Library.MORNING, "Painting", List.of(new UserId(2))));
+        library.does(
+                Actor.SYSTEM, new MessagingCommand.QueueMessages(Optional.empty(), Optional.empty(), List.of(), parts));
+
+        library.does(new LibraryCommand.EraseUser(new UserId(1)));
+
+        assertThat(library.state.messages().announcements())
+                .extracting(Announcement::reason)
+                .containsExactlyInAnyOrder("", "Painting");
+    }
+
+    @Test
     void consecutiveChangesMergeIntoAnAnnouncementThatSingleChangesCannotEvict() {
         List<Announcement.Part> parts = new ArrayList<>();
         for (int i = 1; i < 100; i++) {
