@@ -9,6 +9,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.SeatSchedule;
+import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.Slot;
 import dlsms.core.statemachine.CalendarChanges;
 import dlsms.integration.auth.DeviceKeys;
@@ -67,12 +68,26 @@ public final class RoomCalendars {
         Instant now = gateway.now();
         return keys.readRoom(key, DeviceKeys.Kind.CALENDAR, state::user, now)
                 .or(() -> keys.readRoom(key, DeviceKeys.Kind.CALENDAR_WITH_NAMES, state::user, now))
-                .flatMap(device ->
-                        state.schedule(device.room()).map(room -> buildFeed(state, room, device.kind(), texts, now)));
+                .flatMap(device -> state.schedule(device.room())
+                        .map(room -> buildFeed(state, room, mayShowNames(device, room), texts, now)));
     }
 
-    private Feed buildFeed(LibraryState state, SeatSchedule room, DeviceKeys.Kind kind, Language texts, Instant now) {
-        boolean hasNames = kind == DeviceKeys.Kind.CALENDAR_WITH_NAMES;
+    /**
+     * A key shows names only while its creator may see them. A key doesn't name its record, so this takes the record
+     * with the closest expiry time.
+     */
+    private boolean mayShowNames(DeviceKeys.RoomDevice device, SeatSchedule room) {
+        return device.kind() == DeviceKeys.Kind.CALENDAR_WITH_NAMES
+                && device.account().security().keys().stream()
+                        .filter(key -> key.kind().equals(device.kind().name()))
+                        .min(Comparator.comparing(key -> Duration.between(key.expiresAt(), device.expiresAt())
+                                .abs()))
+                        .map(key -> gateway.machine().userAccess().rightsOfKeyOwner(key.owner()))
+                        .map(rights -> rights.has(Permission.DESK, room.seat().branch()))
+                        .orElse(true);
+    }
+
+    private Feed buildFeed(LibraryState state, SeatSchedule room, boolean hasNames, Language texts, Instant now) {
         CalendarChanges changes = gateway.machine().calendarChanges();
         List<Entry> entries = room.reservationsEndingAfter(now.minus(PAST_EVENT_AGE_MAX), RESERVATIONS_MAX).stream()
                 .map(each -> hasNames

@@ -62,6 +62,15 @@ class ApiKeyOwnerTest extends SingleNodeTestBase {
     }
 
     @Test
+    void keyOfADisplayCanOnlyRead() {
+        JsonCalls display = signIns.of(staff.ok("POST /v1/apiKeys", "{'name':'display:Entrance'}"));
+
+        assertThat(display.outcome("GET /v1/branches", "")).isEqualTo("OK");
+        assertThat(display.outcome("POST /v1/waitlist", "{'branch':'Main Library'}"))
+                .isEqualTo("NOT_ALLOWED");
+    }
+
+    @Test
     void keyOfAnErasedCreatorHasNoRights() {
         staff.ok("POST /v1/users/student:leaver:erase", "{}");
 

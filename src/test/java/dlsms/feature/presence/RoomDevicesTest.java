@@ -218,6 +218,21 @@ class RoomDevicesTest {
     }
 
     @Test
+    void calendarShowsNamesOnlyWhileItsCreatorMaySeeThem() {
+        change("/v1/users/" + BOB, "{'staff_of':{'role':'ADMINISTRATOR'}}");
+        String request = "{'name':'Office','branch':'Lane','kind':'CALENDAR_WITH_NAMES','seat_id':%d}".formatted(room);
+        String ofBob =
+                lane.postAs(BOB, "/v1/deviceKeys", request).get("calendar_path").getAsString();
+        reserve(ALICE, 60, GUESTS);
+        assertThat(titles(ofBob)).isEqualTo(titles(named)).doesNotContain("Reserved");
+
+        change("/v1/users/" + BOB, "{'staff_of':{}}");
+
+        assertThat(titles(ofBob)).containsExactly("Reserved");
+        assertThat(titles(named)).doesNotContain("Reserved");
+    }
+
+    @Test
     void keysWorkOnlyForTheirKind() {
         String changedKind = named.substring(0, named.indexOf('.')) + plain.substring(plain.indexOf('.'));
         for (String path : List.of(changedKind, "/v1/roomCalendars/" + key + ".ics", "/v1/roomCalendars/x")) {

@@ -10,6 +10,8 @@ public final class MachineAccountIds {
 
     private static final String NORMALIZED_PROGRAM_PREFIX = TypedText.comparisonKey(PROGRAM_PREFIX);
 
+    private static final String DISPLAY_PREFIX = TypedText.comparisonKey(PROGRAM_PREFIX + "display:");
+
     /** The format of the ID that a screen generates for itself. */
     private static final Pattern SCREEN_PATTERN = Pattern.compile("SCREEN-[0-9A-Z]{10,}");
 
@@ -17,6 +19,11 @@ public final class MachineAccountIds {
 
     public static boolean isProgram(String studentId) {
         return TypedText.comparisonKey(studentId).startsWith(NORMALIZED_PROGRAM_PREFIX);
+    }
+
+    /** Returns whether the account belongs to a public display of free seats, which must not change anything. */
+    public static boolean isReadOnly(String studentId) {
+        return isScreen(studentId) || TypedText.comparisonKey(studentId).startsWith(DISPLAY_PREFIX);
     }
 
     public static boolean isScreen(String studentId) {

@@ -74,7 +74,7 @@ const openDisplayKeyDialog = () =>
       {
         text: say('staff.make-key-now'),
         send: async ({ name, days }) => {
-          const body = { name: `screen-${name}`, role: 'STUDENT', staff_of: {}, days: Number(days) };
+          const body = { name: `display:${name}`, role: 'STUDENT', staff_of: {}, days: Number(days) };
           const { token, expire_time: expiry } = await ask('/v1/apiKeys', { verb: 'POST', body });
           showKey(body.name, expiry, { how: say('screens.display-key-how'), text: `${displayAddress()}#key=${token}` });
         },

@@ -63,7 +63,7 @@ const doneCount = () => steps.filter(isDone).length;
 const nextStep = () => steps.find((step) => !isDone(step));
 
 /** @param {import('../common/desk.js').User} user */
-const isScreen = (user) => /^(api:screen-.+|screen-[0-9a-z]{10,})$/i.test(user.student_id ?? '');
+const isScreen = (user) => /^(api:display:.+|screen-[0-9a-z]{10,})$/i.test(user.student_id ?? '');
 
 /** @param {import('../common/desk.js').User} user */
 const isStudent = (user) =>
