@@ -2,9 +2,11 @@ package dlsms.cli;
 
 import dlsms.wire.v1.Branches;
 import dlsms.wire.v1.StaffRole;
+import dlsms.wire.v1.User;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /** The options that give an account or an API key a staff role. */
@@ -23,21 +25,35 @@ final class StaffRoleOptions {
     @Option(
             names = "--staff-role",
             paramLabel = "ROLE",
-            description = "desk, analyst, manager or administrator; for all branches unless --staff-of is given")
+            description = "desk, analyst, manager or administrator; new staff get all branches without --staff-of")
     private String role;
 
     @Option(
             names = "--staff-of",
             paramLabel = "BRANCH",
-            description = "a branch in which the staff role applies, by default manager; can be repeated, '' for none")
+            description = "a branch in which the staff role applies, which is manager for new staff; can be repeated,"
+                    + " '' for none")
     private List<String> branches;
 
-    /** Returns the role and its branches, or empty if neither option was given. */
-    Optional<Branches> toBranches() {
+    /**
+     * Returns the role and its branches, or empty if neither option was given. An omitted option keeps its value.
+     *
+     * @param account reads the account, which may not exist yet
+     */
+    Optional<Branches> toBranches(Supplier<Optional<User>> account) {
         if (role == null && branches == null) {
             return Optional.empty();
         }
         var given = Branches.newBuilder().setAllBranches(branches == null);
+        account.get()
+                .filter(user -> user.getStaffOfAllBranches() || user.getStaffBranchesCount() > 0)
+                .ifPresent(user -> {
+                    if (branches == null) {
+                        given.setAllBranches(user.getStaffOfAllBranches()).addAllBranches(user.getStaffBranchesList());
+                    } else if (user.getStaffRole() != StaffRole.ADMINISTRATOR) { // which can't be limited
+                        given.setRole(user.getStaffRole());
+                    }
+                });
         Optional.ofNullable(branches).stream()
                 .flatMap(List::stream)
                 .filter(name -> !name.isEmpty())
@@ -45,6 +61,9 @@ final class StaffRoleOptions {
         Optional.ofNullable(role)
                 .map(text -> UserCommand.parseChoice(text, ROLES))
                 .ifPresent(given::setRole);
+        if (given.getRole() == StaffRole.ADMINISTRATOR && branches == null) {
+            given.setAllBranches(true).clearBranches();
+        }
         return Optional.of(given.build());
     }
 }

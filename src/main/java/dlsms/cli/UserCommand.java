@@ -2,6 +2,7 @@ package dlsms.cli;
 
 import dlsms.client.LibraryClient;
 import dlsms.core.model.value.MachineAccountIds;
+import dlsms.core.model.value.TypedText;
 import dlsms.server.exit.ExitCode;
 import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.AccountServiceGrpc;
@@ -127,7 +128,7 @@ final class UserCommand {
         @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP)
         private String reason;
 
-        UpdateUserRequest toRequest(String user) {
+        UpdateUserRequest toRequest(LibraryClient client, String user) {
             var request = UpdateUserRequest.newBuilder()
                     .setUser(user)
                     .setForgiveNoShows(forgiveNoShows)
@@ -141,7 +142,10 @@ final class UserCommand {
             Optional.ofNullable(email).ifPresent(request::setEmail);
             Optional.ofNullable(language).ifPresent(request::setLanguage);
             Optional.ofNullable(messageChoices).ifPresent(request::setMessages);
-            staffRole.toBranches().ifPresent(request::setStaffOf);
+            var lookup = GetUserRequest.newBuilder().setUser(user).build();
+            staffRole
+                    .toBranches(() -> Optional.of(client.call(AccountServiceGrpc.getGetUserMethod(), lookup)))
+                    .ifPresent(request::setStaffOf);
             Optional.ofNullable(blocked)
                     .map(text -> parseChoice(text, Map.of("yes", true, "no", false)))
                     .ifPresent(request::setBlocked);
@@ -160,7 +164,7 @@ final class UserCommand {
             @Parameters(paramLabel = "STUDENT_ID", description = "the user whose account is changed")
                     String studentId) {
         try (LibraryClient client = cluster.open()) {
-            UpdateUserRequest request = changes.toRequest(ReservationCommand.userReference(studentId));
+            UpdateUserRequest request = changes.toRequest(client, ReservationCommand.userReference(studentId));
             if (mayRemoveRights(request)
                     && KeyEffects.warnOfOwnedKeys(client, output, studentId)
                     && Confirmation.canAsk(output)
@@ -315,9 +319,13 @@ final class UserCommand {
                 .setName(name)
                 .setRole(rights.role())
                 .setDays(days);
-        staffRole.toBranches().ifPresent(request::setStaffOf);
         try (LibraryClient client = cluster.open()) {
             List<User> before = findPrograms(client, name);
+            staffRole
+                    .toBranches(() -> before.stream()
+                            .filter(program -> TypedText.areEquivalent(program.getStudentId(), programId(name)))
+                            .findFirst())
+                    .ifPresent(request::setStaffOf);
             ApiKey key = client.call(AccountServiceGrpc.getCreateApiKeyMethod(), request.build());
             if (before.stream().anyMatch(program -> hasLostKeys(program, key.getUser()))) {
                 output.printNote("The promotion revoked the program's earlier keys, because an administrator could"
@@ -332,9 +340,12 @@ final class UserCommand {
         }
     }
 
+    private static String programId(String name) {
+        return MachineAccountIds.isProgram(name) ? name : MachineAccountIds.PROGRAM_PREFIX + name;
+    }
+
     private static List<User> findPrograms(LibraryClient client, String name) {
-        String id = MachineAccountIds.isProgram(name) ? name : MachineAccountIds.PROGRAM_PREFIX + name;
-        var request = ListUsersRequest.newBuilder().setQuery(id);
+        var request = ListUsersRequest.newBuilder().setQuery(programId(name));
         List<User> programs = new ArrayList<>();
         do {
             ListUsersResponse page = client.call(AccountServiceGrpc.getListUsersMethod(), request.build());

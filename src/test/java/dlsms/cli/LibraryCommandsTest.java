@@ -389,6 +389,11 @@ class LibraryCommandsTest {
         assertThat(node.type("user", "key", "signage", "--staff-role", "desk", "--staff-of", "Main Library")
                         .err())
                 .contains("the role desk in Main Library");
+        assertThat(node.type("user", "key", "signage", "--staff-role", "analyst")
+                        .err())
+                .contains("the role analyst in Main Library,");
+        node.type("user", "change", "api:signage", "--staff-of", "Science Library");
+        assertThat(node.type("user", "key", "signage").err()).contains("the role analyst in Science Library,");
     }
 
     @Test
