@@ -13,8 +13,15 @@ import { show } from '../state/render.js';
 import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
 
-/** The request is made only where one of these rules is set, because every student makes it in the morning rush. */
-const limitRules = /_(minutes|reservations)_max$/;
+/**
+ * Returns whether a rule may limit the user. The request is made only then, because every student would make it in the
+ * morning rush.
+ * @param {[string, unknown]} rule
+ */
+const mayLimit = ([name, value]) =>
+  name === 'open_reservations_max'
+    ? mine.reservations.length >= Number(value)
+    : /_(minutes|reservations)_max$/.test(name);
 
 let path = '';
 
@@ -27,7 +34,7 @@ const readActions = createReader(() => ask(path));
  */
 export function reachedLimit(proposal, wish) {
   const rules = rulesAtRequestedStart();
-  if (!proposal || !canReserve(proposal, wish) || !Object.keys(rules).some((name) => limitRules.test(name))) {
+  if (!proposal || !canReserve(proposal, wish) || !Object.entries(rules).some(mayLimit)) {
     return undefined;
   }
   const [start, end] = [wish.from, endForSeat(wish, proposal.now)].map((each) => each.toISOString());
