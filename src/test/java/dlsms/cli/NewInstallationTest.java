@@ -47,7 +47,7 @@ class NewInstallationTest {
             browser.find("[name=student_id]:focus");
             browser.fill("[name=student_id]", "librarian");
             browser.fill("[name=password]", "correct horse\n");
-            browser.find("nav");
+            browser.find("[name=second_factor_code]");
         }
     }
 

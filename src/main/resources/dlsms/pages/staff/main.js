@@ -374,6 +374,7 @@ const workspace = () => html`
     document.getElementById('content')?.focus();
   }}>${say('staff.skip')}</a>
   <aside class="menu ${isMenuOpen ? '' : 'collapsed'}" @click=${collapseMenu} @keydown=${collapseMenu}>
+    ${trialLabel()}
     ${
       desk.branches.length > 1
         ? html`
@@ -389,7 +390,6 @@ const workspace = () => html`
     <button id="menu-button" aria-expanded=${isMenuOpen} @click=${toggleMenu}>${say('staff.menu')}</button>
     <nav aria-label=${say('staff.menu')}>${groups.map(menuGroup)}</nav>
     <footer>
-      ${trialLabel()}
       ${helpLink(pages[visiblePage].help, say('help'), 'to-help')}
       ${isPermitted(pages.start) ? stepsLink(visiblePage === 'start') : nothing}
       <a class="to-students" href="/">${say('staff.student-view')}</a>
