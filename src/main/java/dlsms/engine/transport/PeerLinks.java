@@ -127,8 +127,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
     private void sendNow(List<Envelope> messages) {
         var requestCache = new AppendRequestCache(settings.self().value());
         for (Envelope envelope : messages) {
-            NodeId to = envelope.to();
-            Optional.ofNullable(links.get(to)).ifPresent(link -> send(to, link, envelope.message(), requestCache));
+            send(envelope.to(), envelope.message(), requestCache);
         }
     }
 
@@ -280,16 +279,19 @@ public final class PeerLinks implements Peers, AutoCloseable {
                 new ForwardLink(settings.limits(), id, channel, io.loop(), this::receive));
     }
 
-    private void send(NodeId to, Link link, Message message, AppendRequestCache requestCache) {
+    /** An answer needs no link. It may go to a leader that has joined since this node last learned the members. */
+    private void send(NodeId to, Message message, AppendRequestCache requestCache) {
+        Optional<Link> link = Optional.ofNullable(links.get(to));
         switch (message) {
-            case Message.Append append -> link.peer.sendAppend(requestCache.toRequest(append));
+            case Message.Append append -> link.ifPresent(each -> each.peer.sendAppend(requestCache.toRequest(append)));
             case Message.RequestVote vote ->
-                link.peer.requestVote(
-                        WireMessages.convertVoteRequest(vote, settings.self().value()));
+                link.ifPresent(each -> each.peer.requestVote(
+                        WireMessages.convertVoteRequest(vote, settings.self().value())));
             case Message.TimeoutNow(long term) ->
-                link.peer.sendTimeoutNow(
-                        TimeoutNowRequest.newBuilder().setTerm(term).build());
-            case Message.ReadRequest read -> link.forward.sendReadRequest(WireMessages.convertReadRequest(read));
+                link.ifPresent(each -> each.peer.sendTimeoutNow(
+                        TimeoutNowRequest.newBuilder().setTerm(term).build()));
+            case Message.ReadRequest read ->
+                link.ifPresent(each -> each.forward.sendReadRequest(WireMessages.convertReadRequest(read)));
             case Message.Appended appended -> inboundCalls.answer(to, WireMessages.encodeAppended(appended));
             case Message.AppendRejected rejected -> inboundCalls.answer(to, WireMessages.encodeRejection(rejected));
             case Message.Vote vote -> inboundCalls.answer(to, vote);

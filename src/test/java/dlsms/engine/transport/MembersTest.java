@@ -7,11 +7,15 @@ import dlsms.engine.port.Clock;
 import dlsms.engine.port.Deadline;
 import dlsms.engine.port.ProposalOutcome;
 import dlsms.engine.port.StateReport;
+import dlsms.engine.raft.Envelope;
 import dlsms.engine.raft.Member;
 import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.Message;
 import dlsms.engine.raft.NodeId;
 import dlsms.process.FreePorts;
 import dlsms.wire.raft.RaftServiceGrpc;
+import dlsms.wire.raft.VoteResponse;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -89,6 +93,28 @@ class MembersTest {
         assertThat(links.isConnected(N2)).isTrue();
         assertThat(valve.connections()).isEqualTo(before);
         assertThat(lost).isEmpty();
+    }
+
+    @Test
+    void callerThatIsNotYetKnownAsAMemberGetsItsAnswer() {
+        List<VoteResponse> answers = new CopyOnWriteArrayList<>();
+        links.inboundCalls().register(new InboundCalls.PendingVote(N4, 7, false, new StreamObserver<>() {
+            @Override
+            public void onNext(VoteResponse answer) {
+                answers.add(answer);
+            }
+
+            @Override
+            public void onError(Throwable cause) {}
+
+            @Override
+            public void onCompleted() {}
+        }));
+
+        links.send(List.of(new Envelope(N4, new Message.Vote(7, false, true))));
+
+        await().untilAsserted(() ->
+                assertThat(answers).extracting(VoteResponse::getTerm).containsExactly(7L));
     }
 
     @Test
