@@ -23,7 +23,9 @@ final class KeyEffects {
                 .setPageSize(PROGRAMS_LISTED_MAX);
         List<String> programs =
                 client.call(AccountServiceGrpc.getListUsersMethod(), request.build()).getUsersList().stream()
-                        .filter(program -> program.getPermissionsCount() > 0)
+                        .filter(program -> program.getPermissionsCount() > 0
+                                || program.getKeysList().stream()
+                                        .anyMatch(key -> key.getKind().equals("CALENDAR_WITH_NAMES")))
                         .map(User::getStudentId)
                         .toList();
         if (!programs.isEmpty()) {

@@ -223,7 +223,7 @@ class RestoredKeysTest {
         }
 
         assertThat(DataTools.restore(into(backup, "new"), Optional.of(folder.resolve("old"))))
-                .contains("api:left");
+                .contains("stay withdrawn: S2021001, api:left");
 
         try (var node = start("new")) {
             assertThat(accepted(node)).containsExactly("adopted");

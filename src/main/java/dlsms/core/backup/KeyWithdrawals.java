@@ -52,7 +52,7 @@ final class KeyWithdrawals {
         var changedUsers = new ArrayList<User>();
         for (User user : backup.users().values()) {
             AccountDetails withdrawn = detailsAfterWithdrawal(user);
-            if (!withdrawn.equals(user.details())) {
+            if (!withoutKeyRecords(user.with(withdrawn)).equals(withoutKeyRecords(user))) {
                 changedUsers.add(user);
             }
             AccountDetails newDetails = findLaterBlock(user)
@@ -91,6 +91,11 @@ final class KeyWithdrawals {
                 sortedStudentIds(newerUsers().filter(user -> !backup.users().containsKey(user.number()))),
                 sortedStudentIds(newerUsers().filter(this::hasChangedAccess)),
                 disabledWebhooks);
+    }
+
+    /** A key that was issued or adopted after the backup changes these records, but withdraws nothing. */
+    private static User withoutKeyRecords(User user) {
+        return user.with(user.security().withKeys(List.of()));
     }
 
     /** Returns the account's newer details if it got a block after the backup, and must stay blocked. */

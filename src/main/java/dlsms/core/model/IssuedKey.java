@@ -8,7 +8,7 @@ import java.time.Instant;
  *
  * @param kind {@link #API}, or the kind of device
  * @param issuer the person who created the key, directly or with another key; 0 for an operator without an account
- * @param owner the person whose rights limit an API key: its issuer, or whoever has adopted it
+ * @param owner the person whose rights limit the key: its issuer, or whoever has adopted it
  */
 public record IssuedKey(String kind, UserId issuer, UserId owner, Instant created, Instant expiresAt) {
 

@@ -45,7 +45,8 @@ final class LogErasureCheck {
         if (command instanceof LibraryCommand.ReservationScoped scopedCommand) {
             Optional<Reservation> pastReservation = pastLookup.apply(scopedCommand.reservation());
             return state -> state.reservation(scopedCommand.reservation()).or(() -> pastReservation).stream()
-                    .allMatch(reservation -> isErased(state, reservation.user()));
+                    .allMatch(reservation -> isErased(state, reservation.user())
+                            || reservation.party().guests().stream().anyMatch(guest -> isErased(state, guest.user())));
         }
         if (command instanceof LibraryCommand.Reserve reserve) {
             return state -> isErased(state, reserve.user());

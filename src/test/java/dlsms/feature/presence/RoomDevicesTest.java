@@ -230,6 +230,8 @@ class RoomDevicesTest {
 
         assertThat(titles(ofBob)).containsExactly("Reserved");
         assertThat(titles(named)).doesNotContain("Reserved");
+        lane.postAsStaff("/v1/users/student:api:Office:adoptKeys", "{}");
+        assertThat(titles(ofBob)).isEqualTo(titles(named));
     }
 
     @Test

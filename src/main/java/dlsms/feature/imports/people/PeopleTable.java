@@ -40,6 +40,7 @@ import dlsms.integration.sheet.text.ErrorValues;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -348,6 +349,12 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
     public String changeRemark(User before, User after) {
         if (!after.rights().includes(before.rights())) {
             return "loses its staff rights, and so do the API keys that it owns; ";
+        }
+        List<BlockCause> causes = after.details().access().importedBlocks();
+        if (before.details().isBlocked()
+                && !causes.isEmpty()
+                && !causes.equals(before.details().access().importedBlocks())) {
+            return "stays blocked, now by " + causes.toString().toLowerCase(Locale.ROOT) + "; ";
         }
         if (!before.isSelfRegistered() || after.isSelfRegistered()) {
             return "";

@@ -67,7 +67,8 @@ export function ownedKeys(owner) {
 }
 
 /** @param {User} program */
-const hasRights = (program) => Boolean(program.permissions?.length);
+const hasRights = ({ permissions = [], keys = [] }) =>
+  permissions.length > 0 || keys.some((key) => key.kind === 'CALENDAR_WITH_NAMES');
 
 /** @param {User} program @param {User} owner */
 const lastExpiry = ({ keys = [] }, owner) =>

@@ -84,6 +84,8 @@ class BlocksAndCardsOverHttpTest {
         assertThat(blocks("A", "B", "C")).containsOnly(true);
         imports("student_id,status\nA,active\nB,active\nC,active\n");
         assertThat(blocks("A", "B", "C")).containsExactly(false, true, true);
+        assertThat(imports("student_id,status\nB,withdrawn\n").toString()).contains("now by [status, blocked_until]");
+        imports("student_id,status\nB,active\n");
         imports("student_id,blocked\nB,yes\nC,no\n");
         imports("student_id,blocked_until\nB,\n");
         assertThat(blocks("B", "C")).containsOnly(false);
