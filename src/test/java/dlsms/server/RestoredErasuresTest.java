@@ -12,7 +12,6 @@ import dlsms.core.model.command.UserChange;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.UserId;
-import dlsms.core.rules.accounts.ImportedBlocks;
 import dlsms.core.statemachine.CommandAnswer;
 import dlsms.core.storage.DecodedRecords;
 import dlsms.core.storage.LibraryStore;
@@ -130,7 +129,7 @@ class RestoredErasuresTest {
 
         assertThat(blockedUsers(folder.resolve("new")))
                 .singleElement()
-                .matches(user -> !ImportedBlocks.isBlockedByStaff(user));
+                .matches(user -> !user.details().isBlockedByStaff());
 
         try (var node = TestNode.withSampleData(old)) {
             Files.write(backup, DecodedRecords.backup(node.database()));
@@ -140,7 +139,9 @@ class RestoredErasuresTest {
                     .join();
         }
         restore(backup, folder.resolve("newer"), Optional.of(old));
-        assertThat(blockedUsers(folder.resolve("newer"))).singleElement().matches(ImportedBlocks::isBlockedByStaff);
+        assertThat(blockedUsers(folder.resolve("newer")))
+                .singleElement()
+                .matches(user -> user.details().isBlockedByStaff());
     }
 
     private static List<User> blockedUsers(Path data) {

@@ -76,6 +76,11 @@ public record AccountDetails(
         return has(AccountFlag.BLOCKED);
     }
 
+    /** Returns whether the account has a block that no import can lift. */
+    public boolean isBlockedByStaff() {
+        return isBlocked() && access.importedBlocks().isEmpty();
+    }
+
     /** Returns the penalties of each branch and area, areas first, followed by those of the whole library. */
     public List<Penalties> penalties() {
         var libraryPenalties =

@@ -20,25 +20,19 @@ public final class ImportedBlocks {
 
     private ImportedBlocks() {}
 
-    /** Returns whether the account has a block that no import can lift. */
-    public static boolean isBlockedByStaff(User user) {
-        return user.details().isBlocked()
-                && user.details().access().importedBlocks().isEmpty();
-    }
-
     /** Returns the row's change of the account, with the resulting block. */
     public static UserChange changeOf(LibraryState state, User user, LibraryCommand.UserRow row) {
         if (!state.has(Behaviour.IMPORTED_BLOCKS)) {
             return row.change();
         }
-        return isBlockedByStaff(user)
+        return user.details().isBlockedByStaff()
                 ? row.change().without(AccountFlag.BLOCKED)
                 : row.change().withBlocked(Optional.of(!causesAfter(user, row).isEmpty()));
     }
 
     /** Records why the row leaves the account blocked. */
     static User withCauses(LibraryState state, User before, LibraryCommand.UserRow row, User after) {
-        if (!state.has(Behaviour.IMPORTED_BLOCKS) || isBlockedByStaff(before)) {
+        if (!state.has(Behaviour.IMPORTED_BLOCKS) || before.details().isBlockedByStaff()) {
             return after;
         }
         return after.with(after.details().with(after.details().access().withImportedBlocks(causesAfter(before, row))));

@@ -22,7 +22,6 @@ import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.CardNumber;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
-import dlsms.core.rules.accounts.ImportedBlocks;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportCodes;
 import dlsms.feature.imports.table.ImportReport;
@@ -242,7 +241,7 @@ public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, Us
 
     @Override
     public Optional<String> findIgnoredChange(User user, Supplier<LibraryCommand.UserRow> rowOfUser) {
-        if (!liftsBlocks || !ImportedBlocks.isBlockedByStaff(user)) {
+        if (!liftsBlocks || !user.details().isBlockedByStaff()) {
             return Optional.empty();
         }
         LibraryCommand.UserRow row = rowOfUser.get();
