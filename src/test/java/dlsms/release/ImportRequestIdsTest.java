@@ -8,6 +8,7 @@ import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.command.ImportLoans;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -53,6 +54,8 @@ class ImportRequestIdsTest {
     private static final Map<Object, String> OWN_TEXTS = Map.of(
             new UserId(7),
             "7",
+            new LibraryCommand.UserRow("S1", UserChange.NONE, "hash"),
+            "UserRow[studentId=S1, change=" + UserChange.NONE + ", codeHash=hash]",
             new SeatId(8),
             "8",
             new OpenSpan(480, 1200),
