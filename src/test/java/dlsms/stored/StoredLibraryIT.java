@@ -10,6 +10,7 @@ import static dlsms.stored.LibraryContent.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonObject;
 import dlsms.core.model.value.Level;
 import dlsms.process.ReleasedVersion;
 import dlsms.process.Tool;
@@ -118,11 +119,23 @@ class StoredLibraryIT {
         assertThat(differences).isEmpty();
     }
 
+    private static void signInWithNewApp(LibraryNode node, String studentId) {
+        String account = "'student_id':'%s','password':'%s'".formatted(studentId, PASSWORD);
+        JsonObject setup = node.callWith("", "POST /v1/sessions:beginSecondFactor", "{%s}", account);
+        node.callWith(
+                "",
+                "POST /v1/sessions",
+                "{%s,'second_factor_setup_id':%s,'second_factor_code':'%s'}",
+                account,
+                setup.get("setup_id"),
+                node.authenticatorCode(setup.get("secret").getAsString()));
+    }
+
     private void assertCredentialsWork(LibraryNode node, Recording recording) throws GeneralSecurityException {
         Map<String, String> issued = recording.issued();
         String signIn = "{'student_id':'%s','password':'%s'}";
         node.callWith("", "POST /v1/sessions", signIn, "S" + ADA, PASSWORD);
-        node.callWith("", "POST /v1/sessions", signIn, "L1", PASSWORD);
+        signInWithNewApp(node, "L1");
         if (recording.level() >= 1) {
             node.callWith(issued.get("api-key"), "GET /v1/users", "");
             String redeem = "{'student_id':'with-code','code':'%s','password':'another long password'}";
