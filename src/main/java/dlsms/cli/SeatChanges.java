@@ -63,14 +63,14 @@ final class SeatChanges {
             names = "--closed-from",
             paramLabel = "TIME",
             converter = TimeText.class,
-            description = "start of a temporary closure; requires --closed-until")
+            description = "start of a closure; without --closed-until, it lasts until further notice")
     private Timestamp from;
 
     @Option(
             names = "--closed-until",
             paramLabel = "TIME",
             converter = TimeText.class,
-            description = "end of the temporary closure")
+            description = "end of the closure; requires --closed-from")
     private Timestamp until;
 
     @Option(
@@ -121,13 +121,12 @@ final class SeatChanges {
             request.setRetired(false).setClosing(SeatClosing.getDefaultInstance());
         }
         if (from != null || until != null) {
-            if (from == null || until == null) {
-                throw new FatalCondition(ExitCode.USAGE, "give both --closed-from and --closed-until");
+            if (from == null) {
+                throw new FatalCondition(ExitCode.USAGE, "--closed-until needs --closed-from");
             }
-            request.setClosing(SeatClosing.newBuilder()
-                    .setStartTime(from)
-                    .setEndTime(until)
-                    .setReason(reason));
+            var closure = SeatClosing.newBuilder().setStartTime(from).setReason(reason);
+            Optional.ofNullable(until).ifPresent(closure::setEndTime);
+            request.setClosing(closure);
         }
         return request.build();
     }

@@ -170,6 +170,18 @@ class LibraryCommandsTest {
     }
 
     @Test
+    void closureUntilFurtherNoticeKeepsItsStartAndItsReason() {
+        JsonObject seat = json(
+                        "seat", "change", "8", "--close", "--closed-from", "2030-01-01 10:00:00", "--reason=Works")
+                .getAsJsonObject();
+
+        assertThat(seat.get("state").getAsString()).isEqualTo("FREE");
+        assertThat(seat.get("closing").toString())
+                .contains("Works", "2030-01-01T10:00:00Z")
+                .doesNotContain("end_time");
+    }
+
+    @Test
     void ownFeaturesAreDefinedUsedAndRemoved() {
         json("seat", "set-feature", "own_dock", "--name", "Docking station", "--name-in", "de=Dock");
         assertThat(node.type("seat", "features").out()).contains("own_dock", "Docking station", "de=Dock");

@@ -120,6 +120,28 @@ class StaffEditingTest {
         List.of(17, 18).forEach(id -> staff.ok("PATCH /v1/seats/" + id, "{'closing':{}}"));
     }
 
+    @Test
+    void closureUntilFurtherNoticeKeepsItsStartAndItsReason() {
+        var day = node.testNode.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(14);
+        open("seats");
+        Librarian.expandAreas(browser);
+        browser.press(".seat-chip[aria-label^='Seat 19']");
+        browser.pressText("Close seats");
+        browser.set("dialog [name=day]", day.toString());
+        browser.press("dialog [type=checkbox]");
+        browser.fill("dialog [name=reason]", "Building works");
+        browser.pressText("Close seats");
+        browser.awaitNo("dialog");
+
+        assertThat(seat(19)).contains("\"FREE\"", day + "T", "Building works");
+        browser.press(".seat-chip[aria-label^='Seat 19'][aria-label*='Building works']");
+        browser.pressText("Close seats");
+        browser.await("dialog .closures", "Until further notice");
+        browser.pressText("Remove");
+        browser.awaitNo("dialog");
+        assertThat(seat(19)).doesNotContain("Building works");
+    }
+
     private static void closeDialogOfTwoSeats() {
         browser.press(".seat-chip[aria-label^='Seat 17']");
         browser.press(".seat-chip[aria-label^='Seat 18']");

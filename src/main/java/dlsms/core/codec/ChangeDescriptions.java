@@ -46,6 +46,9 @@ final class ChangeDescriptions {
 
     private static String describeClosure(SeatDetails.Closure closure) {
         Slot slot = closure.slot();
+        if (closure.isOpenEnded()) {
+            return "from " + slot.start();
+        }
         return slot.end().isAfter(slot.start()) ? "from " + slot.start() + " to " + slot.end() : "";
     }
 

@@ -114,6 +114,18 @@ public record SeatDetails(
         /** A special value that, when used in a change to a seat, removes all of the seat's closures. */
         public static final Closure NONE = removalOf(Instant.EPOCH);
 
+        /** The end of a closure until further notice. The API can represent it, but nobody would type it. */
+        public static final Instant NO_END = Instant.parse("9999-12-30T23:59:59.999999Z");
+
+        /** Returns a closure until further notice. */
+        public static Closure openEnded(Instant start, String reason) {
+            return new Closure(new Slot(start, NO_END), reason);
+        }
+
+        public boolean isOpenEnded() {
+            return slot.end().equals(NO_END);
+        }
+
         /**
          * Returns a special value that, when used in a change to a seat, removes the closure that begins at
          * {@code start}.

@@ -6,6 +6,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
 import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.SeatSchedule;
@@ -140,10 +141,18 @@ public final class RoomCalendars {
             List<CalendarFile.Event> events = new ArrayList<>();
             entries.forEach(entry -> events.add(reservationEvent(entry)));
             room.details().lent().forEach(slot -> events.add(blockedEvent("room-reserved", slot)));
-            room.details().closings().forEach(closure -> events.add(blockedEvent("room-closed", closure.slot())));
+            Instant today = now.truncatedTo(ChronoUnit.DAYS);
+            var reservable = new Slot(today, today.plus(Policy.DEFAULT.aheadMax()));
+            for (SeatDetails.Closure closure : room.details().closings()) {
+                if (!closure.isOpenEnded()) {
+                    events.add(blockedEvent("room-closed", closure.slot()));
+                } else if (!room.maintenance() && closure.slot().overlaps(reservable)) {
+                    events.add(
+                            blockedEvent("room-closed", new Slot(closure.slot().start(), reservable.end())));
+                }
+            }
             if (room.maintenance() || room.details().retired()) {
-                Instant today = now.truncatedTo(ChronoUnit.DAYS);
-                events.add(blockedEvent("room-closed", new Slot(today, today.plus(Policy.DEFAULT.aheadMax()))));
+                events.add(blockedEvent("room-closed", reservable));
             }
             events.removeIf(event -> event.end().isBefore(now.minus(PAST_EVENT_AGE_MAX)));
             events.sort(Comparator.comparing(CalendarFile.Event::start));

@@ -67,7 +67,7 @@ final class SeatChangeProtos {
                                 request.hasLabel() ? Optional.of(request.getLabel()) : Optional.empty(),
                                 request.hasPower() ? Optional.of(request.getPower()) : Optional.empty(),
                                 request.hasMonitor() ? Optional.of(request.getMonitor()) : Optional.empty(),
-                                request.hasClosed() ? Optional.of(request.getClosed()) : Optional.empty(),
+                                parseMaintenance(request, closing),
                                 features,
                                 NamedFieldCodec.readQuantities(request),
                                 closing,
@@ -118,6 +118,14 @@ final class SeatChangeProtos {
                 });
     }
 
+    /** If an open-ended closure says when the seat closes, {@code closed} doesn't close it earlier. */
+    private static Optional<Boolean> parseMaintenance(
+            UpdateSeatRequest request, Optional<SeatDetails.Closure> closure) {
+        boolean hasOwnStart = request.getClosed()
+                && closure.filter(SeatDetails.Closure::isOpenEnded).isPresent();
+        return request.hasClosed() && !hasOwnStart ? Optional.of(request.getClosed()) : Optional.empty();
+    }
+
     private static Result<Optional<SeatDetails.Closure>> parseClosure(UpdateSeatRequest request) {
         if (request.hasRemoveClosingTime()) {
             return parseClosureRemoval(request).map(Optional::of);
@@ -125,6 +133,11 @@ final class SeatChangeProtos {
         SeatClosing closing = request.getClosing();
         if (!request.hasClosing()) {
             return Result.ok(Optional.empty());
+        }
+        if (closing.hasStartTime() && !closing.hasEndTime()) {
+            return Convert.toOrderedSlot(closing.getStartTime(), Convert.timestamp(SeatDetails.Closure.NO_END))
+                    .map(slot -> Optional.of(SeatDetails.Closure.openEnded(
+                            slot.start(), closing.getReason().isEmpty() ? request.getReason() : closing.getReason())));
         }
         Result<Slot> slot = closing.hasStartTime() || closing.hasEndTime()
                 ? Convert.toOrderedSlot(closing.getStartTime(), closing.getEndTime())

@@ -83,11 +83,13 @@ public final class SeatProtos {
     }
 
     private static SeatClosing toClosingProto(SeatDetails.Closure closing) {
-        return SeatClosing.newBuilder()
+        var message = SeatClosing.newBuilder()
                 .setStartTime(Convert.timestamp(closing.slot().start()))
-                .setEndTime(Convert.timestamp(closing.slot().end()))
-                .setReason(closing.reason())
-                .build();
+                .setReason(closing.reason());
+        if (!closing.isOpenEnded()) {
+            message.setEndTime(Convert.timestamp(closing.slot().end()));
+        }
+        return message.build();
     }
 
     static Taken toTakenProto(SeatTimes.TakenPeriod taken) {

@@ -73,7 +73,7 @@ class ImportsTest {
     void seatClosureIsImportedAndExported() {
         var closed =
                 "branch,number,area,closed_from,closed_until,reason\nMain Library,1,Silent Study Zone,%s,%s,Painters\n";
-        ImportReport wrong = take(Imports.Kind.SEATS, bytes(closed.formatted("2030-03-01", "")), true);
+        ImportReport wrong = take(Imports.Kind.SEATS, bytes(closed.formatted("", "2030-03-01")), true);
         assertThat(wrong.problems().getFirst().text()).contains("needs both");
         assertThat(take(Imports.Kind.SEATS, bytes(closed.formatted("soon", "later")), true)
                         .problems())
@@ -178,6 +178,20 @@ class ImportsTest {
                         .counts()
                         .unchanged())
                 .isEqualTo(1);
+    }
+
+    @Test
+    void seatClosureWithoutAnEndIsImportedAndExported() {
+        var closed = "branch,number,area,closed_from,reason\nMain Library,1,Silent Study Zone,2030-03-01,Works\n";
+
+        take(Imports.Kind.SEATS, bytes(closed), false);
+
+        var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
+        byte[] file = ((Result.Ok<byte[]>)
+                        one.imports.export(call, Imports.Kind.SEATS, false).join())
+                .value();
+        assertThat(new String(file, StandardCharsets.UTF_8)).contains("2030-03-01 00:00,,Works");
+        assertThat(take(Imports.Kind.SEATS, file, true).changes()).isEmpty();
     }
 
     @Test

@@ -5,6 +5,8 @@ import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatQuantity;
 import dlsms.core.model.SeatText;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TypedText;
 import java.time.Instant;
@@ -68,11 +70,27 @@ public record SeatChange(
                 texts);
     }
 
-    /** Returns the changed seat. A change to the closures also removes the seat's past closures. */
-    public Seat applyTo(Seat seat, Instant now) {
+    public Level requiredLevel() {
+        return closing.filter(SeatDetails.Closure::isOpenEnded).isPresent()
+                ? Behaviour.OPEN_ENDED_CLOSURES.level()
+                : Level.OLDEST;
+    }
+
+    /**
+     * Returns the changed seat. A change to the closures also removes the seat's past closures, and the end of
+     * maintenance also ends an open-ended closure that has begun.
+     */
+    public Seat applyTo(Seat before, Instant now) {
+        Seat seat = maintenance.orElse(true) ? before : reopen(before, now);
         return closing.filter(closure -> !closure.removesAll())
                 .map(closure -> applyTo(seat).withClosures(mergeClosures(seat, closure, now)))
                 .orElseGet(() -> applyTo(seat));
+    }
+
+    private static Seat reopen(Seat seat, Instant now) {
+        return seat.withClosures(seat.details().closings().stream()
+                .filter(each -> !(each.isOpenEnded() && each.slot().contains(now)))
+                .toList());
     }
 
     private static List<SeatDetails.Closure> mergeClosures(Seat seat, SeatDetails.Closure closure, Instant now) {

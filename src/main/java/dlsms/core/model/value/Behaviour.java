@@ -18,6 +18,8 @@ public enum Behaviour {
     DEFAULT_BOOKING_LIMITS(Level.SEVEN),
     /** The default time to check in counts from reserving, if that is later than the start. */
     CHECK_IN_FROM_RESERVING(Level.SEVEN),
+    /** A closure of a seat can have no end, and a seat that is closed until further notice keeps the reason. */
+    OPEN_ENDED_CLOSURES(Level.SEVEN),
     /** An account records why an import blocked it, and imports lift only such blocks. */
     IMPORTED_BLOCKS(Level.SEVEN),
     /** No account gets a card that another one has, however its number is written. */

@@ -58,10 +58,10 @@ public final class AvailabilityChecks {
 
     /** Refuses a seat that is closed or lent. */
     public static Optional<Outcome.Rejected> checkSeatOpen(Seat seat, Slot slot) {
-        if (seat.maintenance()) {
-            return Optional.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
-        }
         if (seat.isClosed(slot)) {
+            if (seat.isClosedIndefinitelyBefore(slot.end())) {
+                return Optional.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
+            }
             Optional<Slot> lentPeriod = seat.lentPeriodIn(slot);
             Slot closedPeriod = lentPeriod.orElseGet(() -> seat.closureIn(slot).orElseThrow());
             Refusal refusal = lentPeriod.isPresent() ? Refusal.SEAT_LENT : Refusal.SEAT_CLOSED_THEN;

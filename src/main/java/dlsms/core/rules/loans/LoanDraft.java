@@ -150,7 +150,10 @@ final class LoanDraft {
 
     /** Returns why the place can't be lent for the rest of the slot. Seat reservations are ignored. */
     Optional<Outcome.Rejected> checkLendable(LoanPlace place, Slot slot) {
-        if (place.outOfOrder() || seat(place).filter(Seat::maintenance).isPresent()) {
+        if (place.outOfOrder()
+                || seat(place)
+                        .filter(seat -> seat.isClosedIndefinitelyBefore(slot.end()))
+                        .isPresent()) {
             return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected("place", place.displayName()));
         }
         return committedPeriods(place.number()).anyMatch(context.remainingSlot(slot)::overlaps)

@@ -346,10 +346,13 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
         Optional<Instant> from = readInstant(line, CLOSED_FROM, zone, reader);
         Optional<Instant> until = readInstant(line, CLOSED_UNTIL, zone, reader);
         Optional<String> reason = reader.readText(line, CLOSED_REASON, TextRule.REASON);
-        if (line.cell(CLOSED_FROM).isEmpty() != line.cell(CLOSED_UNTIL).isEmpty()) {
+        if (line.cell(CLOSED_UNTIL).isEmpty()) {
+            return from.map(start -> SeatDetails.Closure.openEnded(start, reason.orElse("")));
+        }
+        if (line.cell(CLOSED_FROM).isEmpty()) {
             reader.reportProblem(
                     line,
-                    from.isEmpty() ? CLOSED_FROM : CLOSED_UNTIL,
+                    CLOSED_FROM,
                     "closing for a time needs both " + CLOSED_FROM.name() + " and " + CLOSED_UNTIL.name());
         }
         Optional<Slot> slot = from.flatMap(begin -> until.map(end -> new Slot(begin, end)));
@@ -531,7 +534,9 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
                 closure.map(each -> formatLocalTime.apply(each.slot().start())).orElse("")));
         cells.add(new Cell(
                 CLOSED_UNTIL.name(),
-                closure.map(each -> formatLocalTime.apply(each.slot().end())).orElse("")));
+                closure.filter(each -> !each.isOpenEnded())
+                        .map(each -> formatLocalTime.apply(each.slot().end()))
+                        .orElse("")));
         cells.add(new Cell(
                 CLOSED_REASON.name(), closure.map(SeatDetails.Closure::reason).orElse("")));
         BiConsumer<SeatFeature, Column> addFeature = (feature, column) ->

@@ -55,13 +55,27 @@ export function takenPeriods(seat, ownReservations = []) {
   return seat.turnovers?.length ? allPeriods(seat).filter((each) => !isOwnTurnover(each)) : allPeriods(seat);
 }
 
+/** Whether a period lasts until further notice. @param {string | undefined} end */
+export const isEndless = (end) => !end || end.startsWith('9999');
+
+/**
+ * Returns the seat's closures. One that lasts until further notice ends at infinity.
+ * @param {Seat} seat
+ */
+export const closedPeriods = (seat) =>
+  (seat.closings ?? []).map(({ start_time: start, end_time: end, reason }) => ({
+    start: Date.parse(start),
+    end: end ? Date.parse(end) : Infinity,
+    reason,
+  }));
+
 /** @param {Seat} seat @returns {Span[]} */
 function allPeriods(seat) {
   let periods = periodCache.get(seat);
   if (!periods) {
     periods = [...(seat.taken ?? []), ...(seat.turnovers ?? [])].map((each) => ({
       start: Date.parse(each.start_time ?? ''),
-      end: Date.parse(each.end_time ?? ''),
+      end: isEndless(each.end_time) ? Infinity : Date.parse(each.end_time ?? ''),
       offered: each.offered,
       closed: each.closed,
       lent: each.lent,

@@ -11,6 +11,7 @@ import {
   weekdayList,
 } from '../../shared/base/times.js';
 import { languageName, say } from '../../shared/base/words.js';
+import { isEndless } from '../../shared/domain/availability.js';
 import { topics } from '../../shared/domain/message-topics.js';
 import { seatName } from '../common/desk.js';
 import { catalogue, ruleLabel, ruleNames, valueText } from '../common/rule-catalogue.js';
@@ -159,8 +160,9 @@ function chooseSentence(event, before, after) {
   if (event === 'SeatChanged' && hasChanged('retired') && after.retired) {
     return ['SeatRetired', 'retired', 'maintenance'];
   }
-  if (event === 'SeatChanged' && addedClosure(before, after)) {
-    return ['SeatClosedFor'];
+  const closure = event === 'SeatChanged' && addedClosure(before, after);
+  if (closure) {
+    return isEndless(closure[1]) ? ['SeatClosedFrom', 'maintenance'] : ['SeatClosedFor'];
   }
   if (event === 'SeatChanged' && (hasChanged('maintenance') || closures(after).length < closures(before).length)) {
     return [after.maintenance ? 'SeatClosed' : 'SeatOpened', 'maintenance'];
@@ -220,6 +222,7 @@ function placeholderValues(entry, row, placeName) {
     place,
     wish: row.seat_id ? seat : say('did.any-seat', { place }),
     when: start ? formatPeriod(start, end, referenceTime) : '',
+    start: at(start),
     end: at(end),
     release: at(row.release_at),
     time: row.time ? dayAndTime(row.time) : '',

@@ -11,7 +11,7 @@ import {
   parseTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { isClosed, overlaps } from '../../shared/domain/availability.js';
+import { closedPeriods, isClosed, overlaps } from '../../shared/domain/availability.js';
 import { areaName, desk, sayOfSeat, seatCountText, seatName, branchSeats, show } from '../common/desk.js';
 import { setInStoredList, storedList } from '../common/stored-lists.js';
 import { openBookingForm } from './booking.js';
@@ -236,17 +236,13 @@ const seatRow = (seat, reservations) => html`
 
 /** @param {Seat} seat */
 function closureBlocks(seat) {
-  const closures = (seat.closings ?? []).map((each) => ({
-    from: parseTime(each.start_time).getTime(),
-    until: parseTime(each.end_time).getTime(),
-    reason: each.reason,
-  }));
+  const closures = closedPeriods(seat);
   const now = libraryNow().getTime();
-  const isIndefinite = isClosed(seat) && !closures.some(({ from, until }) => from <= now && until > now);
-  return (isIndefinite ? [{ from: shownPeriod.from, until: shownPeriod.until, reason: '' }] : closures)
-    .filter(({ from, until }) => from < shownPeriod.until && until > shownPeriod.from)
+  const isIndefinite = isClosed(seat) && !closures.some(({ start, end }) => start <= now && end > now);
+  return (isIndefinite ? [{ start: shownPeriod.from, end: shownPeriod.until, reason: '' }] : closures)
+    .filter(({ start, end }) => start < shownPeriod.until && end > shownPeriod.from)
     .map(
-      ({ from, until, reason }) => html`<span class="block blocked" .style=${blockPosition(from, until)}>
+      ({ start, end, reason }) => html`<span class="block blocked" .style=${blockPosition(start, end)}>
       <span>${reason ? say('staff.closed-why', { reason }) : say('staff.closed')}</span></span>`,
     );
 }

@@ -1,7 +1,7 @@
 /** Works out the columns of a room's week. Positions are wall-clock hours after a column's midnight. */
 
 import { isoDate, isoTime, parseTime, toInstant, weekdayOf, weekdays } from '../../shared/base/times.js';
-import { isClosed, mergedPeriods } from '../../shared/domain/availability.js';
+import { closedPeriods, isClosed, mergedPeriods } from '../../shared/domain/availability.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
@@ -119,7 +119,7 @@ function dayStartHours(days) {
  */
 function usedBlocks({ reservations }, room, now) {
   const stays = reservations.filter(({ status }) => status !== 'CANCELLED' && status !== 'NO_SHOW');
-  const closures = room.closings.map((each) => ({ ...periodOf(each), reason: each.reason }));
+  const closures = closedPeriods(room);
   const isIndefinite = isClosed(room) && !closures.some(({ start, end }) => start <= +now && end > +now);
   const as = (/** @type {Kind} */ kind, /** @type {Period[]} */ periods) => periods.map((each) => ({ ...each, kind }));
   return [

@@ -274,18 +274,15 @@ export function closeSeats(seatList, onDone) {
   const input = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name, /** @type {string} */ label) => html`
     <label class="field">${label} <input name=${name} required value=${times[name]} @change=${fieldSetter(name)}
       type=${name === 'from' || name === 'until' ? 'time' : 'date'} min="2000-01-01" max="9999-12-31"></label>`;
-  const closureRequest = (reason = '') =>
-    times.isUntilReopened
-      ? { closed: true }
-      : {
-          closing: {
-            start_time: toInstant(times.day, times.from).toISOString(),
-            end_time: toInstant(times.lastDay, times.until).toISOString(),
-            reason,
-          },
-        };
+  const closureRequest = (reason = '') => ({
+    closing: {
+      start_time: toInstant(times.day, times.from).toISOString(),
+      end_time: times.isUntilReopened ? undefined : toInstant(times.lastDay, times.until).toISOString(),
+      reason,
+    },
+  });
   const replacedClosures = () =>
-    times.isUntilReopened || times.day < '2000' || !times.from
+    times.day < '2000' || !times.from
       ? []
       : closuresOf(seatList).filter(
           ({ closure }) => +parseTime(closure.start_time) === +toInstant(times.day, times.from),
@@ -294,11 +291,11 @@ export function closeSeats(seatList, onDone) {
     title: `${say('staff.close-seats')} · ${titleOf(seatList)}`,
     content: (displaces) =>
       html`
+    <div class="pair">${input('day', say('staff.from'))}${input('from', say('staff.time'))}</div>
     ${
       times.isUntilReopened
         ? nothing
         : html`
-      <div class="pair">${input('day', say('staff.from'))}${input('from', say('staff.time'))}</div>
       <div class="pair">${input('lastDay', say('staff.until'))}${input('until', say('staff.time'))}</div>`
     }
     <label class="box"><input type="checkbox" .checked=${times.isUntilReopened}
@@ -334,7 +331,7 @@ function closuresOf(seatList) {
   /** @type {Map<string, {closure: Closure, closed: Seat[]}>} */
   const closuresByKey = new Map();
   for (const seat of seatList) {
-    for (const closure of (seat.closings ?? []).filter((each) => parseTime(each.end_time) > libraryNow())) {
+    for (const closure of (seat.closings ?? []).filter(isUnfinished)) {
       const key = [closure.start_time, closure.end_time, closure.reason].join();
       closuresByKey.set(key, { closure, closed: [...(closuresByKey.get(key)?.closed ?? []), seat] });
     }
@@ -345,8 +342,11 @@ function closuresOf(seatList) {
 }
 
 /** @param {Closure} closure */
-const periodOf = (closure) =>
-  [closure.start_time, closure.end_time].map((text) => formatDayAndTime(parseTime(text))).join(' – ');
+const isUnfinished = ({ end_time: end }) => !end || parseTime(end) > libraryNow();
+
+/** @param {Closure} closure */
+const periodOf = ({ start_time: start, end_time: end }) =>
+  [start, end].map((text) => (text ? formatDayAndTime(parseTime(text)) : say('staff.until-opened'))).join(' – ');
 
 /** @param {Seat[]} seatList */
 export const seatNamesText = (seatList) =>
@@ -381,9 +381,7 @@ function closureList(seatList) {
 
 /** @param {Seat} seat */
 const currentClosures = (seat) =>
-  (seat.closings ?? []).filter(
-    (each) => parseTime(each.start_time) <= libraryNow() && parseTime(each.end_time) > libraryNow(),
-  );
+  (seat.closings ?? []).filter((each) => parseTime(each.start_time) <= libraryNow() && isUnfinished(each));
 
 /** @param {Seat} seat */
 export const canReopen = (seat) => isClosed(seat) || currentClosures(seat).length > 0;

@@ -211,6 +211,31 @@ class DisplacementTest {
     }
 
     @Test
+    void openEndedClosureBeginsAtItsStartAndLastsUntilTheSeatIsReopened() {
+        var closure = SeatDetails.Closure.openEnded(campus.at("12:00"), "Building works");
+        change(SeatChange.builder().closing(closure).build(), WhenReserved.REFUSE);
+        accepted(ann.reserves(DESK, campus.from("11:00", "12:00")));
+        refused(Refusal.SEAT_IN_MAINTENANCE, ann.reserves(DESK, Library.hours(48, 49)));
+
+        change(Library.maintenance(false), WhenReserved.REFUSE);
+        assertThat(closures()).as("a planned closure stays").containsExactly(closure.slot());
+
+        campus.waitsUntil("13:00");
+        change(Library.maintenance(false), WhenReserved.REFUSE);
+        accepted(ann.reserves(DESK, campus.from("14:00", "15:00")));
+    }
+
+    @Test
+    void seatThatIsClosedAtOnceKeepsTheReason() {
+        library.does(
+                Library.STAFF.withReason("Broken lamp"),
+                new LibraryCommand.ChangeSeat(DESK, Library.maintenance(true), WhenReserved.REFUSE));
+
+        assertThat(library.state.seat(DESK).orElseThrow().details().closings())
+                .containsExactly(SeatDetails.Closure.openEnded(campus.at("08:00"), "Broken lamp"));
+    }
+
+    @Test
     void seatHasALimitedNumberOfClosures() {
         for (int hour = 0; hour < SeatChangeRules.CLOSURES_MAX; hour++) {
             change(SeatChanges.closed(Library.hours(hour, hour + 1), ""), WhenReserved.REFUSE);
