@@ -213,6 +213,18 @@ class ChoosingDaysTest {
     }
 
     @Test
+    void seriesGivesTheHoursOfADayThatOpensLater() {
+        staff.ok(
+                "POST /v1/openingHours:setSpecialDays",
+                "{'special_days':[{'date':'%s','reason':'Exam weeks','open_times':[%s]}]}"
+                        .formatted(today.plusDays(9), "{'opens':'11:00','closes':'23:00'}"));
+        openDeskForm(2);
+        browser.fill("dialog [name=weeks]", "2");
+
+        browser.await(".series-dates li:last-child", "Outside the opening hours (11:00");
+    }
+
+    @Test
     void staffCanChooseAClosedDayButNotBeforeTheyHaveSeenIt() {
         openDeskForm(2);
         browser.fill("dialog [name=weeks]", "2");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.hours.OpenSpan;
+import dlsms.core.model.Scope;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.command.ImportLoans;
@@ -27,7 +28,10 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,6 +60,9 @@ class ImportRequestIdsTest {
             "7",
             new LibraryCommand.UserRow("S1", UserChange.NONE, "hash"),
             "UserRow[studentId=S1, change=" + UserChange.NONE + ", codeHash=hash]",
+            new LibraryCommand.SetOpeningHours(Scope.ALL, Optional.empty(), new TreeMap<>(), new TreeSet<>(), true),
+            "SetOpeningHours[scope=" + Scope.ALL
+                    + ", usual=Optional.empty, special={}, usualAgain=[], cancelReservations=true]",
             new SeatId(8),
             "8",
             new OpenSpan(480, 1200),

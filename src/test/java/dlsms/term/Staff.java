@@ -25,8 +25,10 @@ import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.command.SpecialDays;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -220,12 +222,16 @@ final class Staff {
                 dice.oneOf(List.of(List.of(), List.of(OpenSpan.of(480, 720)), List.of(OpenSpan.of(660, 1_200))));
         var days = new TreeMap<>(
                 Map.of(pages.today().plusDays(dice.between(0, 5)), new SpecialDay(open, "Staff meeting")));
+        var ownDay = new TreeMap<>(Map.of(days.firstKey(), new SpecialDay(List.of(OpenSpan.of(540, 1_080)), "")));
         saveFromOpenPage(new LibraryCommand.SetOpeningHours(
                 dice.chance(50) ? Scope.ALL : new Scope(Layout.MAIN, ""),
                 Optional.empty(),
                 days,
                 new TreeSet<>(),
-                true));
+                true,
+                state.has(Behaviour.NESTED_HOURS) && dice.chance(30)
+                        ? List.of(new SpecialDays(new Scope(Layout.MAIN, "Silent"), ownDay, new TreeSet<>()))
+                        : List.of()));
     }
 
     /** Saves from a page that has been open since its last save. If a colleague was faster, reloads it and repeats. */

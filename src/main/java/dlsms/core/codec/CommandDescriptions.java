@@ -20,6 +20,7 @@ import dlsms.core.model.command.OwnFeatureCommand;
 import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
+import dlsms.core.model.command.SpecialDays;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Passage;
 import dlsms.core.model.value.Proof;
@@ -30,6 +31,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Describes requests for operators. A description is always one line, whatever text the caller has sent. */
 final class CommandDescriptions {
@@ -259,12 +261,19 @@ final class CommandDescriptions {
                 + hours.usual()
                         .map(usual -> ": " + toOneLine(usual.week().toString()))
                         .orElse("")
-                + (hours.special().isEmpty()
+                + describe(hours.specialDays())
+                + hours.within().stream()
+                        .map(days -> ";" + describePlace(days.scope()) + describe(days))
+                        .collect(Collectors.joining());
+    }
+
+    private static String describe(SpecialDays days) {
+        return (days.special().isEmpty()
                         ? ""
-                        : ", special days " + toOneLine(ChangeDescriptions.ofDays(hours.special())))
-                + (hours.usualAgain().isEmpty()
+                        : ", special days " + toOneLine(ChangeDescriptions.ofDays(days.special())))
+                + (days.usualAgain().isEmpty()
                         ? ""
-                        : ", usual days " + toOneLine(hours.usualAgain().toString()));
+                        : ", usual days " + toOneLine(days.usualAgain().toString()));
     }
 
     private static String describePlace(Scope scope) {

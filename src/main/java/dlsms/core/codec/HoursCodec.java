@@ -7,6 +7,7 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SpecialDays;
 import dlsms.core.model.value.Micros;
 import dlsms.wire.command.OffsetChange;
 import dlsms.wire.command.SetOpeningHours;
@@ -106,23 +107,29 @@ final class HoursCodec {
     }
 
     static SetOpeningHours encode(LibraryCommand.SetOpeningHours command) {
-        var openingHours = new OpeningHours(
-                0,
-                command.scope(),
-                command.usual().flatMap(LibraryCommand.UsualHours::zone),
-                new Hours(
-                        command.usual().map(LibraryCommand.UsualHours::week).orElseGet(TreeMap::new),
-                        command.special()));
-        return SetOpeningHours.newBuilder()
-                .setHours(encode(openingHours))
-                .setUsual(command.usual().isPresent())
-                .addAllUsualAgain(
-                        command.usualAgain().stream().map(LocalDate::toEpochDay).toList())
+        return encode(command.specialDays(), command.usual()).toBuilder()
                 .setCancelReservations(command.cancelReservations())
+                .addAllWithin(command.within().stream()
+                        .map(days -> encode(days, Optional.empty()))
+                        .toList())
                 .build();
     }
 
-    static LibraryCommand decode(SetOpeningHours command) {
+    private static SetOpeningHours encode(SpecialDays days, Optional<LibraryCommand.UsualHours> usual) {
+        var openingHours = new OpeningHours(
+                0,
+                days.scope(),
+                usual.flatMap(LibraryCommand.UsualHours::zone),
+                new Hours(usual.map(LibraryCommand.UsualHours::week).orElseGet(TreeMap::new), days.special()));
+        return SetOpeningHours.newBuilder()
+                .setHours(encode(openingHours))
+                .setUsual(usual.isPresent())
+                .addAllUsualAgain(
+                        days.usualAgain().stream().map(LocalDate::toEpochDay).toList())
+                .build();
+    }
+
+    static LibraryCommand.SetOpeningHours decode(SetOpeningHours command) {
         OpeningHours openingHours = decode(command.getHours());
         var resetDates = new TreeSet<LocalDate>();
         command.getUsualAgainList().forEach(day -> resetDates.add(LocalDate.ofEpochDay(day)));
@@ -134,6 +141,9 @@ final class HoursCodec {
                         : Optional.empty(),
                 openingHours.hours().special(),
                 resetDates,
-                command.getCancelReservations());
+                command.getCancelReservations(),
+                command.getWithinList().stream()
+                        .map(inner -> decode(inner).specialDays())
+                        .toList());
     }
 }

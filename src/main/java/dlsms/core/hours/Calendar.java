@@ -27,6 +27,7 @@ public final class Calendar {
 
     private final ZoneOffsets zone;
     private final List<Hours> hoursNarrowestFirst;
+    private final boolean specialDaysOverride;
 
     // The cache of computed days. It needs no lock, because entries are immutable and all threads compute equal values.
     private final Day[] cachedDays = new Day[DAY_CACHE_SIZE];
@@ -38,9 +39,15 @@ public final class Calendar {
 
     /** @param hoursNarrowestFirst the place's own opening hours, followed by those of the enclosing places */
     public Calendar(ZoneOffsets zone, List<Hours> hoursNarrowestFirst) {
+        this(zone, hoursNarrowestFirst, false);
+    }
+
+    /** @param specialDaysOverride whether a special day replaces the weekly hours of a place within, as at level 6 */
+    public Calendar(ZoneOffsets zone, List<Hours> hoursNarrowestFirst, boolean specialDaysOverride) {
         this.zone = zone;
         this.hoursNarrowestFirst =
                 hoursNarrowestFirst.stream().filter(hours -> !hours.isEmpty()).toList();
+        this.specialDaysOverride = specialDaysOverride;
     }
 
     public ZoneOffsets zone() {
@@ -109,17 +116,25 @@ public final class Calendar {
         return Duration.between(zone.toLocal(from), zone.toLocal(until));
     }
 
-    /** Returns the day's special opening hours, if it has any. */
+    /**
+     * Returns the day's special opening hours, if it has any. They are those of the narrowest place that has some,
+     * except that they can only shorten the weekly hours of a narrower place.
+     */
     public Optional<SpecialDay> specialDay(LocalDate day) {
-        return hoursNarrowestFirst.stream()
-                .flatMap(hours -> hours.specialDay(day).stream())
-                .findFirst();
+        Hours narrowerWeek = null;
+        for (Hours hours : hoursNarrowestFirst) {
+            Optional<SpecialDay> special = hours.specialDay(day);
+            if (special.isPresent()) {
+                return narrowerWeek == null || specialDaysOverride ? special : narrowerWeek.shortenedBy(hours, day);
+            }
+            if (narrowerWeek == null && !hours.week().isEmpty()) {
+                narrowerWeek = hours;
+            }
+        }
+        return Optional.empty();
     }
 
-    /**
-     * Returns the opening periods that start on a day, in order. Special days override weekly hours, and within each
-     * kind the narrowest scope wins.
-     */
+    /** Returns the opening periods that start on a day, in order: its special hours, or else the narrowest week's. */
     public List<OpenSpan> openSpans(LocalDate day) {
         return OpenSpan.sorted(specialDay(day)
                 .map(SpecialDay::open)

@@ -4,7 +4,9 @@ import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -28,13 +30,45 @@ public record Hours(SortedMap<DayOfWeek, List<OpenSpan>> week, SortedMap<LocalDa
         return week.isEmpty() && special.isEmpty();
     }
 
+    /** Returns a copy in which some special days are set, and others removed. */
+    public Hours withSpecialDays(Map<LocalDate, SpecialDay> days, Set<LocalDate> removedDates) {
+        var newDays = new TreeMap<>(special);
+        newDays.putAll(days);
+        removedDates.forEach(newDays::remove);
+        return new Hours(week, newDays);
+    }
+
     /** Returns the regular opening times of a day, or empty if they are inherited from the enclosing scope. */
     Optional<List<OpenSpan>> regularSpans(LocalDate day) {
-        return week.isEmpty() ? Optional.empty() : Optional.of(week.getOrDefault(day.getDayOfWeek(), List.of()));
+        return week.isEmpty() ? Optional.empty() : Optional.of(weeklySpans(day));
+    }
+
+    private List<OpenSpan> weeklySpans(LocalDate day) {
+        return OpenSpan.sorted(week.getOrDefault(day.getDayOfWeek(), List.of()));
     }
 
     /** Returns the day's special opening hours, if it has any. */
-    Optional<SpecialDay> specialDay(LocalDate day) {
+    public Optional<SpecialDay> specialDay(LocalDate day) {
         return Optional.ofNullable(special.get(day));
+    }
+
+    /** Returns the times to which one of these special days limits the places within. */
+    public DaySpans limitsOn(LocalDate day) {
+        return new DaySpans(
+                special.get(day).open(),
+                specialDay(day.plusDays(1)).map(SpecialDay::open).orElse(List.of()));
+    }
+
+    /**
+     * Returns what is left of these weekly hours on a special day of an enclosing place. Returns empty if that place is
+     * open and they don't change, because its reason then says nothing about this place.
+     */
+    Optional<SpecialDay> shortenedBy(Hours enclosing, LocalDate day) {
+        SpecialDay limit = enclosing.special.get(day);
+        List<OpenSpan> regular = weeklySpans(day);
+        List<OpenSpan> left = new DaySpans(regular, weeklySpans(day.plusDays(1))).intersect(enclosing.limitsOn(day));
+        return left.equals(regular) && !limit.isClosed()
+                ? Optional.empty()
+                : Optional.of(new SpecialDay(left, limit.reason()));
     }
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  */
 public record OpenSpan(int from, int until) {
 
-    static final OpenSpan WHOLE_DAY = new OpenSpan(0, ClockTime.MINUTES_PER_DAY);
+    public static final OpenSpan WHOLE_DAY = new OpenSpan(0, ClockTime.MINUTES_PER_DAY);
 
     /** @throws IllegalArgumentException if the span is empty, begins on another day or lasts longer than a day */
     public OpenSpan {
@@ -46,6 +47,11 @@ public record OpenSpan(int from, int until) {
     /** Merges two lists of opening times into one sorted list without duplicates. */
     public static List<OpenSpan> merge(List<OpenSpan> first, List<OpenSpan> second) {
         return sorted(Stream.concat(first.stream(), second.stream()).toList());
+    }
+
+    /** Returns a string such as "08:00-12:00, 14:00-18:00", which is empty for a closed day. */
+    public static String format(List<OpenSpan> spans) {
+        return spans.stream().map(OpenSpan::toString).collect(Collectors.joining(", "));
     }
 
     /** Returns the instant at which this period starts on the given day. */

@@ -13,4 +13,8 @@ public record SpecialDay(List<OpenSpan> open, String reason) {
     public SpecialDay {
         open = List.copyOf(open);
     }
+
+    public boolean isClosed() {
+        return open.isEmpty();
+    }
 }

@@ -15,6 +15,16 @@ import java.util.TreeSet;
  * @param zone the time zone, or empty to inherit it from the enclosing scope
  */
 public record OpeningHours(int number, Scope scope, Optional<ZoneOffsets> zone, Hours hours) implements PlaceRecord {
+
+    public OpeningHours withHours(Hours newHours) {
+        return new OpeningHours(number, scope, zone, newHours);
+    }
+
+    /** Returns whether the place inherits everything, so that the record can be removed. */
+    public boolean isEmpty() {
+        return zone.isEmpty() && hours.isEmpty();
+    }
+
     /**
      * Returns the period in which the old and new opening hours may differ, or an empty slot if they are the same. If
      * only special days differ, the period begins a day before the first of them and ends two days after the last.

@@ -88,7 +88,7 @@ public sealed interface Outcome {
             this(refusal, status, slot, limit, Optional.empty(), Optional.empty(), Optional.empty());
         }
 
-        Rejected with(Refusal.Setting newSetting) {
+        public Rejected with(Refusal.Setting newSetting) {
             return new Rejected(refusal, status, slot, limit, possibleFrom, item, Optional.of(newSetting));
         }
 
@@ -109,7 +109,10 @@ public sealed interface Outcome {
 
         /** Returns a one-line, human-readable description. It contains no secrets. */
         public String text() {
-            return refusal.text().formatted(details().values().toArray());
+            String text = refusal.text().formatted(details().values().toArray());
+            return refusal == Refusal.CLOSED && setting.isPresent()
+                    ? text + ". That day's hours are " + setting.get().value()
+                    : text;
         }
 
         /** Returns the machine-readable details of the refusal. */

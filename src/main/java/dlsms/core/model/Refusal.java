@@ -82,7 +82,7 @@ public enum Refusal {
     NOT_OPEN_YET(Kind.PRECONDITION, "Seats can be reserved %s hours ahead", "ahead_hours_max"),
     /** The start is more days ahead than the booking rules allow. Reports when that day opens for reservations. */
     DAY_NOT_OPEN_YET(Kind.PRECONDITION, "Seats can be reserved %s days ahead", "ahead_days_max"),
-    /** Part of the requested time is outside the opening hours. Reports the closed period. */
+    /** Part of the requested time is outside the opening hours. Reports the closed period and that day's hours. */
     CLOSED(Kind.PRECONDITION, "The library is closed in a part of this time"),
     /** The user would exceed the daily limit on reserved time. */
     DAY_TOO_LONG(Kind.PRECONDITION, "Nobody may have a seat for more than %s minutes a day", "day_minutes_max"),
@@ -424,6 +424,6 @@ public enum Refusal {
     /** The name and value of a limit. */
     public record Limit(String name, long max) {}
 
-    /** A string-valued rule or request field. */
+    /** A string-valued rule, request field or other setting. */
     public record Setting(String name, String value) {}
 }

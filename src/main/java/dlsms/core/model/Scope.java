@@ -50,6 +50,11 @@ public record Scope(String branch, String area, String group) implements Compara
         return (branch.isEmpty() || branch.equals(other.branch)) && (area.isEmpty() || area.equals(other.area));
     }
 
+    /** Returns whether the other scope is a smaller place inside this one. */
+    public boolean strictlyEncloses(Scope other) {
+        return encloses(other) && !other.encloses(this);
+    }
+
     @Override
     public int compareTo(Scope other) {
         // Written without a Comparator for speed: each command compares scopes many times.

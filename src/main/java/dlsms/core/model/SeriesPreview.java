@@ -1,5 +1,6 @@
 package dlsms.core.model;
 
+import dlsms.core.hours.OpenSpan;
 import dlsms.core.model.value.Slot;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,14 @@ public sealed interface SeriesPreview {
      * The seats that are requested for one period. They are reserved together or not at all.
      *
      * @param overridden the refusals that the user would get, but staff don't
-     * @param closureReason the library's reason if it is closed during the period; may be empty
+     * @param dayHours present if the period doesn't fit the opening hours
      */
-    record Date(Slot period, Optional<Outcome.Rejected> refusal, List<Refusal> overridden, String closureReason) {}
+    record Date(
+            Slot period, Optional<Outcome.Rejected> refusal, List<Refusal> overridden, Optional<DayHours> dayHours) {}
+
+    /**
+     * @param open empty if the place is closed all day
+     * @param reason the library's reason for special hours; may be empty
+     */
+    record DayHours(List<OpenSpan> open, String reason) {}
 }

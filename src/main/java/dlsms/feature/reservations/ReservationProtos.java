@@ -1,6 +1,7 @@
 package dlsms.feature.reservations;
 
 import com.google.protobuf.Timestamp;
+import dlsms.core.hours.OpenSpan;
 import dlsms.core.model.Actor;
 import dlsms.core.model.NextStep;
 import dlsms.core.model.Policy;
@@ -163,8 +164,10 @@ public final class ReservationProtos {
             DatePreview.Builder message = response.addDatesBuilder()
                     .setStartTime(Convert.timestamp(date.period().start()))
                     .setEndTime(Convert.timestamp(date.period().end()))
-                    .setAllowed(date.refusal().isEmpty())
-                    .setClosureReason(date.closureReason());
+                    .setAllowed(date.refusal().isEmpty());
+            date.dayHours()
+                    .ifPresent(hours ->
+                            message.setClosureReason(hours.reason()).setOpenTimes(OpenSpan.format(hours.open())));
             date.overridden().forEach(refusal -> message.addOverriddenReasons(refusal.name()));
             date.refusal()
                     .map(refusal -> Problem.of(new Failure.Rejected(refusal)))

@@ -6,6 +6,7 @@ import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.command.SpecialDays;
 import dlsms.core.model.state.LibraryState;
 import dlsms.integration.sheet.calendar.HolidayFile;
 import dlsms.service.Call;
@@ -95,7 +96,7 @@ public final class Holidays {
                         state.calendars().at(scope),
                         state.calendars().get(scope).stream()
                                 .flatMap(set -> set.hours().special().entrySet().stream())
-                                .filter(day -> !day.getValue().open().isEmpty())
+                                .filter(day -> !day.getValue().isClosed())
                                 .map(day -> day.getKey())
                                 .collect(Collectors.toSet())));
     }
@@ -146,10 +147,16 @@ public final class Holidays {
      *     refusal
      */
     public CompletableFuture<Result<OpeningHours>> close(
-            Call call, Scope scope, byte[] calendar, SortedSet<LocalDate> dates, boolean cancelReservations) {
+            Call call,
+            Scope scope,
+            byte[] calendar,
+            SortedSet<LocalDate> dates,
+            HoursChoices choices,
+            boolean cancelReservations) {
         return find(call, scope, calendar)
                 .thenCompose(result -> result.flatMap(found -> selectDays(found, dates))
-                        .then(days -> settings.setSpecialDays(call, scope, days, new TreeSet<>(), cancelReservations)));
+                        .then(days -> settings.setSpecialDays(
+                                call, new SpecialDays(scope, days, new TreeSet<>()), choices, cancelReservations)));
     }
 
     private static Result<SortedMap<LocalDate, SpecialDay>> selectDays(HolidayList found, SortedSet<LocalDate> dates) {

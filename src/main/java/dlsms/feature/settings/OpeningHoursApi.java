@@ -132,7 +132,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                                         scope,
                                         new OpeningSettings.RegularHoursInput(zoneOf(request), week),
                                         specialDays))),
-                preview -> ChangePreviewProtos.toProto(preview, messageChannels));
+                preview -> HoursPlanProtos.toProto(preview, messageChannels));
     }
 
     private static Optional<String> zoneOf(OpeningHours request) {
@@ -141,14 +141,12 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
 
     @Override
     public void previewSpecialDays(SetSpecialDaysRequest request, StreamObserver<ChangePreview> to) {
-        var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
-                        .then(specialDays -> OpeningHoursProtos.parseDates("usual_dates", request.getUsualDatesList())
-                                .then(regularDates -> settings.previewSpecialDays(
-                                        incoming.read(), scope, specialDays, regularDates))),
-                preview -> ChangePreviewProtos.toProto(preview, messageChannels));
+                incoming -> OpeningHoursProtos.parseSpecialDays(request)
+                        .then(days -> HoursPlanProtos.parseChoices(request)
+                                .then(choices -> settings.previewSpecialDays(incoming.read(), days, choices))),
+                preview -> HoursPlanProtos.toProto(preview, messageChannels));
     }
 
     @Override
@@ -163,6 +161,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                                         scope,
                                         request.getFile().toByteArray(),
                                         dates,
+                                        HoursPlanProtos.parseChoices(request),
                                         request.getCancelReservations())),
                 OpeningHoursProtos::toProto);
     }
@@ -179,16 +178,15 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
 
     @Override
     public void setSpecialDays(SetSpecialDaysRequest request, StreamObserver<OpeningHours> to) {
-        var scope = new Scope(request.getBranch(), request.getArea());
         Replies.send(
                 to,
-                incoming -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
-                        .then(specialDays -> OpeningHoursProtos.parseDates("usual_dates", request.getUsualDatesList())
-                                .then(regularDates -> settings.setSpecialDays(
-                                        incoming.call("").withExpectedRevision(request.getExpectedRevision()),
-                                        scope,
-                                        specialDays,
-                                        regularDates,
+                incoming -> OpeningHoursProtos.parseSpecialDays(request)
+                        .then(days -> HoursPlanProtos.parseChoices(request)
+                                .then(choices -> settings.setSpecialDays(
+                                        incoming.callWithInputHash(request)
+                                                .withExpectedRevision(request.getExpectedRevision()),
+                                        days,
+                                        choices,
                                         request.getCancelReservations()))),
                 OpeningHoursProtos::toProto);
     }

@@ -3,6 +3,8 @@ package dlsms.feature.settings;
 import dlsms.core.hours.ClockTime;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.model.Scope;
+import dlsms.core.model.command.SpecialDays;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
@@ -10,6 +12,7 @@ import dlsms.wire.v1.FindHolidaysResponse;
 import dlsms.wire.v1.Holiday;
 import dlsms.wire.v1.OpenTime;
 import dlsms.wire.v1.OpeningHours;
+import dlsms.wire.v1.SetSpecialDaysRequest;
 import dlsms.wire.v1.SpecialDay;
 import dlsms.wire.v1.Weekday;
 import dlsms.wire.v1.WeeklyHours;
@@ -127,6 +130,13 @@ public final class OpeningHoursProtos {
             all.forEach(each -> special.put(each.date(), each.day()));
             return special;
         });
+    }
+
+    static Result<SpecialDays> parseSpecialDays(SetSpecialDaysRequest request) {
+        var scope = new Scope(request.getBranch(), request.getArea());
+        return parseSpecialDays(request.getSpecialDaysList())
+                .flatMap(special -> parseDates("usual_dates", request.getUsualDatesList())
+                        .map(usualAgain -> new SpecialDays(scope, special, usualAgain)));
     }
 
     private static Result<DatedSpecialDay> parseSpecialDay(SpecialDay day) {

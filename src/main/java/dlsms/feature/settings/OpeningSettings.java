@@ -8,6 +8,7 @@ import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SpecialDays;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.TextRule;
@@ -24,7 +25,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -94,10 +94,14 @@ public final class OpeningSettings {
                 .then(builder -> PartialChanges.apply(gateway, call, OpeningHours.class, builder));
     }
 
-    /** Previews the effect of {@link #set} on reservations when {@code cancelReservations} is true. */
-    public CompletableFuture<Result<ChangePreview>> preview(
+    /** What a change would do to opening hours, and to reservations if {@code cancelReservations} is true. */
+    public record Preview(HoursPlan plan, ChangePreview effects) {}
+
+    /** Previews {@link #set}. */
+    public CompletableFuture<Result<Preview>> preview(
             Call call, Scope scope, RegularHoursInput regularHours, SortedMap<LocalDate, SpecialDay> specialDays) {
-        return commandBuilder(call, scope, regularHours, specialDays, true).then(builder -> preview(call, builder));
+        return commandBuilder(call, scope, regularHours, specialDays, true)
+                .then(builder -> preview(call, builder, HoursChoices.NONE));
     }
 
     /** Returns a function that completes the input with the stored zone and week. */
@@ -139,41 +143,43 @@ public final class OpeningSettings {
     /**
      * Sets special days, whose hours differ from the weekly hours. Other special days are kept.
      *
-     * @param revertedDates the days that revert to the weekly hours
+     * @param call must have an input hash, because a retry may result in another command
      * @param cancelReservations whether to shorten or cancel reservations at times that become closed; otherwise any
      *     such reservation causes a refusal
      */
     public CompletableFuture<Result<OpeningHours>> setSpecialDays(
-            Call call,
-            Scope scope,
-            SortedMap<LocalDate, SpecialDay> specialDays,
-            SortedSet<LocalDate> revertedDates,
-            boolean cancelReservations) {
-        String reasons = specialDays.values().stream()
+            Call call, SpecialDays days, HoursChoices choices, boolean cancelReservations) {
+        String reasons = days.special().values().stream()
                 .map(SpecialDay::reason)
                 .filter(reason -> !reason.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(", "));
         Call withReason = call.withReason(TextRule.REASON.problem(reasons).isEmpty() ? reasons : "");
-        var command = new LibraryCommand.SetOpeningHours(
-                scope, Optional.empty(), specialDays, revertedDates, cancelReservations);
-        return gateway.read(call, state -> check(state, command))
-                .thenCompose(read -> read.flatMap(checked -> checked)
-                        .then(valid -> gateway.change(withReason, valid, OpeningHours.class)));
+        return gateway.read(
+                        call,
+                        state -> check(state, command(days, cancelReservations))
+                                .flatMap(valid -> HoursPlan.of(state, valid, choices)))
+                .thenCompose(read -> read.flatMap(plan -> plan)
+                        .then(plan -> gateway.change(withReason, plan.command(), OpeningHours.class)));
     }
 
-    /** Previews the effect of {@link #setSpecialDays} on reservations when {@code cancelReservations} is true. */
-    public CompletableFuture<Result<ChangePreview>> previewSpecialDays(
-            Call call, Scope scope, SortedMap<LocalDate, SpecialDay> specialDays, SortedSet<LocalDate> revertedDates) {
-        var command = new LibraryCommand.SetOpeningHours(scope, Optional.empty(), specialDays, revertedDates, true);
-        return preview(call, state -> check(state, command));
+    /** Previews {@link #setSpecialDays}. */
+    public CompletableFuture<Result<Preview>> previewSpecialDays(Call call, SpecialDays days, HoursChoices choices) {
+        return preview(call, state -> check(state, command(days, true)), choices);
     }
 
-    private CompletableFuture<Result<ChangePreview>> preview(
-            Call call, Function<LibraryState, Result<LibraryCommand.SetOpeningHours>> builder) {
-        return gateway.read(call, builder)
-                .thenCompose(
-                        read -> read.flatMap(built -> built).then(command -> ChangePreview.of(gateway, call, command)));
+    private static LibraryCommand.SetOpeningHours command(SpecialDays days, boolean cancelReservations) {
+        return new LibraryCommand.SetOpeningHours(
+                days.scope(), Optional.empty(), days.special(), days.usualAgain(), cancelReservations);
+    }
+
+    private CompletableFuture<Result<Preview>> preview(
+            Call call, Function<LibraryState, Result<LibraryCommand.SetOpeningHours>> builder, HoursChoices choices) {
+        return gateway.read(
+                        call, state -> builder.apply(state).flatMap(command -> HoursPlan.of(state, command, choices)))
+                .thenCompose(read -> read.flatMap(plan -> plan)
+                        .then(plan -> ChangePreview.of(gateway, call, plan.command())
+                                .thenApply(result -> result.map(effects -> new Preview(plan, effects)))));
     }
 
     private static Result<LibraryCommand.SetOpeningHours> check(

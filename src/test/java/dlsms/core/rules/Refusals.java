@@ -38,7 +38,7 @@ public final class Refusals {
             case TOO_MANY_OPEN -> refusal.rejected(5).retryableFrom(Instant.EPOCH);
             case SEAT_HAS_RESERVATIONS, CLOSING_HITS_RESERVATIONS -> refusal.rejected(3);
             case HAS_SEAT_THEN -> refusal.rejected(SLOT, 1);
-            case CLOSED -> refusal.rejected(SLOT);
+            case CLOSED -> refusal.rejected(SLOT).with(new Refusal.Setting("open_times", "08:00-14:00"));
             case OFFERED -> refusal.rejected(SLOT).retryableFrom(Instant.EPOCH);
             case PAUSED, TOO_EARLY_TO_CHECK_IN -> refusal.rejected().retryableFrom(Instant.EPOCH);
             case DAY_NOT_OPEN_YET -> refusal.rejected(3).retryableFrom(Instant.EPOCH);

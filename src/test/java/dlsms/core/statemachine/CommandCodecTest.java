@@ -9,6 +9,7 @@ import dlsms.core.codec.CommandCodec;
 import dlsms.core.codec.CommandIdentity;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.Request;
+import dlsms.core.hours.SpecialDay;
 import dlsms.core.model.Actor;
 import dlsms.core.model.Cluster;
 import dlsms.core.model.OwnFeatures;
@@ -25,6 +26,7 @@ import dlsms.core.model.command.PartyCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.PrivacyCommand;
 import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.command.SpecialDays;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
@@ -35,12 +37,14 @@ import dlsms.engine.port.NodeTooOldException;
 import dlsms.engine.raft.LogEntry;
 import java.nio.ByteBuffer;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +62,16 @@ class CommandCodecTest {
                             new LibraryCommand.InitializeCluster(new Cluster("c1", "a secret".getBytes())),
                             new LibraryCommand.Register("S1", "Zoë \u0000 名", "$2b$12$hash", Role.STAFF),
                             new CredentialCommand.AdoptKeys(new UserId(7), new UserId(3)),
+                            new LibraryCommand.SetOpeningHours(
+                                    Scope.ALL,
+                                    Optional.empty(),
+                                    new TreeMap<>(),
+                                    new TreeSet<>(),
+                                    true,
+                                    List.of(new SpecialDays(
+                                            new Scope("Main", "Night"),
+                                            new TreeMap<>(Map.of(LocalDate.EPOCH, new SpecialDay(List.of(), "Works"))),
+                                            new TreeSet<>(List.of(LocalDate.EPOCH.plusDays(1)))))),
                             new LibraryCommand.AddSeat("", "", false, true, false),
                             new LibraryCommand.Reserve(
                                     new UserId(-1), new SeatId(Integer.MIN_VALUE), new Slot(NOON, Instant.EPOCH)),

@@ -111,7 +111,7 @@ class StaffHoursTest {
     }
 
     @Test
-    void closingADayNamesAnOpenAreaAndAColleaguesChange() {
+    void closingADayNamesAnAreasOwnHoursAndAColleaguesChange() {
         String hours = "{\"branch\":\"Main Library\",\"area\":\"%s\",\"special_days\":[{\"date\":\"%s\","
                 + "\"reason\":\"Exams\",\"open_times\":[{\"opens\":\"10:00\",\"closes\":\"14:00\"}]}]}";
         LocalDate date = TODAY.withDayOfMonth(1);
@@ -119,7 +119,7 @@ class StaffHoursTest {
         open();
         browser.press(".day[data-date='" + date + "']");
         browser.press("dialog [value=closed]");
-        browser.await("dialog .stays-open", "Group Study Zone stays open");
+        browser.await("dialog .inner-places", "closed instead of 10:00");
         browser.fill("dialog [name=reason]", "Flood");
         set("setSpecialDays", hours.formatted("", date));
         browser.pressText("Save");
@@ -134,6 +134,38 @@ class StaffHoursTest {
                     "{\"branch\":\"Main Library\",\"area\":\"%s\",\"usual_dates\":[\"%s\"]}".formatted(area, date));
         }
         assertThat(saved).contains("Flood");
+    }
+
+    @Test
+    void periodKeepsAHolidayAndLetsStaffDecideForEachArea() {
+        LocalDate first = TODAY.withDayOfMonth(1).plusYears(1);
+        String area = "{\"branch\":\"Main Library\",\"area\":\"Group Study Zone\"%s}";
+        set("set", area.formatted(",\"closed_all_week\":true"));
+        set(
+                "setSpecialDays",
+                "{\"special_days\":[{\"date\":\"%s\",\"reason\":\"<b>Founders</b>\"}]}".formatted(first.plusDays(2)));
+        open();
+        browser.press(".calendar .day");
+        browser.press("dialog [value=open]");
+        browser.set("dialog [name=first]", first.toString());
+        browser.set("dialog [name=last]", first.plusDays(3).toString());
+        browser.fill("dialog [name=reason]", "Exam weeks");
+        browser.await("dialog .closed-days", "<b>Founders</b>");
+        browser.await("dialog .inner-places", "stays closed");
+        browser.picture(Librarian.PICTURES.resolve("staff-special-hours.png"));
+        browser.press("dialog .inner-places button");
+        browser.press("dialog .inner-places option[value=FOLLOW]");
+        browser.await("dialog .inner-places", "instead of closed");
+        assertThat(browser.barriers()).isEmpty();
+        browser.pressText("Save");
+        browser.awaitNo("dialog");
+
+        String path = "/v1/branches/Main%20Library/openDays?day_count=1&area=Group%20Study%20Zone&from_date=" + first;
+        String areasDay = node.send(node.byStaff(path)).body();
+        set("set", area.formatted(""));
+        assertThat(areasDay).contains("Exam weeks", "open_periods\":[{");
+        assertThat(day(first.plusDays(2))).contains("Founders").doesNotContain("open_periods\":[{");
+        assertThat(day(first.plusDays(3))).contains("Exam weeks");
     }
 
     @Test

@@ -6,6 +6,9 @@ import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.Level;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,34 +18,47 @@ import java.util.TreeMap;
 /** The opening hours of all scopes. Immutable and thread-safe. */
 public final class Calendars {
 
-    public static final Calendars NONE = new Calendars(PlaceTable.empty());
+    public static final Calendars NONE = new Calendars(PlaceTable.empty(), Level.NEWEST);
 
     private final PlaceTable<OpeningHours> table;
+    private final Level level;
     private final Map<Scope, Calendar> calendars = new TreeMap<>(); // only scopes with their own settings
     private final Optional<Calendar> sharedCalendar; // present if all scopes share one calendar
 
-    private Calendars(PlaceTable<OpeningHours> table) {
+    private Calendars(PlaceTable<OpeningHours> table, Level level) {
         this.table = table;
+        this.level = level;
         table.all().forEach(each -> calendars.put(each.scope(), buildCalendar(table.applicableRecords(each.scope()))));
         this.sharedCalendar =
                 calendars.keySet().stream().allMatch(Scope.ALL::equals) ? Optional.of(at(Scope.ALL)) : Optional.empty();
     }
 
-    private static Calendar buildCalendar(List<OpeningHours> narrowestFirst) {
+    private Calendar buildCalendar(List<OpeningHours> narrowestFirst) {
         return new Calendar(
                 narrowestFirst.stream()
                         .flatMap(each -> each.zone().stream())
                         .findFirst()
                         .orElse(ZoneOffsets.UTC),
-                narrowestFirst.stream().map(OpeningHours::hours).toList());
+                narrowestFirst.stream().map(OpeningHours::hours).toList(),
+                !shortensPlacesWithin());
+    }
+
+    /** Returns false at level 6, where a special day replaces the weeks of the places within, but not their days. */
+    public boolean shortensPlacesWithin() {
+        return level.has(Behaviour.NESTED_HOURS);
+    }
+
+    /** Returns a copy that combines the hours of nested places by the rule of that level. */
+    public Calendars atLevel(Level newLevel) {
+        return new Calendars(table, newLevel);
     }
 
     public Calendars with(OpeningHours hours) {
-        return new Calendars(table.with(hours));
+        return new Calendars(table.with(hours), level);
     }
 
     public Calendars without(int number) {
-        return new Calendars(table.without(number));
+        return new Calendars(table.without(number), level);
     }
 
     /** Returns all opening hours, ordered by record number. */
@@ -53,6 +69,25 @@ public final class Calendars {
     /** Returns the opening hours set for exactly this scope, ignoring inherited ones. */
     public Optional<OpeningHours> get(Scope scope) {
         return table.get(scope);
+    }
+
+    /** Returns the hours that are set for exactly this scope, ignoring inherited ones. */
+    public Hours ownHours(Scope scope) {
+        return get(scope).map(OpeningHours::hours).orElse(Hours.NONE);
+    }
+
+    /** Returns the hours of the narrowest place around this one that has special hours on the day. */
+    public Optional<Hours> enclosingWithSpecialDay(Scope scope, LocalDate day) {
+        return scope.selfAndEnclosingScopes().stream()
+                .skip(1)
+                .map(this::ownHours)
+                .filter(hours -> hours.specialDay(day).isPresent())
+                .findFirst();
+    }
+
+    /** Returns the places inside the scope that have settings of their own, each branch before its areas. */
+    public List<Scope> placesWithin(Scope scope) {
+        return calendars.keySet().stream().filter(scope::strictlyEncloses).toList();
     }
 
     /** Returns the effective calendar of the scope, including inherited settings. */
@@ -74,9 +109,8 @@ public final class Calendars {
 
     /** Returns a copy in which the scope has another time zone, or inherits it. */
     public Calendars withZone(Scope scope, Optional<ZoneOffsets> zone) {
-        Hours hours = get(scope).map(OpeningHours::hours).orElse(Hours.NONE);
         return recordNumberFor(scope)
-                .map(number -> with(new OpeningHours(number, scope, zone, hours)))
+                .map(number -> with(new OpeningHours(number, scope, zone, ownHours(scope))))
                 .orElse(this);
     }
 

@@ -24,6 +24,8 @@ public enum Behaviour {
     IMPORTED_BLOCKS(Level.SEVEN),
     /** No account gets a card that another one has, however its number is written. */
     UNIQUE_CARDS(Level.SEVEN),
+    /** A special day only shortens the hours that a place within has of its own, and refusals give a day's hours. */
+    NESTED_HOURS(Level.SEVEN),
     /** An erasure removes the reasons of the staff's latest changes that affected the person. */
     ANNOUNCEMENT_ERASURE(Level.SEVEN);
 

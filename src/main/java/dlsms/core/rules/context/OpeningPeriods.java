@@ -1,11 +1,13 @@
 package dlsms.core.rules.context;
 
 import dlsms.core.hours.Calendar;
+import dlsms.core.hours.OpenSpan;
 import dlsms.core.model.value.Slot;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Relates a slot to the opening hours and opening days of its place. */
 public final class OpeningPeriods {
@@ -24,6 +26,18 @@ public final class OpeningPeriods {
             from = until.isBefore(slot.end()) ? hours.nextOpening(until).orElse(slot.end()) : slot.end();
         }
         return parts;
+    }
+
+    /** Returns the first day whose hours the slot doesn't fit, or empty if the place is open throughout. */
+    public static Optional<LocalDate> firstMisfitDay(Calendar calendar, Slot slot) {
+        Instant closesAt = calendar.openUntil(slot.start(), slot.end());
+        if (!closesAt.isBefore(slot.end())) {
+            return Optional.empty();
+        }
+        LocalDate lastOpenDay = calendar.openingDay(closesAt.minusNanos(1_000));
+        boolean outlastsHours = closesAt.isAfter(slot.start())
+                && !calendar.openSpans(lastOpenDay).equals(List.of(OpenSpan.WHOLE_DAY));
+        return Optional.of(outlastsHours ? lastOpenDay : calendar.day(closesAt));
     }
 
     /**

@@ -124,7 +124,7 @@ public final class BookingDays {
     private boolean isAllowed(BookingRules rules, Slot stay) {
         return stay.length().isPositive()
                 && state.policy().checkLength(stay, calendar, LONG_AGO).isEmpty()
-                && LocalDayRules.checkOpeningHours(calendar, stay).isEmpty()
+                && calendar.isOpen(stay.start(), stay.end())
                 && BookingRuleChecks.checkSlotAndLength(rules, calendar, stay, LONG_AGO)
                         .isEmpty();
     }

@@ -12,10 +12,10 @@ import dlsms.core.model.command.LibraryCommand.SeatTime;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.eligibility.Eligibility;
-import dlsms.core.rules.eligibility.LocalDayRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +52,7 @@ public final class SeriesPreviews {
                     .flatMap(index -> overridden(context, accepted.subList(0, index + 1), requestFor))
                     .distinct()
                     .toList();
-            dates.add(new SeriesPreview.Date(period, refusal, overridden, closureReason(context, items)));
+            dates.add(new SeriesPreview.Date(period, refusal, overridden, hoursThatDoNotFit(context, items)));
         }
         return dates;
     }
@@ -87,22 +87,21 @@ public final class SeriesPreviews {
                 .map(Outcome.Rejected::refusal);
     }
 
-    private static String closureReason(RuleContext context, List<SeatTime> items) {
+    private static Optional<SeriesPreview.DayHours> hoursThatDoNotFit(RuleContext context, List<SeatTime> items) {
         return items.stream()
                 .filter(item -> context.state()
                         .policy()
                         .checkSlot(item.slot(), context.now())
                         .isEmpty())
                 .flatMap(item -> context.state().seat(item.seat()).map(context::calendar).stream()
-                        .flatMap(calendar -> specialDayThatCloses(calendar, item.slot()).stream()))
-                .map(SpecialDay::reason)
-                .findFirst()
-                .orElse("");
+                        .flatMap(calendar -> hoursThatDoNotFit(calendar, item.slot()).stream()))
+                .findFirst();
     }
 
-    private static Optional<SpecialDay> specialDayThatCloses(Calendar calendar, Slot period) {
-        return LocalDayRules.checkOpeningHours(calendar, period)
-                .flatMap(Outcome.Rejected::slot)
-                .flatMap(closed -> calendar.specialDay(calendar.day(closed.start())));
+    private static Optional<SeriesPreview.DayHours> hoursThatDoNotFit(Calendar calendar, Slot period) {
+        return OpeningPeriods.firstMisfitDay(calendar, period)
+                .map(day -> new SeriesPreview.DayHours(
+                        calendar.openSpans(day),
+                        calendar.specialDay(day).map(SpecialDay::reason).orElse("")));
     }
 }

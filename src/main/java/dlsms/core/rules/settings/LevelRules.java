@@ -20,8 +20,10 @@ public final class LevelRules {
         Level currentLevel = context.state().level();
         boolean shouldRaise = command.level().compareTo(currentLevel) > 0
                 && context.state().upgradeHold().index() <= command.asOf();
-        return shouldRaise
-                ? Decision.of(new Outcome.Done(), new LibraryEvent.LevelRaised(currentLevel, command.level()))
-                : Decision.of(new Outcome.Done());
+        if (!shouldRaise) {
+            return Decision.of(new Outcome.Done());
+        }
+        return Decision.of(new Outcome.Done(), new LibraryEvent.LevelRaised(currentLevel, command.level()))
+                .followedBy(HoursUpgrade.events(context.state().calendars(), command.level()));
     }
 }

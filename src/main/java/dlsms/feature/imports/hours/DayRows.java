@@ -30,9 +30,14 @@ final class DayRows {
         return rows.stream().anyMatch(Row::isExplicit);
     }
 
+    /** Returns the row that covers the fewest days. */
+    Row mostSpecificRow() {
+        return rows.getLast();
+    }
+
     /** Returns an error message if one row closes the day and an equally specific row opens it, or empty otherwise. */
     Optional<String> findContradiction() {
-        Row mostSpecificRow = rows.getLast();
+        Row mostSpecificRow = mostSpecificRow();
         return rows.stream()
                 .filter(row -> row.dayCount() == mostSpecificRow.dayCount()
                         && row.isExplicit()

@@ -104,8 +104,8 @@ public final class HoursImports {
         HoursZones.checkAreSet(places, job, cells);
         int problemsBefore = cells.problemCount();
         var displacedCounter = new DisplacedCounter();
-        List<PlaceChange> changes = places.stream()
-                .flatMap(place -> preview(job, place, options, cells, displacedCounter).stream())
+        List<PlaceChange> changes = PlacePlan.of(job, places).stream()
+                .flatMap(plan -> preview(job, plan, options, cells, displacedCounter).stream())
                 .toList();
         groupRefusedPlaces(job, table, cells);
         int addedCount = (int) changes.stream()
@@ -148,19 +148,20 @@ public final class HoursImports {
         }
     }
 
-    private record PlaceChange(PlaceHours place, ImportReport.Kind kind, LibraryCommand command) {
+    private record PlaceChange(PlacePlan plan, ImportReport.Kind kind, LibraryCommand command) {
 
         ImportReport.Change toReportChange() {
-            return new ImportReport.Change(place.row(), kind, title(place), place.describe());
+            return new ImportReport.Change(plan.place().row(), kind, title(plan.place()), plan.describe());
         }
     }
 
     /** Returns the change of a place's hours, or empty if they stay the same or a problem was reported. */
     private static Optional<PlaceChange> preview(
-            ImportJob job, PlaceHours place, Options options, CellReader cells, DisplacedCounter displacedCounter) {
+            ImportJob job, PlacePlan plan, Options options, CellReader cells, DisplacedCounter displacedCounter) {
+        PlaceHours place = plan.place();
         Optional<OpeningHours> storedHours =
                 job.read(state -> state.places().find(place.scope()).flatMap(state.calendars()::get));
-        LibraryCommand command = place.command(storedHours, options.cancelReservations());
+        LibraryCommand command = plan.command(storedHours, options.cancelReservations());
         Decision decision = job.dryRun(command);
         Outcome outcome = decision.outcome();
         if (place.closesByEmptyCells(storedHours)) {
@@ -176,7 +177,7 @@ public final class HoursImports {
         } else if (outcome instanceof Outcome.Changed changed && !storedHours.equals(Optional.of(changed.record()))) {
             displacedCounter.add(job, decision);
             return Optional.of(new PlaceChange(
-                    place, storedHours.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED, command));
+                    plan, storedHours.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED, command));
         }
         return Optional.empty();
     }

@@ -94,8 +94,8 @@ record PlaceHours(
         return !isClosed && !week.isEmpty() && week.values().stream().noneMatch(DayRows::isExplicit);
     }
 
-    /** Returns the hours as they were parsed, for staff to check. */
-    String describe() {
+    /** Returns the hours as they were parsed, except for some dates. */
+    String describe(List<LocalDate> omittedDates) {
         List<String> days = new ArrayList<>();
         zone.ifPresent(newZone -> days.add("time zone " + newZone.zone()));
         if (!week.isEmpty()) {
@@ -104,7 +104,10 @@ record PlaceHours(
                 days.add(day.getDisplayName(TextStyle.SHORT, Locale.ENGLISH) + " " + formatSpans(open));
             }
         }
-        special.forEach((date, rows) -> days.add(date + " " + formatSpans(rows.openSpans())));
+        special.keySet().stream()
+                .filter(date -> !omittedDates.contains(date))
+                .forEach(date ->
+                        days.add(date + " " + formatSpans(special.get(date).openSpans())));
         int omittedCount = days.size() - DAYS_SHOWN_MAX;
         return days.stream().limit(DAYS_SHOWN_MAX).collect(Collectors.joining(", "))
                 + (omittedCount > 0 ? ", and " + omittedCount + " more" : "");

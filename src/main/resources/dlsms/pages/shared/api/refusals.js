@@ -3,7 +3,15 @@
  * sentences.
  */
 
-import { formatClock, formatMinutes, isoDate, libraryNow, formatShortDay, parseTime } from '../base/times.js';
+import {
+  formatClock,
+  formatMinutes,
+  formatOpenTimes,
+  isoDate,
+  libraryNow,
+  formatShortDay,
+  parseTime,
+} from '../base/times.js';
 import { locale, say, sayCount, texts } from '../base/words.js';
 
 /** @typedef {import('../base/words.js').Text} Text */
@@ -67,8 +75,14 @@ export function refusalText(refusal) {
   if (details.possible_from_time && !mentionsTime) {
     sentences.push(say('refusal-from', values));
   }
+  if (details.open_times) {
+    sentences.push(say('refusal-open-times', { times: formatOpenTimes(details.open_times) }));
+  }
   return sentences.join(' ');
 }
+
+/** Says briefly that a period doesn't fit a day's hours. @param {string} openTimes as the API gives them */
+export const outsideHoursText = (openTimes) => say('refusal-outside-hours', { times: formatOpenTimes(openTimes) });
 
 /** @param {string} reason @param {Record<string, string>} details @returns {Text | undefined} */
 function findTextKey(reason, details) {

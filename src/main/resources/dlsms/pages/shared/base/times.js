@@ -49,6 +49,9 @@ export const formatTimesOfDay = (text) =>
     format(new Date(Date.UTC(1970, 0, 1, hours, minutes)), { hour: 'numeric', minute: '2-digit', timeZone: 'UTC' }),
   );
 
+/** Formats opening hours that the API gives as `09:00-12:00, 14:00-18:00`. @param {string} text */
+export const formatOpenTimes = (text) => formatTimesOfDay(text).replaceAll('-', ' – ');
+
 /**
  * Formats a full hour for a time axis, such as “2 PM”. In locales where that would be a bare number, the minutes are
  * added: “14:00”.

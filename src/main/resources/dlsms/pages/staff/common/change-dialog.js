@@ -16,7 +16,8 @@ import * as feedback from './feedback.js';
 /**
  * @typedef {object} Change
  * @property {string} title
- * @property {(displaces: boolean) => Drawn} content `displaces` is whether reservations would lose their seat or time
+ * @property {(displaces: boolean, preview: Preview) => Drawn} content `displaces` is whether reservations would lose
+ *   their seat or time
  * @property {(displaces: boolean) => string} action the button's label without the effect, or empty for no button
  * @property {(values: Values) => Request | undefined} previewRequest undefined if there is nothing to preview
  * @property {(values: Values, displaces: boolean) => Promise<void>} send
@@ -64,7 +65,7 @@ class ChangeDialog {
     const onKeyDown = (/** @type {KeyboardEvent} */ event) => this.keepEnterFromConfirming(event);
     return html`<div class="change" @input=${schedule} @change=${schedule} @keydown=${onKeyDown}>${form(
       change.title,
-      change.content(displaces),
+      change.content(displaces, preview),
       action ? { text: actionWithEffect(action, preview), send: (values) => this.submit(values) } : undefined,
       html`<div class="effects-slot" role="status">${this.effects()}</div>${change.extraButtons ?? nothing}`,
     )}</div>`;

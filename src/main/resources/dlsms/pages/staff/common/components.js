@@ -83,8 +83,8 @@ export const form = (title, content, submitAction, extraButtons) => html`
  * @param {string} label
  * @param {string} name
  * @param {string | number | undefined} [text]
- * @param {{type?: string, isNeeded?: boolean, max?: number, hint?: string, least?: number | string, most?: number,
- *     focus?: boolean}} [options]
+ * @param {{type?: string, isNeeded?: boolean, max?: number, hint?: string, least?: number | string,
+ *     most?: number | string, focus?: boolean}} [options]
  */
 export const field = (label, name, text = '', options = {}) => html`
   <label class="field">${label}

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { refusalText } from '../../shared/api/refusals.js';
+import { outsideHoursText, refusalText } from '../../shared/api/refusals.js';
 import { reactionMillis } from '../../shared/base/taps.js';
 import { formatShortDay } from '../../shared/base/times.js';
 import { say, sayCount } from '../../shared/base/words.js';
@@ -111,12 +111,18 @@ export class BookingPreview {
 const isClosed = (date) => Boolean(date?.overridden_reasons.includes('CLOSED'));
 
 /** @param {DatePreview} date */
-const overriddenText = ({ overridden_reasons: reasons, closure_reason: reason }) =>
-  [
-    ...new Set(
-      reasons.map((each) => (each === 'CLOSED' && reason ? say('staff.closed-for', { reason }) : refusalLabel(each))),
-    ),
-  ].join(' · ');
+function closedText({ closure_reason: reason, open_times: openTimes }) {
+  if (openTimes) {
+    return outsideHoursText(openTimes);
+  }
+  return reason ? say('staff.closed-for', { reason }) : refusalLabel('CLOSED');
+}
+
+/** @param {DatePreview} date */
+function overriddenText(date) {
+  const texts = date.overridden_reasons.map((each) => (each === 'CLOSED' ? closedText(date) : refusalLabel(each)));
+  return [...new Set(texts)].join(' · ');
+}
 
 /** @param {DatePreview} date */
 function noteOn(date) {

@@ -7,7 +7,7 @@ import { sayCount, say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
 import { toBase64 } from '../common/components.js';
 import { attempt, dismissDialog, show } from '../common/desk.js';
-import { openAreasWarning } from './saved-hours.js';
+import { HoursChoices } from './hours-choices.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Holiday']} Holiday */
 
@@ -30,10 +30,10 @@ const kindExplanations = {
 
 /**
  * @param {{branch: string, area: string}} place
- * @param {import('./saved-hours.js').OpeningHours[]} savedHours
  * @param {() => Promise<void>} onImported
  */
-export function importHolidays(place, savedHours, onImported) {
+export function importHolidays(place, onImported) {
+  const choices = new HoursChoices(place.branch);
   let file = '';
   /** @type {Holiday[]} */
   let days = [];
@@ -79,9 +79,10 @@ export function importHolidays(place, savedHours, onImported) {
   };
   const categories = () => [...new Set(days.map((day) => day.category))];
   const closedDays = () => days.filter(({ date }) => selectedDates.has(date)).map(({ date }) => ({ date }));
+  const target = () => ({ ...place, inner_places: choices.innerPlaces });
   showChangeDialog({
     title: say('staff.holidays'),
-    content: () =>
+    content: (_, preview) =>
       html`
     <p>${say('staff.holidays-how')}</p>
     <label class="field">${say('staff.ics')}
@@ -93,15 +94,15 @@ export function importHolidays(place, savedHours, onImported) {
         : nothing
     }
     ${days.length && omittedCount ? html`<p class="small">${sayCount('staff.left-out', omittedCount)}</p>` : nothing}
-    ${days.length ? openAreasWarning(savedHours, place, [...selectedDates]) : nothing}`,
+    ${choices.renderAreas(preview)}`,
     action: () => (closedDays().length ? say('staff.import') : ''),
     said: say('staff.said-hours'),
     previewRequest: () =>
       closedDays().length
-        ? { path: '/v1/openingHours:previewSpecialDays', body: { ...place, special_days: closedDays() } }
+        ? { path: '/v1/openingHours:previewSpecialDays', body: { ...target(), special_days: closedDays() } }
         : undefined,
     send: async (_, displaces) => {
-      const body = { ...place, file, dates: [...selectedDates], cancel_reservations: displaces };
+      const body = { ...target(), file, dates: [...selectedDates], cancel_reservations: displaces };
       await ask('/v1/openingHours:importHolidays', { verb: 'POST', body });
       await onImported();
       dismissDialog();

@@ -10,31 +10,27 @@ import {
   toInstant,
   formatShortDay,
   parseTime,
-  isoTime,
   useZone,
   currentZone,
 } from '../../shared/base/times.js';
 import { locale, say } from '../../shared/base/words.js';
-import { showChangeDialog } from '../common/change-dialog.js';
-import { areaChoices, field, select, inputValue } from '../common/components.js';
-import { areaName, dismissDialog, desk, refreshInBackground, branchPath, show, noteZone } from '../common/desk.js';
-import * as feedback from '../common/feedback.js';
+import { areaChoices, select, inputValue } from '../common/components.js';
+import { dismissDialog, desk, refreshInBackground, branchPath, noteZone } from '../common/desk.js';
 import { guardedSave } from '../common/guarded-save.js';
 import { browserZone } from '../common/time-zone.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 import { weekdayName, weekdays } from '../common/weekdays.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
+import { addDays } from './date-lists.js';
 import { importHolidays } from './holidays.js';
-import { describeDays, describeWeek, hoursOf, openAreasWarning, watchHours } from './saved-hours.js';
-import { addButton, spanFields } from './spans.js';
+import { describeDays, describeWeek, hoursOf, watchHours } from './saved-hours.js';
+import { editSpecialDays } from './special-days.js';
 import { editWeek, proposedWeek } from './week.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
 
-const hour = 3_600_000;
 const weeksShown = 6;
-const daysAtOnceMax = 366;
 
 const state = {
   /** The id of the selected area, or empty for the whole branch. */
@@ -46,9 +42,6 @@ const state = {
   all: [],
   revision: '',
 };
-
-/** @param {string} date @param {number} days */
-const addDays = (date, days) => new Date(Date.parse(date) + days * 24 * hour).toISOString().slice(0, 10);
 
 /** Returns the Monday on or before the first day of the month. */
 function firstShownDay() {
@@ -94,7 +87,7 @@ export const hoursPage = {
           loadPageData(read);
         },
       )}
-      <button @click=${() => importHolidays(place(), state.all, refresh)}>${say('staff.holidays')}</button>
+      <button @click=${() => importHolidays(place(), refresh)}>${say('staff.holidays')}</button>
       <button @click=${() => importTable('openingHours', refresh)}>${say('staff.import')}</button>
       <a class="button" href="/v1/openingHours:export?format=XLSX" download>${say('staff.export')}</a></div>
     ${notificationCounts()}
@@ -239,72 +232,8 @@ function cell(each, today) {
 
 /** @param {Schemas['OpenDay']} each @param {boolean} isSpecial */
 function editDay(each, isSpecial) {
-  const first = each.date ?? '';
   const reload = watchHours(state.all, place());
-  let lastDay = first;
-  let kind = each.open_periods?.length ? 'open' : 'closed';
-  const spans = (each.open_periods ?? []).map((one) => ({
-    opens: isoTime(parseTime(one.start_time)),
-    closes: isoTime(parseTime(one.end_time)),
-  }));
-  const choice = (/** @type {string} */ id, /** @type {import('../../shared/base/words.js').Text} */ text) => html`
-    <label class="box"><input type="radio" name="kind" value=${id} .checked=${kind === id}
-      @change=${() => {
-        choose(id);
-        show();
-      }}> ${say(text)}</label>`;
-  const choose = (/** @type {string} */ id) => {
-    kind = id;
-    if (id === 'open' && !spans.length) {
-      spans.push({ opens: '08:00', closes: '18:00' });
-    }
-  };
-  const title = formatDay(toInstant(first, '12:00'));
-  const areaSuffix = state.area ? ` · ${areaName(state.area)}` : '';
-  const request = (/** @type {Record<string, string>} */ { last, reason }) => {
-    const dates = datesBetween(first, last);
-    const openTimes = kind === 'open' ? spans : [];
-    return kind === 'usual'
-      ? { ...place(), usual_dates: dates }
-      : { ...place(), special_days: dates.map((date) => ({ date, open_times: openTimes, reason })) };
-  };
-  showChangeDialog({
-    title: formatShortDay(toInstant(first, '12:00')) + areaSuffix,
-    content: () => html`
-    <fieldset><legend>${say('staff.on-this-day')}</legend>
-      ${choice('closed', 'staff.is-closed')}${choice('open', 'staff.other-hours')}
-      ${isSpecial ? choice('usual', 'staff.as-usual') : nothing}</fieldset>
-    ${
-      kind === 'open'
-        ? html`<div class="day-form">${spanFields(spans, title)}
-      ${addButton(title, () => spans.push({ opens: '', closes: '' }))}</div>`
-        : nothing
-    }
-    <div @input=${(/** @type {Event} */ event) => {
-      lastDay = inputValue(event);
-      show();
-    }}>${field(say('staff.last-day'), 'last', first, { type: 'date', isNeeded: true, least: first })}</div>
-    ${kind === 'usual' ? nothing : field(say('staff.why'), 'reason', each.reason, { hint: say('staff.why-hint') })}
-    ${kind === 'closed' ? openAreasWarning(state.all, place(), datesBetween(first, lastDay)) : nothing}`,
-    action: (displaces) => say(displaces && kind === 'closed' ? 'effect.close' : 'staff.save'),
-    said: say('staff.said-hours'),
-    previewRequest: (values) => ({ path: '/v1/openingHours:previewSpecialDays', body: request(values) }),
-    send: async (values, displaces) => {
-      if (kind === 'open' && !spans.length) {
-        feedback.showProblem(say('staff.no-times'));
-        return;
-      }
-      const body = { ...request(values), cancel_reservations: displaces };
-      await save('setSpecialDays', body, () => reload(describeDays(datesBetween(first, values.last)), body));
-    },
-  });
-}
-
-/** @param {string} first @param {string} last */
-function datesBetween(first, last) {
-  const dates = [];
-  for (let date = first; date <= last && dates.length < daysAtOnceMax; date = addDays(date, 1)) {
-    dates.push(date);
-  }
-  return dates;
+  editSpecialDays(place(), each, isSpecial, (body, dates) =>
+    save('setSpecialDays', body, () => reload(describeDays(dates), body)),
+  );
 }

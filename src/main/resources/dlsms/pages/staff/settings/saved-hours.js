@@ -1,10 +1,8 @@
 /** Compares a change of opening hours with the hours that are saved. */
 
-import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatDate, formatTimesOfDay } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { areaName } from '../common/desk.js';
 import { conflictingFields, conflictText } from '../common/guarded-save.js';
 import { weekdayName, weekdays } from '../common/weekdays.js';
 
@@ -54,19 +52,4 @@ export function watchHours(shown, place) {
     seen = hoursOf(all, place);
     return { revision, conflict: conflictText(labels.map((label) => [label, latest[label]])) };
   };
-}
-
-/**
- * Names the areas that stay open although their branch is closed, because their own special hours take precedence.
- * @param {OpeningHours[]} all @param {Place} place the place to close @param {string[]} dates
- */
-export function openAreasWarning(all, place, dates) {
-  const lines = all
-    .filter((each) => !place.area && each.area && each.branch === place.branch)
-    .flatMap(({ area, special_days: specialDays = [] }) => {
-      const days = specialDays.filter((day) => dates.includes(day.date) && day.open_times?.length);
-      const dayList = days.map((day) => formatDate(day.date)).join(', ');
-      return days.length ? [say('staff.area-stays-open', { area: areaName(area), days: dayList })] : [];
-    });
-  return lines.length ? html`<p class="warning stays-open" role="status">${lines.join(' ')}</p>` : nothing;
 }

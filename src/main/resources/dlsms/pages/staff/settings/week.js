@@ -1,13 +1,14 @@
 /** The form for the regular weekly opening hours. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { currentZone } from '../../shared/base/times.js';
+import { currentZone, isoDate, libraryNow } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
 import { reasonField } from '../common/components.js';
 import { desk, show } from '../common/desk.js';
 import { zoneField } from '../common/time-zone.js';
 import { weekdayName, weekdays } from '../common/weekdays.js';
+import { formatDates } from './date-lists.js';
 import { addButton, toSpan, spanFields } from './spans.js';
 
 /** @typedef {import('../common/desk.js').Schemas['OpeningHours']} OpeningHours */
@@ -64,6 +65,13 @@ export function editWeek(place, initialHours, inheritedText, save) {
     closed_all_week: isEmpty() && emptyWeekMeaning === 'closed',
     week: week.flatMap((spans, day) => spans.map((each) => ({ days: [weekdays[day]], ...each }))),
   });
+  const openDates = (initialHours?.special_days ?? [])
+    .filter((day) => day.open_times?.length && day.date >= isoDate(libraryNow()))
+    .map((day) => day.date);
+  const stillOpen = () =>
+    emptyWeekMeaning === 'closed' && openDates.length
+      ? html`<p class="warning still-open">${say('staff.special-still-open', { days: formatDates(openDates) })}</p>`
+      : nothing;
   showChangeDialog({
     title: say('staff.usual-week'),
     content: (displaces) => html`
@@ -71,7 +79,7 @@ export function editWeek(place, initialHours, inheritedText, save) {
     ${
       isEmpty()
         ? html`<fieldset><legend>${say('staff.no-times')}</legend>
-      ${choice('closed', say('staff.closed-all-week'))}${choice('wider', inheritedText)}</fieldset>`
+      ${choice('closed', say('staff.closed-all-week'))}${choice('wider', inheritedText)}</fieldset>${stillOpen()}`
         : nothing
     }
     <div><button type="button" @click=${() => {

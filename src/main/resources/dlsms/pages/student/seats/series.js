@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { refusalText } from '../../shared/api/refusals.js';
+import { outsideHoursText, refusalText } from '../../shared/api/refusals.js';
 import {
   formatClock,
   formatDayAndTime,
@@ -142,9 +142,9 @@ const dateRow = (date, startText, preview) => html`
   </li>`;
 
 /** @param {string} date @param {DatePreview} preview */
-function refusalSummary(date, { reason, text, details, closure_reason: closureReason }) {
+function refusalSummary(date, { reason, text, details, closure_reason: closureReason, open_times: openTimes }) {
   if (reason === 'CLOSED') {
-    return statusText({ kind: 'CLOSED' }, closureReason);
+    return openTimes ? outsideHoursText(openTimes) : statusText({ kind: 'CLOSED' }, closureReason);
   }
   if (reason === 'DAY_NOT_OPEN_YET' && rulesOn(date).daily_draw) {
     return datesText('drawn');

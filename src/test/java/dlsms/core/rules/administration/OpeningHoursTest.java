@@ -36,6 +36,10 @@ class OpeningHoursTest {
 
     private static final LocalDate TODAY = LocalDate.parse("2026-03-02");
 
+    private static final Outcome CLOSED_AFTER_SIX = Refusal.CLOSED
+            .rejected(new Slot(hour(10), hour(24)))
+            .with(new Refusal.Setting("open_times", "08:00-18:00"));
+
     private final Library library = Library.open();
 
     private Outcome open(String branch, OpenSpan... hours) {
@@ -72,7 +76,7 @@ class OpeningHoursTest {
     @Test
     void onlyStaffCanReserveOutsideOpeningHours() {
         open("Main", new OpenSpan(8 * 60, 18 * 60));
-        assertThat(reserve(hours(9, 11))).isEqualTo(Refusal.CLOSED.rejected(new Slot(hour(10), hour(24))));
+        assertThat(reserve(hours(9, 11))).isEqualTo(CLOSED_AFTER_SIX);
         assertThat(reserve(hours(9, 10))).isInstanceOf(Outcome.Reserved.class);
         assertThat(library.reserve(1, 1, hours(10, 12))).isInstanceOf(Outcome.Reserved.class);
     }
@@ -82,7 +86,7 @@ class OpeningHoursTest {
         open("Main", new OpenSpan(8 * 60, 18 * 60));
         var reservation = ((Outcome.Reserved) reserve(hours(8, 9))).reservation();
         assertThat(library.does(student(1), new LibraryCommand.ChangeEnd(reservation.id(), hour(11))))
-                .isEqualTo(Refusal.CLOSED.rejected(new Slot(hour(10), hour(24))));
+                .isEqualTo(CLOSED_AFTER_SIX);
         assertThat(library.does(student(1), new LibraryCommand.ChangeEnd(reservation.id(), hour(10))))
                 .isInstanceOf(Outcome.Changed.class);
     }

@@ -1,0 +1,30 @@
+package dlsms.feature.settings;
+
+import dlsms.core.model.Refusal;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
+import dlsms.core.rules.settings.HoursChange;
+import dlsms.service.Result;
+import java.util.List;
+
+/** The command for a requested change of opening hours, with the closed days and smaller places that it reaches. */
+public record HoursPlan(LibraryCommand.SetOpeningHours command, List<ClosedDay> closedDays, List<InnerPlace> places) {
+
+    static Result<HoursPlan> of(LibraryState state, LibraryCommand.SetOpeningHours input, HoursChoices choices) {
+        return Result.of(state.places().find(input.scope()), Refusal.BRANCH_UNKNOWN)
+                .flatMap(scope -> choices.resolve(state, scope)
+                        .map(resolved -> of(
+                                state.calendars(),
+                                input.with(input.specialDays().at(scope), List.of()),
+                                resolved)));
+    }
+
+    private static HoursPlan of(Calendars before, LibraryCommand.SetOpeningHours requested, HoursChoices choices) {
+        LibraryCommand.SetOpeningHours command = choices.applyTo(before, requested);
+        return new HoursPlan(
+                command,
+                choices.closedDays(before, requested.specialDays()),
+                InnerPlace.of(command.specialDays(), before, new HoursChange(before, command).after()));
+    }
+}
