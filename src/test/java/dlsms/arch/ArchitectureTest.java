@@ -136,6 +136,7 @@ class ArchitectureTest {
             "SlotRules",
             "DoorAccess",
             "DisplacedRequests",
+            "HoursChange",
             "ImportConflicts",
             "RuleTrial",
             "RuleConflicts",

@@ -140,6 +140,7 @@ class StaffHoursTest {
     void periodKeepsAHolidayAndLetsStaffDecideForEachArea() {
         LocalDate first = TODAY.withDayOfMonth(1).plusYears(1);
         String area = "{\"branch\":\"Main Library\",\"area\":\"Group Study Zone\"%s}";
+        set("set", "{\"branch\":\"Main Library\"}");
         set("set", area.formatted(",\"closed_all_week\":true"));
         set(
                 "setSpecialDays",

@@ -10,7 +10,7 @@ import dlsms.core.model.value.Level;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.TreeSet;
 import java.util.TreeMap;
 
 /**
@@ -35,7 +35,7 @@ final class HoursUpgrade {
             }
             if (!copies.isEmpty()) {
                 OpeningHours before = old.get(place).orElseThrow();
-                OpeningHours after = before.withHours(before.hours().withSpecialDays(copies, Set.of()));
+                OpeningHours after = before.withHours(before.hours().withSpecialDays(copies, new TreeSet<>()));
                 upgraded = upgraded.with(after);
                 events.add(LibraryEvent.Changed.updated(Cause.OPENING_HOURS_SET, before, after));
             }

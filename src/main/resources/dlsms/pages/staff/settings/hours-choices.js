@@ -40,8 +40,8 @@ export class HoursChoices {
   renderClosedDays({ closed_days: days = [] }) {
     const groups = [...new Set(days.map(causeOf))].map((cause) => days.filter((day) => causeOf(day) === cause));
     return days.length
-      ? html`<fieldset class="hours-choices closed-days"><legend>${say('staff.special-closed-days')}</legend>
-          ${groups.map((group) => this.closedDaysBox(group))}</fieldset>`
+      ? html`<div class="hours-choices closed-days"><h3>${say('staff.special-closed-days')}</h3>
+          ${groups.map((group) => this.closedDaysBox(group))}</div>`
       : nothing;
   }
 
@@ -64,8 +64,8 @@ export class HoursChoices {
   /** @param {Preview} preview */
   renderAreas({ inner_places: places = [] }) {
     return places.length
-      ? html`<fieldset class="hours-choices inner-places"><legend>${say('staff.special-inner')}</legend>
-          <table><tbody>${places.map((place) => this.areaRow(place))}</tbody></table></fieldset>`
+      ? html`<div class="hours-choices inner-places"><h3>${say('staff.special-inner')}</h3>
+          <table><tbody>${places.map((place) => this.areaRow(place))}</tbody></table></div>`
       : nothing;
   }
 

@@ -21,6 +21,7 @@ const periodDaysMax = 366;
  */
 export function editSpecialDays(place, day, isSpecial, save) {
   const period = { first: day.date, last: day.date };
+  const isOneDay = () => period.first === period.last;
   const choices = new HoursChoices(place.branch);
   const spans = day.open_periods.map((one) => ({
     opens: isoTime(parseTime(one.start_time)),
@@ -70,12 +71,12 @@ export function editSpecialDays(place, day, isSpecial, save) {
     title: say('staff.special-title', { place: place.area ? areaName(place.area) : branchName() }),
     content: (_, preview) => html`
     ${dateFields()}
-    <fieldset><legend>${say('staff.on-this-day')}</legend>
+    <fieldset><legend>${say(isOneDay() ? 'staff.on-this-day' : 'staff.on-these-days')}</legend>
       ${radio('closed', 'staff.is-closed')}${radio('open', 'staff.other-hours')}
-      ${isSpecial || period.first !== period.last ? radio('usual', 'staff.as-usual') : nothing}</fieldset>
+      ${isSpecial || !isOneDay() ? radio('usual', 'staff.as-usual') : nothing}</fieldset>
     ${kind === 'open' ? timeFields() : nothing}
     ${kind === 'usual' ? nothing : field(say('staff.why'), 'reason', day.reason, { hint: say('staff.why-hint') })}
-    ${kind === 'closed' || period.first === period.last ? nothing : choices.renderClosedDays(preview)}
+    ${kind === 'closed' || isOneDay() ? nothing : choices.renderClosedDays(preview)}
     ${choices.renderAreas(preview)}`,
     action: (displaces) => say(displaces && kind === 'closed' ? 'effect.close' : 'staff.save'),
     said: say('staff.said-hours'),
