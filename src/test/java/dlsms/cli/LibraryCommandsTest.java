@@ -336,7 +336,8 @@ class LibraryCommandsTest {
         String id = "p" + staffRole.length();
         Path password = Files.writeString(folder.resolve("password"), "password123");
         json("staff", "add", id, "--password-file", password.toString());
-        json("user", "change", id, "--role", "student", "--staff-role", staffRole, "--staff-of", "Main Library");
+        String branch = staffRole.equals("administrator") ? "" : "Main Library";
+        json("user", "change", id, "--role", "student", "--staff-role", staffRole, "--staff-of", branch);
         assertThat(node.type("user", "find", id).out()).containsPattern("desk of|staff of|administrator");
 
         assertThat(node.type("user", "change", id, "--role", role).err()).isEmpty();
@@ -344,6 +345,13 @@ class LibraryCommandsTest {
         assertThat(node.type("user", "find", id).out())
                 .contains(" " + role + " ")
                 .doesNotContain(staffRole, "Main Library");
+    }
+
+    @Test
+    void administratorOfOneBranchIsRefusedInsteadOfGettingAll() {
+        assertThat(node.type("user", "key", "deputy2", "--staff-role", "administrator", "--staff-of", "Main Library")
+                        .err())
+                .contains("can't be limited to some branches");
     }
 
     @Test

@@ -10,8 +10,8 @@ import dlsms.core.model.value.Level;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Keeps every place's hours on every day when the level is raised. At level 6, a special day also extended the hours of
