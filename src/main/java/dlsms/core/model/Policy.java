@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 /**
  * The fixed limits that the rules use. They must be identical on all nodes.
  *
- * @param reservationMax the maximum length of a reservation. Completed reservations stay in memory for this long,
- *     because a new reservation could still overlap them
+ * @param reservationMax the maximum length of a reservation. Completed reservations stay in memory for at least this
+ *     long, because a new reservation could still overlap them
  * @param aheadMax how far in advance a reservation may start
  * @param noShowGrace the default time to check in, after which a reservation is released
  * @param liveReservationsMax the maximum number of reservations in memory, about 200 bytes each

@@ -45,9 +45,6 @@ public enum Exemption {
             PromiseLimit.NOTHING_GAINED,
             "the user only changed seats under the same quota, which the stay already exceeded"),
     PARTY_ADMITTED(PromiseLimit.SMALL_PARTY, "the party was admitted earlier, and only extends or moves its stay"),
-    DAY_OF_25_HOURS(
-            PromiseLimit.DAY_OF_25_HOURS,
-            "the stay ended over 24 hours ago, on the same day because the clocks went back"),
     CUT_BY_CLOSURE(
             PromiseLimit.CUT_DRAW_ENTRY, "a closure cut the draw entry, which then need not fit the rules for lengths"),
     USED_UNDER_OTHER_RULES(3, "use that ended under other rules, or on a date with other rules, may count or not"),

@@ -281,10 +281,6 @@ final class LimitCheck {
                 .toList();
         return observations.usage.uses(window).stream()
                 .filter(use -> !later.contains(use.stay()))
-                .filter(use -> !observations.excuses(
-                        Exemption.DAY_OF_25_HOURS,
-                        window.quota().period.isEmpty()
-                                && !use.slot().end().plus(Duration.ofDays(1)).isAfter(step.time())))
                 .toList();
     }
 

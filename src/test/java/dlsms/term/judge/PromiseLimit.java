@@ -24,7 +24,6 @@ public enum PromiseLimit {
     NOTHING_GAINED(3, "You can get back what you had, or change seats without gaining time."),
     REPLACEMENT(3, "A reported seat is replaced regardless of limits."),
     SMALL_PARTY(3, "A group that already has a room may be smaller than the rules require."),
-    DAY_OF_25_HOURS(3, "On a day of 25 hours, a daily quota forgets stays that ended 24 hours ago."),
     CUT_DRAW_ENTRY(3, "A draw entry that a closure has cut need not fit the rules for lengths."),
     EXCUSED_ABSENCE(3, "An absence isn't penalised if you had no fair chance to check in or stay."),
 

@@ -14,14 +14,13 @@ import java.util.Optional;
 
 /**
  * The reservations held in memory: all CONFIRMED and CHECKED_IN ones, and the COMPLETED ones that a new reservation
- * could still overlap. Each of them occupies its seat.
+ * could still overlap or a daily quota could count. Each of them occupies its seat.
  */
 final class LiveReservations {
 
     private static final int RECENT_DETAILS_MAX = 251;
 
     private final long noShowGraceMicros;
-    private final long retentionMicros;
     private final NumberMap<LiveReservation> byId = new NumberMap<>();
     private final ReservationsBySeat bySeat = new ReservationsBySeat();
     private final NumberMap<LiveReservation> byUser = new NumberMap<>();
@@ -34,7 +33,6 @@ final class LiveReservations {
 
     LiveReservations(Policy policy) {
         this.noShowGraceMicros = policy.noShowGrace().toNanos() / 1_000;
-        this.retentionMicros = policy.reservationMax().toNanos() / 1_000;
     }
 
     /** Returns an equal instance that a recent reservation has, or else the given one. */
@@ -129,9 +127,9 @@ final class LiveReservations {
         return openByDeadline.first().map(live -> Micros.toInstant(queueKey(live)));
     }
 
-    /** Removes and returns the completed reservations that new reservations can no longer overlap as of {@code now}. */
-    List<Reservation> evict(Instant now, int max) {
-        List<LiveReservation> evictable = completedByEnd.values(Long.MIN_VALUE, Micros.of(now) - retentionMicros, max);
+    /** Removes and returns the completed reservations that ended at or before {@code endedBy}. */
+    List<Reservation> evict(Instant endedBy, int max) {
+        List<LiveReservation> evictable = completedByEnd.values(Long.MIN_VALUE, Micros.of(endedBy), max);
         if (evictable.isEmpty()) {
             return List.of(); // fast path: this runs for every command
         }

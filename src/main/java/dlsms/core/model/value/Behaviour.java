@@ -20,6 +20,8 @@ public enum Behaviour {
     CHECK_IN_FROM_RESERVING(Level.SEVEN),
     /** A closure of a seat can have no end, and a seat that is closed until further notice keeps the reason. */
     OPEN_ENDED_CLOSURES(Level.SEVEN),
+    /** Completed reservations stay in memory until the longest day is over, so that its quota counts them. */
+    QUOTA_ON_LONG_DAYS(Level.SEVEN),
     /** An account records why an import blocked it, and imports lift only such blocks. */
     IMPORTED_BLOCKS(Level.SEVEN),
     /** No account gets a card that another one has, however its number is written. */

@@ -79,17 +79,17 @@ class LibraryStateTest {
     }
 
     @Test
-    void completedReservationIsEvictedOnceNoNewReservationCanOverlapIt() {
+    void completedReservationIsEvictedOnceTheLongestDayIsOver() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.checkIn(reservation);
         library.waitUntil(hour(3));
         library.tick();
 
-        assertThat(library.state.evict(hour(27).minus(1, ChronoUnit.MICROS))).isEmpty();
-        assertThat(library.state.evict(hour(27)))
+        assertThat(library.state.evict(hour(29).minus(1, ChronoUnit.MICROS))).isEmpty();
+        assertThat(library.state.evict(hour(29)))
                 .containsExactly(reservation.checkedInAt(hour(0)).with(Status.COMPLETED));
         assertThat(library.state.liveReservationCount()).isZero();
-        assertThat(library.state.evict(hour(27))).isEmpty();
+        assertThat(library.state.evict(hour(29))).isEmpty();
     }
 
     @Test
