@@ -9,6 +9,7 @@ import dlsms.core.model.LoanRecord;
 import dlsms.core.model.NameRetentionEvent;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.PlaceDetails;
+import dlsms.core.model.PlaceRecord;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.StateRecord;
@@ -34,11 +35,13 @@ final class BranchVersions {
     private final SortedMap<String, Long> versions = new TreeMap<>();
     private long highestVersion;
     private long catalogueVersion;
+    private long settingsVersion;
 
     BranchVersions(long loadedIndex) {
         this.defaultVersion = loadedIndex;
         this.highestVersion = loadedIndex;
         this.catalogueVersion = loadedIndex;
+        this.settingsVersion = loadedIndex;
     }
 
     /**
@@ -57,6 +60,11 @@ final class BranchVersions {
     /** Returns the seat catalogue's version, which ignores reservations. */
     long catalogueVersion() {
         return catalogueVersion;
+    }
+
+    /** Returns the version of all places' opening hours, booking rules and details. */
+    long settingsVersion() {
+        return settingsVersion;
     }
 
     /** @param before the state before {@code event} is applied */
@@ -82,6 +90,9 @@ final class BranchVersions {
     }
 
     private void bumpVersionFor(long logIndex, StateRecord record, LibraryState state) {
+        if (record instanceof PlaceRecord) {
+            settingsVersion = logIndex;
+        }
         switch (record) {
             case Seat seat -> {
                 bumpVersion(seat.branch(), logIndex);

@@ -45,8 +45,11 @@ public final class FreeSeats {
                         .add(each));
         var byBranch = new TreeMap<String, List<PlaceCounts>>();
         byArea.forEach((area, seats) -> {
+            boolean hasClosure = seats.stream().anyMatch(each -> each.seat().isClosedByStaff(now));
             seats.removeIf(each -> each.seat().isClosed(currentSlot));
-            boolean open = stateCopy.calendars().at(area).isOpen(currentSlot.start(), currentSlot.end());
+            boolean isClosedByStaff = hasClosure && seats.isEmpty();
+            boolean open =
+                    !isClosedByStaff && stateCopy.calendars().at(area).isOpen(currentSlot.start(), currentSlot.end());
             int free = open
                     ? (int) seats.stream()
                             .filter(each -> !each.isTaken(currentSlot))

@@ -416,6 +416,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     private static SeatsChange toProto(SeatFeed.Change change) {
         return SeatsChange.newBuilder()
                 .setIndex(change.index())
+                .setSettingsVersion(change.settingsVersion())
                 .setComplete(change.complete())
                 .addAllSeats(
                         change.seats().stream().map(SeatProtos::toSeatProto).toList())

@@ -37,6 +37,8 @@ import org.slf4j.LoggerFactory;
  * <p>An update holds the current state of each changed seat, never a delta. So a watcher can resume on any node with
  * only the index of its last update.
  *
+ * <p>A change of opening hours or other settings is announced to all watchers, so that no page has to poll for it.
+ *
  * <p>Each update costs a write per watcher. So crowds get fewer updates, which leaves time for reservations.
  */
 public final class SeatFeed implements AutoCloseable {
@@ -121,9 +123,10 @@ public final class SeatFeed implements AutoCloseable {
      * An update with the changed seats of one branch.
      *
      * @param index the last log entry that the update reflects
+     * @param settingsVersion changes with the opening hours, booking rules or details of any place
      * @param complete whether the update contains all seats of the branch
      */
-    public record Change(long index, boolean complete, List<Seats.SeatView> seats) {}
+    public record Change(long index, long settingsVersion, boolean complete, List<Seats.SeatView> seats) {}
 
     /** Receives seat updates. Called on the feed's thread, so it must not block. */
     public interface Watcher {
@@ -137,7 +140,7 @@ public final class SeatFeed implements AutoCloseable {
         void onChange(Change change);
     }
 
-    private record StateCopy(Timetable seats, Calendars calendars, long index) {}
+    private record StateCopy(Timetable seats, Calendars calendars, long index, long settingsVersion) {}
 
     private record RetainedChange(long index, List<SeatId> seats) {}
 
@@ -155,6 +158,7 @@ public final class SeatFeed implements AutoCloseable {
         private final String branch;
         private final Watcher watcher;
         private long sentIndex;
+        private long sentSettingsVersion;
         private volatile boolean isLagging;
 
         private Watch(String branch, Watcher watcher, long sentTo) {
@@ -192,6 +196,7 @@ public final class SeatFeed implements AutoCloseable {
         /** Sends the first update, even if it is empty, because it tells the watcher that the watch has begun. */
         private void sendFirstUpdate(Change missedChanges) {
             sentIndex = missedChanges.index();
+            sentSettingsVersion = missedChanges.settingsVersion();
             watcher.onChange(missedChanges);
         }
 
@@ -211,7 +216,8 @@ public final class SeatFeed implements AutoCloseable {
         private void deliver(Change change) {
             sentIndex = change.index();
             isLagging = false;
-            if (change.complete() || !change.seats().isEmpty()) {
+            if (change.complete() || !change.seats().isEmpty() || change.settingsVersion() != sentSettingsVersion) {
+                sentSettingsVersion = change.settingsVersion();
                 watcher.onChange(change);
             }
         }
@@ -319,7 +325,11 @@ public final class SeatFeed implements AutoCloseable {
     private void readState() {
         gateway.read(
                         Call.bySystem("", UPDATE_INTERVAL_MIN.multipliedBy(10)).withLocalRead(0),
-                        state -> new StateCopy(state.timetable(), state.calendars(), gateway.appliedIndex()))
+                        state -> new StateCopy(
+                                state.timetable(),
+                                state.calendars(),
+                                gateway.appliedIndex(),
+                                gateway.machine().settingsVersion()))
                 .thenAccept(result -> {
                     switch (result) {
                         case Result.Ok<StateCopy>(StateCopy stateCopy, var ignored) -> run(() -> update(stateCopy));
@@ -343,6 +353,9 @@ public final class SeatFeed implements AutoCloseable {
             List<SeatSchedule> changedSeats = current.seats().changedSince(previous.seats());
             lastStateCopy = Optional.of(current);
             catchUpCache.clear();
+            if (current.settingsVersion() != previous.settingsVersion()) {
+                watchesByBranch.keySet().forEach(branch -> byBranch.put(branch, new ArrayList<>()));
+            }
             // Record every changed seat, even one that looks the same to watchers as in the previous read. The seat may
             // have changed and changed back, and a watcher that reconnects from another node may have seen the
             // intermediate state.
@@ -356,8 +369,9 @@ public final class SeatFeed implements AutoCloseable {
                 .mapToInt(branch -> watchesOf(branch).size())
                 .sum();
         lastSeatCount = byBranch.values().stream().mapToInt(List::size).sum();
+        StateCopy latest = lastStateCopy.orElseThrow();
         byBranch.forEach((branch, seats) ->
-                send(branch, new Change(lastStateCopy.orElseThrow().index(), false, views(seats))));
+                send(branch, new Change(latest.index(), latest.settingsVersion(), false, views(seats))));
     }
 
     private void send(String branch, Change change) {
@@ -428,6 +442,7 @@ public final class SeatFeed implements AutoCloseable {
                         .toList();
         return new Change(
                 current.index(),
+                current.settingsVersion(),
                 complete,
                 views(seats.stream()
                         .filter(seat -> seat.seat().branch().equals(key.branch()))

@@ -46,10 +46,7 @@ record SeatViews(Instant now, Calendars calendars) {
     private Seats.Status status(SeatSchedule schedule, SeatOccupancy occupancy) {
         Seat seat = schedule.seat();
         if (seat.isClosed(new Slot(now, now.plusNanos(1)))) {
-            boolean isClosedByStaff = seat.maintenance()
-                    || seat.details().closings().stream()
-                            .anyMatch(closing -> closing.slot().contains(now));
-            return isClosedByStaff ? Seats.Status.MAINTENANCE : Seats.Status.LENT;
+            return seat.isClosedByStaff(now) ? Seats.Status.MAINTENANCE : Seats.Status.LENT;
         }
         boolean isOccupied = occupancy
                 .reservation()

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.util.Timestamps;
 import dlsms.service.grpc.GrpcTestNode;
 import dlsms.wire.v1.CreateReservationRequest;
+import dlsms.wire.v1.OpeningHours;
+import dlsms.wire.v1.OpeningHoursServiceGrpc;
 import dlsms.wire.v1.ReservationServiceGrpc;
 import dlsms.wire.v1.Seat;
 import dlsms.wire.v1.SeatServiceGrpc;
@@ -68,5 +70,22 @@ class WatchSeatsTest {
         SeatsChange missed = watch(all.getIndex()).next();
         assertThat(missed.getComplete()).isFalse();
         assertThat(missed.getSeatsList()).extracting(Seat::getId).containsExactly(3);
+    }
+
+    @Test
+    void watcherLearnsOfChangedHoursAlthoughNoSeatHasChanged() {
+        Iterator<SeatsChange> changes = watch(0);
+        SeatsChange all = changes.next();
+        reserve(3);
+        assertThat(changes.next().getSettingsVersion()).isEqualTo(all.getSettingsVersion());
+
+        OpeningHoursServiceGrpc.newBlockingStub(loopback.staff().channel())
+                .setOpeningHours(
+                        OpeningHours.newBuilder().setTimeZone("Europe/Berlin").build());
+
+        SeatsChange change = changes.next();
+        assertThat(change.getSeatsList()).isEmpty();
+        assertThat(change.getSettingsVersion()).isNotEqualTo(all.getSettingsVersion());
+        assertThat(watch(all.getIndex()).next().getSettingsVersion()).isEqualTo(change.getSettingsVersion());
     }
 }
