@@ -37,6 +37,10 @@ class HallScreenTest {
               }
               static now() { return Real.now() + shift; }
             };
+            const header = Headers.prototype.get; // pages set their clock by the header Date
+            Headers.prototype.get = function (name) {
+              return name.toLowerCase() === 'date' ? new Date().toUTCString() : header.call(this, name);
+            };
             """;
 
     private WebNode node;

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { baseUrlField, printedBaseUrl } from '/shared/ui/printed-address.js';
+import { freeSeatSummary } from '/hall/free.js';
 import { OpeningHours } from '/hall/hours.js';
 import { KioskVisit } from '/hall/visit.js';
 import { mergedPeriods } from '/shared/domain/availability.js';
@@ -87,21 +88,46 @@ test('the kiosk offers a check-in only to somebody who is not at their seat', ()
 test('with fixed slots, the kiosk seats somebody until an allowed end of a slot', async () => {
   setNow('2026-03-04T09:40:00Z');
   useZone('UTC');
-  const endWith = async (rules, seat, open = []) => {
+  const endWith = async (rules, seat, days = []) => {
     let sent;
     const visit = Object.assign(new KioskVisit(undefined, 'Main'), {
-      ask: async () => ({ slots: '08:00-10:00, 10:00-12:00, 12:00-14:00', ...rules }),
+      ask: async () => ({ slots: '08:00-10:00, 10:00-12:00, 12:00-14:00', ...rules, days }),
       post: async (path, body) => (sent = body),
       refresh: async () => {},
-      openPeriods: open,
     });
     await visit.sitDown({ id: 1, ...seat });
     return sent.end_time.slice(11, 16);
   };
   assert.equal(await endWith({}), '12:00');
   assert.equal(await endWith({ slots: '08:00-09:45, 09:45-14:00' }), '14:00');
-  assert.equal(await endWith({ minutes_max: 120 }, {}, [{ start: 0, end: +at('04T11:00') }]), '11:00');
+  assert.equal(await endWith({ minutes_max: 120 }, {}, [day('04T08:00', '04T11:00')]), '11:00');
   assert.equal(await endWith({ minutes_max: 120 }), '10:00');
   assert.equal(await endWith({ minutes_min: 180 }), '14:00');
   assert.equal(await endWith({}, { available_until: '2026-03-04T11:00:00Z' }), '10:00');
+});
+
+test('an area is closed, not full, for as long as all its seats are closed or on loan', () => {
+  const period = (more) => ({ start_time: at('04T10:00').toJSON(), end_time: at('04T12:00').toJSON(), ...more });
+  const closed = { taken: [period({ closed: true })] };
+  const lent = { taken: [period({ closed: true, lent: true })], lent_periods: [period()] };
+  const kindAt = (time, ...seats) => {
+    setNow(at(time).toJSON());
+    return freeSeatSummary(seats, at(time), true).kind;
+  };
+  assert.equal(kindAt('04T09:00', closed), 'free');
+  assert.equal(kindAt('04T09:50', closed), 'closed');
+  assert.equal(kindAt('04T11:00', closed, lent, { state: 'CLOSED' }), 'closed');
+  assert.equal(kindAt('04T11:00', closed, { taken: [period()] }), 'full');
+  assert.equal(kindAt('04T11:00', lent), 'full');
+  assert.equal(kindAt('04T12:00', { ...closed, state: 'CLOSED' }), 'free');
+});
+
+test('the kiosk tells a closed library from a full one', async () => {
+  const markupIf = async (open) => {
+    const answer = { branches: [{ id: 'Main', open }], time_zone: 'UTC', areas: [], reservations: [], seats: [] };
+    const visit = Object.assign(new KioskVisit(undefined, 'Main'), { ask: async () => answer });
+    return markupOf((await visit.refresh()).view(false, () => {}));
+  };
+  assert.match(await markupIf(false), /closed/);
+  assert.match(await markupIf(true), /No seats are free/);
 });

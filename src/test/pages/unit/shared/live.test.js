@@ -15,3 +15,32 @@ test('a stream that takes eight seconds to answer opens at the second attempt', 
 
   assert.equal(live.lostAt, undefined);
 });
+
+function countSettingsChanges(...steps) {
+  let count = 0;
+  globalThis.EventSource = class {
+    close() {}
+  };
+  const live = new LiveSeats(
+    'Main',
+    () => {},
+    undefined,
+    () => count++,
+  );
+  for (const step of steps) {
+    if (step === 'pause') {
+      live.pause();
+    } else {
+      live.applyChange(step === 'notice' ? { notices: [{}], settings_version: '0' } : { settings_version: step });
+    }
+  }
+  return count;
+}
+
+test('settings are reloaded when their version changes, or when the stream begins late', (context) => {
+  context.mock.timers.enable({ apis: ['setTimeout'] });
+  assert.equal(countSettingsChanges('5', '5', 'notice', 'pause', '5'), 0);
+  assert.equal(countSettingsChanges('5', '9', '9'), 1);
+  assert.equal(countSettingsChanges('5', 'pause', '3'), 1);
+  assert.equal(countSettingsChanges('pause', '5'), 1);
+});

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { useZone } from '/shared/base/times.js';
+import { useWeekStart, useZone, weekdayList } from '/shared/base/times.js';
 import { periodOn, seriesDates, toggleWeekday } from '/shared/domain/series.js';
+import { startOfWeek } from '/shared/domain/slots.js';
 
 test('a series has several weekdays, and every second week counts from the week of its first date', () => {
   const dates = (intervalWeeks) =>
@@ -23,4 +24,16 @@ test('the last weekday of a series cannot be removed', () => {
   assert.deepEqual(toggleWeekday(['MONDAY'], 'FRIDAY'), ['MONDAY', 'FRIDAY']);
   assert.deepEqual(toggleWeekday(['MONDAY', 'FRIDAY'], 'MONDAY'), ['FRIDAY']);
   assert.deepEqual(toggleWeekday(['FRIDAY'], 'FRIDAY'), ['FRIDAY']);
+});
+
+test('weeks start on Monday, unless the library has another first weekday', (context) => {
+  context.after(() => useWeekStart(undefined));
+  const starts = () => ['2027-03-22', '2027-03-28', '2027-03-29'].map((date) => startOfWeek(date).slice(5));
+  assert.deepEqual(starts(), ['03-22', '03-22', '03-29']);
+
+  useWeekStart(7);
+  const pattern = { weekdays: ['TUESDAY', 'SUNDAY'], intervalWeeks: 2 };
+  assert.deepEqual(starts(), ['03-21', '03-28', '03-28']);
+  assert.deepEqual(seriesDates('2027-03-07', pattern, 3), ['2027-03-07', '2027-03-09', '2027-03-21']);
+  assert.equal(weekdayList(pattern.weekdays), 'Sunday and Tuesday');
 });

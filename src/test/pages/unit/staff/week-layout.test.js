@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toInstant, useZone } from '/shared/base/times.js';
 import { daysAfter } from '/shared/domain/slots.js';
-import { layOutWeek, mondayOf } from '/staff/reservations/week-layout.js';
+import { layOutWeek } from '/staff/reservations/week-layout.js';
 
 useZone('Europe/Berlin');
 
@@ -26,17 +26,13 @@ function layOut({ monday = spring, hours = ['08:00', '20:00'], closed = {}, room
     open_periods: date in closed ? [] : [period(date, ...hours)],
   }));
   const { from, until, columns } = layOutWeek(
-    { monday, days, rules: {}, reservations: [], ...week },
+    { firstDate: monday, days, rules: {}, reservations: [], ...week },
     { closings: [], lent_periods: [], taken: [], ...room },
     new Date(now),
   );
   const describe = ({ kind, top, bottom, reason }) => `${kind} ${top}-${bottom}${reason ? ` ${reason}` : ''}`;
   return { axis: [from, until], days: columns.map(({ blocks }) => blocks.map(describe)) };
 }
-
-test('a week begins on Monday', () => {
-  assert.deepEqual(['2027-03-22', '2027-03-28', '2027-03-29'].map(mondayOf), [spring, spring, '2027-03-29']);
-});
 
 test('closures have their reasons, and a reservation outside the hours widens the week', () => {
   const { axis, days } = layOut({

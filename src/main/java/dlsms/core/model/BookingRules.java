@@ -1,6 +1,7 @@
 package dlsms.core.model;
 
 import dlsms.core.hours.Calendar;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -72,6 +73,11 @@ public record BookingRules(
     /** Returns the rule's value, or empty if the rule is not set or is disabled by the value 0. */
     public Optional<Integer> positiveValue(BookingRule rule) {
         return value(rule).filter(number -> number > 0);
+    }
+
+    /** Returns the day on which weeks start, in quotas and in calendars. */
+    public DayOfWeek firstWeekday() {
+        return has(BookingRule.WEEK_START) ? DayOfWeek.of(get(BookingRule.WEEK_START)) : DayOfWeek.MONDAY;
     }
 
     public boolean isEnabled(BookingRule flag) {

@@ -3,6 +3,7 @@ package dlsms.core.model;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.MonthDay;
+import java.time.temporal.TemporalAdjusters;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -62,8 +63,7 @@ public enum QuotaPeriod {
     public RuleTerms.Days daysContaining(LocalDate day, BookingRules rules) {
         return switch (this) {
             case WEEK -> {
-                int weekStart = rules.has(BookingRule.WEEK_START) ? rules.get(BookingRule.WEEK_START) : 1;
-                LocalDate first = day.minusDays(Math.floorMod(day.getDayOfWeek().getValue() - weekStart, 7));
+                LocalDate first = day.with(TemporalAdjusters.previousOrSame(rules.firstWeekday()));
                 yield new RuleTerms.Days(first, first.plusDays(6));
             }
             case MONTH -> new RuleTerms.Days(day.withDayOfMonth(1), day.withDayOfMonth(day.lengthOfMonth()));

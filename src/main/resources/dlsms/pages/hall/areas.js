@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { allFeatures, featureText } from '../shared/api/features.js';
-import { formatClock } from '../shared/base/times.js';
+import { formatEnd } from '../shared/base/times.js';
 import { sayCount, say } from '../shared/base/words.js';
 import { loanPeriodAt } from '../shared/domain/availability.js';
 import { floorName } from '../shared/ui/library.js';
@@ -76,7 +76,7 @@ function availabilityText(kind, seats, hours, now, closingTime) {
   if (kind === 'full') {
     const nextFreeTime = earliestFreeTime(seats, now);
     return nextFreeTime && closingTime && nextFreeTime < closingTime
-      ? say('hall-next', { time: formatClock(nextFreeTime), context: seatsTextContext(seats) })
+      ? say('hall-next', { time: formatEnd(nextFreeTime, now), context: seatsTextContext(seats) })
       : say('hall-none-today');
   }
   const lentCount = seats.filter((seat) => loanPeriodAt(seat, now)).length;

@@ -3,7 +3,7 @@
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 
 import { parseTime } from '../shared/base/times.js';
-import { textContext, isClosed, isRoom } from '../shared/domain/availability.js';
+import { textContext, isRoom, isClosedIndefinitely, areAllClosed } from '../shared/domain/availability.js';
 
 /** A seat does not count as free if a reservation starts within this time. */
 const freeMillisMin = 15 * 60_000;
@@ -19,7 +19,7 @@ const nearlyFullFraction = 0.1;
 export const seatsTextContext = (seats) => textContext(seats.length > 0 && seats.every(isRoom));
 
 /** @param {Seat} seat @param {Date} now */
-export const isFree = (seat, now) => !isClosed(seat) && !blockingPeriod(seat, now.getTime());
+export const isFree = (seat, now) => !isClosedIndefinitely(seat) && !blockingPeriod(seat, now.getTime());
 
 /** @param {Seat} seat @param {number} from */
 const blockingPeriod = (seat, from) =>
@@ -35,7 +35,7 @@ const blockingPeriod = (seat, from) =>
  */
 export function earliestFreeTime(seats, now) {
   const freeTimes = seats
-    .filter((seat) => !isClosed(seat))
+    .filter((seat) => !isClosedIndefinitely(seat))
     .map((seat) => {
       let from = now.getTime();
       for (let takenPeriod = blockingPeriod(seat, from); takenPeriod; takenPeriod = blockingPeriod(seat, from)) {
@@ -49,9 +49,10 @@ export function earliestFreeTime(seats, now) {
 /**
  * @param {Seat[]} seats of an area
  * @param {Date} now
- * @param {boolean} isOpen
+ * @param {boolean} isWithinHours
  */
-export function freeSeatSummary(seats, now, isOpen) {
+export function freeSeatSummary(seats, now, isWithinHours) {
+  const isOpen = isWithinHours && !areAllClosed(seats, now, new Date(+now + freeMillisMin));
   const free = isOpen ? seats.filter((seat) => isFree(seat, now)).length : 0;
   const nearlyFullCount = Math.max(1, seats.length * nearlyFullFraction);
   const kind = !isOpen

@@ -1,11 +1,29 @@
 /** The opening hours of a branch and its areas. A week is prefetched to cover overnight outages. */
 
-import { useZone } from '../shared/base/times.js';
+import { useZone, isoDate, libraryNow } from '../shared/base/times.js';
 import { mergedPeriods } from '../shared/domain/availability.js';
+import { daysAfter } from '../shared/domain/slots.js';
 import { askAsScreen } from './account.js';
 
 const hourMillis = 3_600_000;
 const daysAhead = 8;
+
+/** Last night's opening period may still last, and the branch's date may be behind the browser's. */
+const daysBefore = 2;
+
+/**
+ * Returns the address of the days around today.
+ * @param {string} branch
+ * @param {string} area empty for the whole branch
+ */
+export function openDaysPath(branch, area) {
+  const query = new URLSearchParams({
+    from_date: daysAfter(isoDate(libraryNow()), -daysBefore),
+    day_count: String(daysBefore + daysAhead),
+    area,
+  });
+  return `/v1/branches/${encodeURIComponent(branch)}/openDays?${query}`;
+}
 
 export class OpeningHours {
   /** @param {string} branch */
@@ -21,8 +39,7 @@ export class OpeningHours {
   /** @param {string[]} areas */
   async refresh(areas) {
     for (const area of ['', ...areas]) {
-      const query = new URLSearchParams({ day_count: String(daysAhead), area });
-      const answer = await askAsScreen(`/v1/branches/${encodeURIComponent(this.branch)}/openDays?${query}`);
+      const answer = await askAsScreen(openDaysPath(this.branch, area));
       useZone(answer.time_zone);
       this.periods.set(area, mergedPeriods(answer.days));
     }

@@ -4,12 +4,13 @@ import { html, nothing, render } from '../lib/lit-html.js';
 import { Problem } from '../shared/api/api.js';
 import { loadOwnFeatures } from '../shared/api/features.js';
 import { signInMethods } from '../shared/api/session.js';
-import { formatClock, isoDate, libraryNow, formatShortDay } from '../shared/base/times.js';
+import { formatClock, isoDate, libraryNow, formatShortDay, formatEnd } from '../shared/base/times.js';
 import { say } from '../shared/base/words.js';
 import { nameAndLogo, languageButtons, loadLibrary } from '../shared/ui/library.js';
 import { noticeBanners } from '../shared/ui/public-notices.js';
 import { hasAccount, isKeyRefused, isSetUp, askAsScreen, createAccount, useKey } from './account.js';
 import { areaCards } from './areas.js';
+import { freeSeatSummary } from './free.js';
 import { OpeningHours } from './hours.js';
 import { layOutPlan } from './layout.js';
 import { planView } from './plan.js';
@@ -33,6 +34,9 @@ export class Screen {
     this.parameters = urlParameters;
     this.notice = '';
     this.isBusy = false;
+    this.isReloading = false;
+    /** The version of the settings and of the seats' positions for which the areas were loaded. */
+    this.areasVersion = '';
     /** @type {Branch[]} */
     this.branches = [];
     /** @type {Area[]} */
@@ -99,13 +103,24 @@ export class Screen {
     if (this.seats && Date.now() - (this.publicNoticesLoadedAt ?? 0) > publicNoticesReloadMillis) {
       this.loadPublicNotices().catch(() => {}); // the loaded notices stay until their end
     }
-    // Reload the area when its seats have moved, because staff have probably moved tables and walls too.
-    const hasMoved = this.parameters.has('area') && this.seats?.layout !== this.layout;
-    this.layout = this.seats?.layout;
-    if (this.seats && (hasMoved || Date.now() - (this.areasLoadedAt ?? 0) > reloadMillis)) {
-      this.loadAreas().catch(() => {}); // the loaded hours stay valid for days
-    }
+    this.reloadAreasIfDue();
     this.show();
+  }
+
+  /** Reloads the areas after a change of the settings or the seats' positions, and as the loaded days run out. */
+  async reloadAreasIfDue() {
+    const version = [this.seats?.settingsVersion, this.seats?.layout].join();
+    const isDue = version !== this.areasVersion || Date.now() - (this.areasLoadedAt ?? 0) > reloadMillis;
+    if (this.seats && isDue && !this.isReloading) {
+      this.isReloading = true;
+      try {
+        await this.loadAreas();
+        this.areasVersion = version;
+      } catch {
+        await sleep(retryMillis); // the loaded hours stay valid for days
+      }
+      this.isReloading = false;
+    }
   }
 
   /** @param {unknown} error */
@@ -171,10 +186,11 @@ export class Screen {
     const seats = [...(this.seats?.seats.values() ?? [])];
     const hours = /** @type {OpeningHours} */ (this.hours);
     const area = this.areas.find((each) => each.id === this.parameters.get('area'));
+    const shownSeats = seats.filter((each) => !area || each.area === area.id);
     const layout =
       area
       && layOutPlan(
-        seats.filter((each) => each.area === area.id),
+        shownSeats,
         area.plan?.shapes ?? [],
         { width: innerWidth, height: innerHeight },
         !this.parameters.has('upright'),
@@ -185,7 +201,9 @@ export class Screen {
     const seatDataTime = isStale ? new Date(now.getTime() - (this.seats?.silentMillis() ?? 0)) : now;
     const textValues = { time: formatTimeWithDay(seatDataTime, now) };
     const banners = noticeBanners(this.publicNotices, ['', this.branch?.id ?? '']);
-    const isOpen = Boolean(hours.nextClosing(area?.id ?? '', now));
+    const isWithinHours = Boolean(hours.nextClosing(area?.id ?? '', now));
+    const isOpen = freeSeatSummary(shownSeats, seatDataTime, isWithinHours).kind !== 'closed';
+    const hoursText = isWithinHours && !isOpen ? say('hall-closed') : this.openingText(area?.id ?? '', now);
     this.root.classList.toggle('stale', isStale);
     this.root.classList.toggle('plan', Boolean(layout));
     // The column beside a plan has no room for a notice.
@@ -203,7 +221,7 @@ export class Screen {
       }
       <footer>${nameAndLogo()}<p role="status" class=${isStale ? 'lost' : nothing}>${
         isStale ? say('hall-lost', textValues) : isOpen ? say('hall-hint') : ''
-      }</p><p>${this.openingText(area?.id ?? '', now)}</p></footer>`;
+      }</p><p>${hoursText}</p></footer>`;
   }
 
   /** Renders links to all branches. They are hidden once a branch has been chosen. */
@@ -228,7 +246,7 @@ export class Screen {
   openingText(area, now) {
     const closingTime = this.hours?.nextClosing(area, now);
     if (closingTime) {
-      return this.hours?.isEndless(closingTime, now) ? '' : say('hall-open', { time: formatClock(closingTime) });
+      return this.hours?.isEndless(closingTime, now) ? '' : say('hall-open', { time: formatEnd(closingTime, now) });
     }
     const openingTime = this.hours?.nextOpening(area, now);
     return !openingTime ? say('hall-closed') : say('hall-opens', { time: formatTimeWithDay(openingTime, now) });

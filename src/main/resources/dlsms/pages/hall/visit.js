@@ -10,6 +10,7 @@ import { nearestEnd, offeredEnds } from '../shared/domain/booking-times.js';
 import { nextStepOf, nextStepText } from '../shared/domain/next-step.js';
 import { digitsForm } from '../shared/ui/digits.js';
 import { displayWidth } from '../shared/ui/seat-plan.js';
+import { openDaysPath } from './hours.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
@@ -20,7 +21,7 @@ const hourMillis = 3_600_000;
 const minuteMillis = 60_000;
 
 /**
- * The durations offered for taking a seat, in hours. A stay ends earlier if the seat is reserved or the branch closes.
+ * The durations offered for taking a seat, in hours. A stay ends earlier if the seat is reserved or its area closes.
  */
 const durationHours = [1, 2, 3];
 
@@ -29,7 +30,7 @@ const durationHours = [1, 2, 3];
  * that covers it.
  * @param {import('../shared/domain/booking-times.js').Stay} stay
  * @param {number} millis the desired length
- * @param {number} limit when the seat's next reservation starts, or the branch closes
+ * @param {number} limit when the seat's next reservation starts, or its area closes
  */
 function chooseEnd(stay, millis, limit) {
   const desiredEnd = +stay.from + millis;
@@ -60,8 +61,7 @@ export class KioskVisit {
      */
     this.areaNames = new Map();
     this.hours = 2;
-    /** @type {{start: number, end: number}[]} */
-    this.openPeriods = [];
+    this.isClosed = false;
     this.confirmationText = '';
     /**
      * The action that is waiting for the user to enter a presence code.
@@ -90,7 +90,7 @@ export class KioskVisit {
     const { branches } = await this.ask('/v1/branches');
     this.branch = (branches.find((/** @type {{id: string}} */ each) => each.id === this.branch) ?? branches[0])?.id;
     const branchPath = `/v1/branches/${encodeURIComponent(this.branch)}`;
-    const hours = await this.ask(`${branchPath}/openDays?day_count=2`);
+    const hours = await this.ask(`${branchPath}/openDays?day_count=1`);
     const { areas } = await this.ask(`${branchPath}/areas`);
     useZone(hours.time_zone);
     const statuses = 'statuses=CONFIRMED&statuses=CHECKED_IN';
@@ -106,8 +106,9 @@ export class KioskVisit {
     const { seats } = hasStartedReservation(mine)
       ? { seats: [] }
       : await this.ask(`${branchPath}/seats?available_only=true`);
+    const isClosed = !seats.length && !hasStartedReservation(mine) && (await this.isBranchClosed());
     this.areaNames = new Map(areas.map((/** @type {{id: string, name: string}} */ { id, name }) => [id, name]));
-    this.openPeriods = mergedPeriods(hours.days);
+    this.isClosed = isClosed;
     this.availableSeats = seats.sort((/** @type {Seat} */ one, /** @type {Seat} */ other) =>
       byName(seatLabel(one), seatLabel(other)),
     );
@@ -116,6 +117,12 @@ export class KioskVisit {
     this.mine = mine;
     this.confirmationText = confirmation;
     return this;
+  }
+
+  async isBranchClosed() {
+    /** @type {import('dlsms/api').components['schemas']['FreeSeats']} */
+    const { branches } = await this.ask('/v1/free');
+    return branches.some((each) => each.id === this.branch && !each.open);
   }
 
   /** @param {boolean} isBusy @param {Attempt} attempt */
@@ -188,7 +195,7 @@ export class KioskVisit {
   freeSeatsView(isBusy, attempt) {
     const areas = [...new Set(this.availableSeats.map((seat) => seat.area ?? ''))];
     if (!areas.length) {
-      return html`<p>${say('kiosk-none')}</p>`;
+      return html`<p>${say(this.isClosed ? 'kiosk-closed' : 'kiosk-none')}</p>`;
     }
     return html`
       <section aria-labelledby="free">
@@ -250,7 +257,8 @@ export class KioskVisit {
     const query = new URLSearchParams({ area: seat.area ?? '' });
     const rules = await this.ask(`/v1/branches/${encodeURIComponent(this.branch)}/bookingRules?${query}`);
     const freeUntil = seat.available_until ? parseTime(seat.available_until).getTime() : Infinity;
-    const closing = this.openPeriods.find((each) => each.start <= now && now < each.end)?.end ?? Infinity;
+    const { days } = await this.ask(openDaysPath(this.branch, seat.area ?? ''));
+    const closing = mergedPeriods(days).find((each) => each.start <= now && now < each.end)?.end ?? Infinity;
     const stay = { from: new Date(now - (now % minuteMillis)), isNow: true, rules, closing };
     const end = chooseEnd(stay, this.hours * hourMillis, Math.min(freeUntil, closing));
     const newReservation = await this.post(`/v1/seats/${seat.id}:sitDown`, {

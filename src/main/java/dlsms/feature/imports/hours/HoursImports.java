@@ -5,6 +5,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.LibraryState;
 import dlsms.core.rules.context.Decision;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ChangeList;
@@ -23,7 +24,10 @@ import dlsms.integration.sheet.dates.OpeningHoursCells;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
+import java.time.DayOfWeek;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -195,8 +199,26 @@ public final class HoursImports {
      * @param asExcel true for an Excel workbook, false for CSV
      */
     public CompletableFuture<Result<byte[]>> export(Call call, boolean asExcel) {
-        return gateway.read(call, state -> List.copyOf(state.calendars().all()))
-                .thenCompose(result -> result.then(all -> gateway.runAsync(() ->
-                        new Result.Ok<>(SheetWriter.write(HoursTable.toExportRows(all), asExcel), result.basis()))));
+        return gateway.read(call, state -> Export.of(state, gateway.now()))
+                .thenCompose(result -> result.then(export -> gateway.runAsync(
+                        () -> new Result.Ok<>(SheetWriter.write(export.rows(), asExcel), result.basis()))));
+    }
+
+    private record Export(List<OpeningHours> hours, Map<Scope, DayOfWeek> firstWeekdays) {
+
+        static Export of(LibraryState state, Instant now) {
+            List<OpeningHours> hours = List.copyOf(state.calendars().all());
+            return new Export(
+                    hours,
+                    hours.stream()
+                            .map(OpeningHours::scope)
+                            .collect(Collectors.toMap(
+                                    place -> place,
+                                    place -> state.rules().at(place, now).firstWeekday())));
+        }
+
+        List<List<String>> rows() {
+            return HoursTable.toExportRows(hours, firstWeekdays::get);
+        }
     }
 }

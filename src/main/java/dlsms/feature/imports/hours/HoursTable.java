@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -367,7 +368,7 @@ final class HoursTable {
     }
 
     /** Returns all opening hours as rows that can be imported again. */
-    static List<List<String>> toExportRows(List<OpeningHours> all) {
+    static List<List<String>> toExportRows(List<OpeningHours> all, Function<Scope, DayOfWeek> firstWeekday) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
                 SeatTable.BRANCH.name(),
@@ -382,7 +383,8 @@ final class HoursTable {
                     .ifPresent(zone -> rows.add(
                             List.of(stored.scope().branch(), stored.scope().area(), "", "", "", "", zone.zone())));
             if (!stored.hours().week().isEmpty()) {
-                for (DayOfWeek day : DayOfWeek.values()) {
+                for (int days = 0; days < DayOfWeek.values().length; days++) {
+                    DayOfWeek day = firstWeekday.apply(stored.scope()).plus(days);
                     add(
                             rows,
                             stored.scope(),

@@ -16,11 +16,19 @@ export class LiveSeats {
    * @param {() => void} [onOwnDataChange] is called when the user's own data may have changed: a notice arrived, or the
    *   connection
    *     is back
+   * @param {() => void} [onSettingsChange] is called when opening hours, booking rules or areas may have changed
    */
-  constructor(branch, changed, onOwnDataChange = () => {}) {
+  constructor(branch, changed, onOwnDataChange = () => {}, onSettingsChange = () => {}) {
     this.branch = branch;
     this.changed = changed;
     this.onOwnChange = onOwnDataChange;
+    this.onSettingsChange = onSettingsChange;
+    /**
+     * Changes with the opening hours, booking rules and areas. A page loads them while the stream opens, so the first
+     * version counts as a change only if the stream was interrupted before it.
+     * @type {string | undefined}
+     */
+    this.settingsVersion = undefined;
     /** @type {Map<number, Seat>} */
     this.seats = new Map();
     this.index = '0';
@@ -73,6 +81,7 @@ export class LiveSeats {
   pause() {
     this.events?.close();
     this.events = undefined;
+    this.settingsVersion ??= '';
   }
 
   resume() {
@@ -89,6 +98,7 @@ export class LiveSeats {
     };
     this.events.onmessage = (event) => this.applyChange(JSON.parse(event.data));
     this.events.onerror = () => {
+      this.settingsVersion ??= '';
       this.markLost();
       // The browser reconnects by itself, unless the request was refused.
       if (this.events?.readyState === EventSource.CLOSED) {
@@ -120,6 +130,11 @@ export class LiveSeats {
       }
     }
     this.index = change.index ?? this.index;
+    const knownVersion = this.settingsVersion ?? change.settings_version;
+    this.settingsVersion = change.settings_version;
+    if (knownVersion !== this.settingsVersion) {
+      this.onSettingsChange();
+    }
     this.changed();
   }
 

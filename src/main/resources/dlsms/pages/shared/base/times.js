@@ -93,13 +93,31 @@ export const weekdays = /** @type {const} */ ([
   'SUNDAY',
 ]);
 
+/** The index in `weekdays` of the day on which the library's weeks start. */
+let weekStart = 0;
+
+/** @param {number | undefined} number the booking rule `week_start`: 1 for Monday, which is the default */
+export function useWeekStart(number) {
+  weekStart = (number ?? 1) - 1;
+}
+
+/**
+ * Maps the weekdays in the order of the library's week.
+ * @template T
+ * @param {(weekday: (typeof weekdays)[number], at: number) => T} map `at` is the index in `weekdays`, so 0 for Monday
+ */
+export const mapWeek = (map) => weekdays.map((_, days) => (weekStart + days) % 7).map((at) => map(weekdays[at], at));
+
+/** Returns how many days of the library's week come before a date. @param {string} day such as `2026-12-24` */
+export const daysIntoWeek = (day) => (weekdays.indexOf(weekdayOf(day)) - weekStart + 7) % 7;
+
 /** @param {string} day such as `2026-12-24` */
 export const weekdayOf = (day) => weekdays[(new Date(day).getUTCDay() + 6) % 7];
 
 /** @param {readonly string[]} days as the API names them @param {'long' | 'short'} [length] */
 export const weekdayList = (days, length) =>
   new Intl.ListFormat(locale).format(
-    weekdays.flatMap((each, at) => (days.includes(each) ? [formatWeekday(at + 1, length)] : [])),
+    mapWeek((each, at) => (days.includes(each) ? [formatWeekday(at + 1, length)] : [])).flat(),
   );
 
 /**

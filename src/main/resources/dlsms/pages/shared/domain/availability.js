@@ -101,9 +101,7 @@ export function availability(seat, { from, until, closing }, ownReservations) {
     return { kind: 'yours', until: undefined };
   }
   const takenSpans = takenPeriods(seat, ownReservations);
-  const isClosedIndefinitely =
-    isClosed(seat) && !takenSpans.some((each) => each.closed && each.start < libraryNow().getTime() + minute);
-  if (isClosedIndefinitely || closing < until) {
+  if (isClosedIndefinitely(seat) || closing < until) {
     return { kind: 'closed', until: undefined };
   }
   const conflict = takenSpans.find((each) => each.start < until.getTime() && each.end > from.getTime());
@@ -214,6 +212,27 @@ export const isPending = ({ party }) => Boolean(party?.confirm_deadline || party
  * @param {Seat} seat
  */
 export const isClosed = (seat) => seat.state === 'CLOSED' && !seat.lent;
+
+/**
+ * Whether the seat is closed although none of its closures has begun. The state `CLOSED` alone doesn't say so, because
+ * it is not updated when a closure ends.
+ * @param {Seat} seat
+ */
+export const isClosedIndefinitely = (seat) =>
+  isClosed(seat) && !allPeriods(seat).some((each) => each.closed && each.start < libraryNow().getTime() + minute);
+
+/**
+ * Whether an area counts as closed rather than full, because staff have closed all its seats that are not on loan.
+ * @param {Seat[]} seats
+ * @param {Date} from
+ * @param {Date} [until] includes closures that begin before this time
+ */
+export function areAllClosed(seats, from, until = new Date(+from + 1)) {
+  const isClosedThen = (/** @type {Seat} */ seat) =>
+    isClosedIndefinitely(seat)
+    || allPeriods(seat).some((each) => each.closed && !each.lent && each.start < +until && each.end > +from);
+  return seats.some(isClosedThen) && seats.every((seat) => isClosedThen(seat) || loanPeriodAt(seat, from));
+}
 
 /**
  * Returns the period of the loan or allocation that occupies the seat at the given time, if any.

@@ -1,6 +1,6 @@
 /** The dates of a series of reservations. */
 
-import { endAfter, isoDate, isoTime, toInstant, weekdayOf, weekdays } from '../base/times.js';
+import { endAfter, isoDate, isoTime, toInstant, weekdayOf, daysIntoWeek } from '../base/times.js';
 import { daysAfter } from './slots.js';
 
 /** @typedef {{weekdays: readonly string[], intervalWeeks: number}} Pattern the weekdays are named as in the API */
@@ -9,16 +9,15 @@ import { daysAfter } from './slots.js';
 export const daysAheadMax = 366;
 
 /**
- * Returns the dates from `first` on. Weeks begin on Monday, and the week of `first` is one of those in the series.
+ * Returns the dates from `first` on. The week of `first` is one of those in the series.
  * @param {string} first @param {Pattern} pattern @param {number} countMax
  */
 export function seriesDates(first, pattern, countMax) {
-  const daysSinceMonday = weekdays.indexOf(weekdayOf(first));
   return Array.from({ length: daysAheadMax }, (_, days) => daysAfter(first, days))
     .filter(
       (date, days) =>
         pattern.weekdays.includes(weekdayOf(date))
-        && Math.floor((daysSinceMonday + days) / 7) % pattern.intervalWeeks === 0,
+        && Math.floor((daysIntoWeek(first) + days) / 7) % pattern.intervalWeeks === 0,
     )
     .slice(0, countMax);
 }

@@ -1,6 +1,6 @@
 /** Computes the end times that the rules `slots` and `length_step_minutes` allow. */
 
-import { isoDate, toInstant, isoTime, weekdayOf } from '../base/times.js';
+import { daysIntoWeek, isoDate, toInstant, isoTime, weekdayOf } from '../base/times.js';
 
 /** @typedef {import('./booking-rules.js').BookingRules} BookingRules */
 
@@ -20,6 +20,9 @@ export const splitList = (list) => (list ? list.split(', ') : []);
  */
 export const daysAfter = (day, days) =>
   new Date(Date.parse(day) + days * dayMinutes * minute).toISOString().slice(0, 10);
+
+/** Returns the first date of the library's week that contains a date. @param {string} day */
+export const startOfWeek = (day) => daysAfter(day, -daysIntoWeek(day));
 
 /**
  * Returns the first date on or after `day` that falls on one of the given weekdays.

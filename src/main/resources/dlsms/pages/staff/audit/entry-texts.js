@@ -8,6 +8,7 @@ import {
   isoDate,
   shownDeadline,
   parseTime,
+  mapWeek,
   weekdayList,
 } from '../../shared/base/times.js';
 import { languageName, say } from '../../shared/base/words.js';
@@ -294,7 +295,7 @@ function describeChangedDays(before, after) {
     (text) =>
       new Map((text ? text.split(', ') : []).map((day) => [day.split(' ')[0], day.slice(day.indexOf(' ') + 1)])),
   );
-  return [...new Set([...newHours.keys(), ...oldHours.keys()])]
+  return [...new Set([...mapWeek((day) => day), ...newHours.keys(), ...oldHours.keys()])]
     .filter((day) => oldHours.get(day) !== newHours.get(day))
     .map((day) => {
       const weekday = weekdays.indexOf(/** @type {'MONDAY'} */ (day));

@@ -4,7 +4,7 @@ import { ask, Problem } from '../../shared/api/api.js';
 import { loadOwnFeatures } from '../../shared/api/features.js';
 import { LiveSeats } from '../../shared/api/live.js';
 import { markSignedIn } from '../../shared/api/session.js';
-import { useZone, currentZone } from '../../shared/base/times.js';
+import { useZone, currentZone, useWeekStart } from '../../shared/base/times.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
 import { textContext, isRoom, seatLabel } from '../../shared/domain/availability.js';
 import { closeDialog } from '../../shared/ui/dialog.js';
@@ -345,6 +345,18 @@ export function noteZone(hours) {
   state.lacksZone = !zoneOf(hours, desk.branch);
 }
 
+/** Loads the branch's time zone and the first day of its week. @param {string} branch */
+async function loadCalendar(branch) {
+  const [days, rules] = await Promise.all([
+    ask(`${branchPath(branch)}/openDays?day_count=1`),
+    ask(`${branchPath(branch)}/bookingRules`),
+  ]);
+  if (branch === desk.branch) {
+    useZone(days.time_zone);
+    useWeekStart(rules.week_start);
+  }
+}
+
 /** @param {string} branch the branch id, or empty if no branch exists yet */
 export async function selectBranch(branch) {
   desk.live?.close();
@@ -355,7 +367,7 @@ export async function selectBranch(branch) {
   if (branch) {
     localStorage.setItem(lastBranchKey, branch);
     try {
-      useZone((await ask(`${branchPath(branch)}/openDays?day_count=1`)).time_zone);
+      await loadCalendar(branch);
       state.lacksZone = currentZone() === 'UTC' && may('manage') && !zoneOf(await fetchAllHours(), branch);
       await refreshAreas();
     } catch (error) {
@@ -365,10 +377,12 @@ export async function selectBranch(branch) {
       );
       throw error;
     }
-    state.live = new LiveSeats(branch, () => {
+    const onSeatsChange = () => {
       desk.page?.seatsChanged?.();
       show();
-    });
+    };
+    const onSettingsChange = () => loadOptional(() => loadCalendar(branch)).then(onSeatsChange);
+    state.live = new LiveSeats(branch, onSeatsChange, undefined, onSettingsChange);
   }
   desk.page?.enter?.();
 }

@@ -12,7 +12,7 @@ import {
   isoTime,
   formatWeekday,
   weekdayOf,
-  weekdays,
+  mapWeek,
 } from '../../shared/base/times.js';
 import { say, sayCount } from '../../shared/base/words.js';
 import { isReported, isRoom } from '../../shared/domain/availability.js';
@@ -208,7 +208,7 @@ const repetitionFields = () => html`
   ${isSeries() && state.date ? weekdayChips() : nothing}`;
 
 const weekdayChips = () => html`
-  <div class="series-weekdays" role="group" aria-label=${say('staff.series-weekdays')}>${weekdays.map(
+  <div class="series-weekdays" role="group" aria-label=${say('staff.series-weekdays')}>${mapWeek(
     (weekday, at) => html`
     <button type="button" class="chip" value=${weekday} aria-pressed=${chosenWeekdays().includes(weekday)}
       @click=${() => change({ weekdays: toggleWeekday(chosenWeekdays(), weekday) })}

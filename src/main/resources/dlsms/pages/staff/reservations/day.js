@@ -9,9 +9,10 @@ import {
   formatLastDay,
   libraryNow,
   parseTime,
+  formatDayAndTime,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { closedPeriods, isClosed, overlaps } from '../../shared/domain/availability.js';
+import { closedPeriods, overlaps, isClosedIndefinitely, areAllClosed } from '../../shared/domain/availability.js';
 import { areaName, desk, sayOfSeat, seatCountText, seatName, branchSeats, show } from '../common/desk.js';
 import { setInStoredList, storedList } from '../common/stored-lists.js';
 import { openBookingForm } from './booking.js';
@@ -187,6 +188,7 @@ function nowMark() {
 function heading(area, day, reservations) {
   const usedCount = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
   const totalCount = branchSeats(area).length;
+  const isToday = day.date === isoDate(libraryNow());
   const toggleCollapsed = () => {
     setInStoredList('folded', collapseKey(area), !isCollapsed(area));
     show();
@@ -194,9 +196,9 @@ function heading(area, day, reservations) {
   return html`
     <h2><button aria-expanded=${!isCollapsed(area)} @click=${toggleCollapsed}><span>${areaName(area)}</span>
       <small>${
-        !openPeriodsOn(day, area).length
+        !openPeriodsOn(day, area).length || (isToday && areAllClosed(branchSeats(area), libraryNow()))
           ? say('staff.closed')
-          : day.date === isoDate(libraryNow())
+          : isToday
             ? say('staff.in-use', { used: usedCount, all: totalCount })
             : seatCountText(branchSeats(area))
       }</small></button></h2>`;
@@ -237,9 +239,7 @@ const seatRow = (seat, reservations) => html`
 /** @param {Seat} seat */
 function closureBlocks(seat) {
   const closures = closedPeriods(seat);
-  const now = libraryNow().getTime();
-  const isIndefinite = isClosed(seat) && !closures.some(({ start, end }) => start <= now && end > now);
-  return (isIndefinite ? [{ start: shownPeriod.from, end: shownPeriod.until, reason: '' }] : closures)
+  return (isClosedIndefinitely(seat) ? [{ start: shownPeriod.from, end: shownPeriod.until, reason: '' }] : closures)
     .filter(({ start, end }) => start < shownPeriod.until && end > shownPeriod.from)
     .map(
       ({ start, end, reason }) => html`<span class="block blocked" .style=${blockPosition(start, end)}>
@@ -283,7 +283,8 @@ function block(each, others, seat) {
   const stateText = say(each.status === 'CONFIRMED' && !deadlineText ? 'staff.needs-no-check-in' : statusKey, {
     time: deadlineText,
   });
-  const times = `${formatClock(new Date(from))} – ${formatEnd(new Date(end), new Date(from))}`;
+  const formatStart = isoDate(new Date(from)) === shownPeriod.date ? formatClock : formatDayAndTime;
+  const times = `${formatStart(new Date(from))} – ${formatEnd(new Date(end), new Date(from))}`;
   const seatText = sayOfSeat('staff.seat-named', seat.id);
   return html`
     <button class="block ${kind} ${isMoved ? 'moved' : isMoveOrigin ? 'left' : ''}"

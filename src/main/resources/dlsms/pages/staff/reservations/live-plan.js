@@ -3,7 +3,14 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatClock, shownDeadline, libraryNow, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { isClosed, isReported, isRoom, availability, loanPeriodAt } from '../../shared/domain/availability.js';
+import {
+  isClosed,
+  isReported,
+  isRoom,
+  availability,
+  loanPeriodAt,
+  areAllClosed,
+} from '../../shared/domain/availability.js';
 import { coverSmallSeats, onCoverPressed, positionSeats, planView, seatStateText } from '../../shared/ui/seat-plan.js';
 import { inputValue } from '../common/components.js';
 import { areaName, desk, sayOfSeat, branchSeats, show } from '../common/desk.js';
@@ -51,6 +58,9 @@ export const usableSeatCount = (area) =>
 export function areaPicker(reservations) {
   const area = shownArea()?.id;
   const usedCount = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
+  const usage = areAllClosed(branchSeats(area), libraryNow())
+    ? say('staff.closed')
+    : say('staff.in-use', { used: usedCount, all: usableSeatCount(area) });
   return html`
     <select name="plan-area" aria-label=${say('staff.area')}
         @change=${(/** @type {Event} */ event) => {
@@ -59,7 +69,7 @@ export function areaPicker(reservations) {
         }}>
       ${desk.areas.map(({ id }) => html`<option value=${id} .selected=${id === area}>${areaName(id)}</option>`)}
     </select>
-    <small>${say('staff.in-use', { used: usedCount, all: usableSeatCount(area) })}</small>
+    <small>${usage}</small>
     ${area && zoomedArea === area ? fitButton() : nothing}`;
 }
 

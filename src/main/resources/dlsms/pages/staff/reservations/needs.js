@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { formatClock, libraryNow, parseTime } from '../../shared/base/times.js';
+import { libraryNow, parseTime, formatTimeOrDate } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { isReported } from '../../shared/domain/availability.js';
 import { currentAttention, loanAttention, overdueMax } from '../common/attention.js';
@@ -72,7 +72,7 @@ const linkItem = (text, address, action) => html`
 const heading = (seat, problem) => html`
   <h3 class="problem">${sayOfSeat('staff.seat-named', seat)} ·
     ${say(`staff.problem-${/** @type {'BROKEN'} */ (problem?.kind)}`)}</h3>
-  <p class="small">${say('today.reported-at', { time: formatClock(parseTime(problem?.create_time)) })}</p>`;
+  <p class="small">${say('today.reported-at', { time: formatTimeOrDate(parseTime(problem?.create_time)) })}</p>`;
 
 /** @param {Reservation} each */
 const reporterButton = (each) =>

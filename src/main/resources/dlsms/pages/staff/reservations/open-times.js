@@ -5,7 +5,7 @@ import { ask } from '../../shared/api/api.js';
 import { formatDay, parseTime } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { mergedPeriods } from '../../shared/domain/availability.js';
-import { areaName, desk, branchPath } from '../common/desk.js';
+import { areaName, desk, branchPath, fetchAllHours, refreshAreas } from '../common/desk.js';
 import { dayAndTime } from './reservation.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
@@ -14,25 +14,21 @@ import { dayAndTime } from './reservation.js';
 /** The number of days to search for the next opening. */
 const daysAhead = 31;
 
-/** How long the opening hours are cached. A colleague may change them at any time. */
-const cacheMillis = 5 * 60_000;
-
 let cachedHours = {
   of: '',
-  at: 0,
   /** The opening periods of areas that have their own hours. The empty key is the branch itself. */
   periods: /** @type {Map<string, Period[]>} */ (new Map()),
 };
 
 export function invalidateOpenTimes() {
-  cachedHours.at = 0;
+  cachedHours.of = '';
 }
 
 /** @param {Schemas['OpenDay']} day @returns {Promise<typeof cachedHours>} for `useOpenTimes` */
 export async function loadOpenTimes(day) {
   const { branch } = desk;
-  const cacheKey = [branch, day.date].join();
-  if (cachedHours.of === cacheKey && Date.now() - cachedHours.at < cacheMillis) {
+  const cacheKey = [branch, day.date, desk.live?.settingsVersion].join();
+  if (cachedHours.of === cacheKey) {
     return cachedHours;
   }
   // Start a day earlier, because that day's opening period may last past midnight.
@@ -50,14 +46,12 @@ export async function loadOpenTimes(day) {
       ).days,
     ),
   ];
-  /** @type {[{opening_hours: Schemas['OpeningHours'][]}, [string, Period[]]]} */
-  const [hoursResponse, branchPeriods] = await Promise.all([ask('/v1/openingHours'), load('')]);
+  const [allHours, branchPeriods] = await Promise.all([fetchAllHours(), load(''), refreshAreas()]);
   const areasWithOwnHours = desk.areas.filter(({ id }) =>
-    hoursResponse.opening_hours.some((each) => each.branch === branch && each.area === id),
+    allHours.some((each) => each.branch === branch && each.area === id),
   );
   return {
     of: cacheKey,
-    at: Date.now(),
     periods: new Map([branchPeriods, ...(await Promise.all(areasWithOwnHours.map(({ id = '' }) => load(id))))]),
   };
 }

@@ -15,13 +15,13 @@ import {
 } from '../../shared/base/times.js';
 import { say, sayCount } from '../../shared/base/words.js';
 import { isRoom } from '../../shared/domain/availability.js';
-import { daysAfter } from '../../shared/domain/slots.js';
+import { daysAfter, startOfWeek } from '../../shared/domain/slots.js';
 import { inputValue } from '../common/components.js';
 import { areaName, branchPath, branchSeats, desk, loadAllPages, sayOfSeat } from '../common/desk.js';
 import { loading } from '../common/view-state.js';
 import { openBookingForm } from './booking.js';
 import { openReservation, userName } from './reservation.js';
-import { instantAt, layOutWeek, mondayOf } from './week-layout.js';
+import { instantAt, layOutWeek } from './week-layout.js';
 
 /** @typedef {import('../common/desk.js').Seat} Seat */
 /** @typedef {import('./week-layout.js').Column['blocks'][number]} Block */
@@ -40,7 +40,7 @@ const clickableHoursMin = 0.25;
 /** @type {(import('./week-layout.js').Week & {room: number}) | undefined} */
 let loaded;
 
-/** The room and the Monday of the latest request. */
+/** The room and the week of the latest request. */
 let requested = '';
 
 const roomKey = () => `dlsms.room.${desk.branch}`;
@@ -59,11 +59,11 @@ export async function loadWeek(date) {
   if (!room) {
     return;
   }
-  const monday = mondayOf(date);
-  const request = [room.id, monday].join();
+  const firstDate = startOfWeek(date);
+  const request = [room.id, firstDate].join();
   requested = request;
   // The days around the week are included, because a night may last past midnight.
-  const [first, afterLast] = [daysAfter(monday, -1), daysAfter(monday, 8)];
+  const [first, afterLast] = [daysAfter(firstDate, -1), daysAfter(firstDate, 8)];
   const [start, end] = [first, afterLast].map((each) => toInstant(each, '00:00').toISOString());
   const branch = branchPath(desk.branch);
   const [{ days, booking_rules: rules }, reservations] = await Promise.all([
@@ -74,7 +74,7 @@ export async function loadWeek(date) {
     ),
   ]);
   if (request === requested) {
-    loaded = { room: room.id, monday, days, rules, reservations };
+    loaded = { room: room.id, firstDate, days, rules, reservations };
   }
 }
 
@@ -100,7 +100,7 @@ export function roomPicker(onChosen) {
 /** Renders the week that contains a date. @param {string} date */
 export function weekGrid(date) {
   const room = shownRoom();
-  if (!room || loaded?.room !== room.id || loaded.monday !== mondayOf(date)) {
+  if (!room || loaded?.room !== room.id || loaded.firstDate !== startOfWeek(date)) {
     return loading();
   }
   const { from, until, columns } = layOutWeek(loaded, room, libraryNow());
@@ -134,11 +134,11 @@ function blockView(block, date, room) {
   const { kind, reason, reservation, start, end } = block;
   const position = `--top: ${block.top}; --bottom: ${block.bottom}`;
   if (reservation) {
-    return reservationBlock(reservation, date, position);
+    return reservationBlock(reservation, position);
   }
   const times = timesText(start, end);
   if (kind === 'free') {
-    const label = say('week.reserve', { day: dayName(date), times });
+    const label = say('week.reserve', { day: formatShortDay(new Date(start)), times });
     return html`<button class="vacant" .style=${position} aria-label=${label} title=${label}
       @click=${(/** @type {MouseEvent} */ event) => reserveAt(event, block, date, room)}></button>`;
   }
@@ -150,8 +150,8 @@ function blockView(block, date, room) {
     ><span class=${kind === 'turnover' ? 'unseen' : nothing}>${text}</span><span class="unseen">, ${times}</span></p>`;
 }
 
-/** @param {import('../common/desk.js').Reservation} reservation @param {string} date @param {string} position */
-function reservationBlock(reservation, date, position) {
+/** @param {import('../common/desk.js').Reservation} reservation @param {string} position */
+function reservationBlock(reservation, position) {
   const { party, series_id: series, status } = reservation;
   const others = (party?.people ?? 1) - 1;
   const name = `${userName(reservation)}${others > 0 ? ` +${others}` : ''}`;
@@ -162,7 +162,7 @@ function reservationBlock(reservation, date, position) {
     Boolean,
   );
   const times = timesText(+parseTime(reservation.start_time), +parseTime(reservation.end_time));
-  const label = [name, ...notes, dayName(date), times].join(', ');
+  const label = [name, ...notes, formatShortDay(parseTime(reservation.start_time)), times].join(', ');
   return html`<button class="stay ${awaited ? 'pending' : status === 'COMPLETED' ? 'over' : ''}" .style=${position}
     data-reservation=${reservation.id} aria-label=${label} title=${label} @click=${() => openReservation(reservation)}
     ><b>${name}</b> ${notes.join(' · ')}</button>`;

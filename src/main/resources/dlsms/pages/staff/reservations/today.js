@@ -13,11 +13,14 @@ import {
   toInstant,
   formatShortDay,
   parseTime,
+  formatTimeOrDate,
+  formatDatePart,
 } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { keepsPosition, loanPeriodAt } from '../../shared/domain/availability.js';
-import { daysAfter } from '../../shared/domain/slots.js';
+import { daysAfter, startOfWeek } from '../../shared/domain/slots.js';
 import { currentAttention, loadAttention, loadLoanAttention } from '../common/attention.js';
+import { dateJump } from '../common/date-jump.js';
 import {
   loadAllPages,
   desk,
@@ -40,7 +43,6 @@ import { closedNotice, invalidateOpenTimes, loadOpenTimes, useOpenTimes } from '
 import { loadPublicNotices, publicNoticesCard } from './public-notices.js';
 import { checkIn, openReservation } from './reservation.js';
 import { branchRooms, loadWeek, roomPicker, weekGrid } from './room-week.js';
-import { mondayOf } from './week-layout.js';
 
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
@@ -278,11 +280,14 @@ function showAndRefresh() {
   refresh();
 }
 
-/** @param {number} days */
-function shiftDate(days) {
-  state.date = daysAfter(shownDate(), days);
+/** @param {string} date */
+function showDate(date) {
+  state.date = date;
   showAndRefresh();
 }
+
+/** @param {number} days */
+const shiftDate = (days) => showDate(daysAfter(shownDate(), days));
 
 function backToNow() {
   state.date = '';
@@ -292,14 +297,17 @@ function backToNow() {
 
 function dayChoice() {
   const isWeek = isWeekShown();
-  const monday = mondayOf(shownDate());
-  const dates = isWeek ? [monday, daysAfter(monday, 6)] : [shownDate()];
+  const firstDate = startOfWeek(shownDate());
+  const dates = isWeek ? [firstDate, daysAfter(firstDate, 6)] : [shownDate()];
   const days = isWeek ? 7 : 1;
+  const noonOf = (/** @type {string} */ date) => toInstant(date, '12:00');
   return html`
     <div class="days row" role="group" aria-label=${say(isWeek ? 'week.title' : 'staff.day')}>
       <button class="quiet" aria-label=${say(isWeek ? 'week.before' : 'staff.day-before')}
         @click=${() => shiftDate(-days)}><span class="turns">‹</span></button>
-      <span aria-live="polite">${dates.map((each) => formatShortDay(toInstant(each, '12:00'))).join(' – ')}</span>
+      <span class="unseen" aria-live="polite">${dates.map((each) => formatShortDay(noonOf(each))).join(' – ')}</span>
+      ${isWeek ? nothing : html`<div aria-hidden="true">${formatDatePart(noonOf(shownDate()), 'weekday')}</div>`}
+      ${dateJump(shownDate(), showDate)}
       <button class="quiet" aria-label=${say(isWeek ? 'week.after' : 'staff.day-after')}
         @click=${() => shiftDate(days)}><span class="turns">›</span></button>
       <button class="quiet to-now" @click=${backToNow}>${say('today.now')}</button>
@@ -381,7 +389,7 @@ function waitlistSection() {
       (each) => html`<li>
     <span class="name">${each.user_name}</span>
     <small>${seatOf(each.seat_id)}
-      <time>${`${say('staff.since')} ${formatClock(parseTime(each.create_time))}`}</time></small>
+      <time>${`${say('staff.since')} ${formatTimeOrDate(parseTime(each.create_time))}`}</time></small>
     <button aria-label="${say('staff.give-seat')}: ${each.user_name}"
       @click=${() =>
         openBookingForm({

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { formatClock, formatDayAndTime, shownDeadline, formatEnd, parseTime } from '../../shared/base/times.js';
+import { formatDayAndTime, formatEnd, parseTime, formatDeadline } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { hasOffer, keepsPosition } from '../../shared/domain/availability.js';
 import {
@@ -85,7 +85,7 @@ const statusText = (each) =>
     ? say('staff.waits-since', { time: formatTime(each.create_time) })
     : each.offer_end_time
       ? sayOfSeat(each.held ? 'staff.holds-until' : 'staff.offered-until', each.offered_seat_id, {
-          time: formatClock(shownDeadline(parseTime(each.offer_end_time))),
+          time: formatDeadline(each.offer_end_time),
         })
       : hasOffer(each)
         ? sayOfSeat('staff.offer-stands', each.available_seat_id, { time: formatTime(each.notify_time) })

@@ -1,7 +1,7 @@
 /** Works out the columns of a room's week. Positions are wall-clock hours after a column's midnight. */
 
-import { isoDate, isoTime, parseTime, toInstant, weekdayOf, weekdays } from '../../shared/base/times.js';
-import { closedPeriods, isClosed, mergedPeriods } from '../../shared/domain/availability.js';
+import { isoDate, isoTime, parseTime, toInstant, weekdays } from '../../shared/base/times.js';
+import { closedPeriods, mergedPeriods, isClosedIndefinitely } from '../../shared/domain/availability.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 
 /** @typedef {import('../common/desk.js').Reservation} Reservation */
@@ -13,7 +13,7 @@ import { daysAfter } from '../../shared/domain/slots.js';
 
 /**
  * @typedef {object} Week
- * @property {string} monday
+ * @property {string} firstDate
  * @property {Schemas['BookingDay'][]} days from the day before the week to the day after it
  * @property {Record<string, Schemas['BookingRules']>} rules by the date from which they apply
  * @property {Reservation[]} reservations those of the room
@@ -27,9 +27,6 @@ const freeMillisMin = 15 * minute;
 
 /** The hours that are shown of a week in which the room never opens. */
 const defaultHours = [8, 20];
-
-/** @param {string} date */
-export const mondayOf = (date) => daysAfter(date, -weekdays.indexOf(weekdayOf(date)));
 
 /** @param {string} date @param {number} at */
 const hoursOf = (date, at) =>
@@ -67,7 +64,7 @@ const without = (periods, others) =>
  * @returns {{from: number, until: number, columns: Column[]}}
  */
 export function layOutWeek(week, room, now) {
-  const dates = weekdays.map((_, at) => daysAfter(week.monday, at));
+  const dates = weekdays.map((_, at) => daysAfter(week.firstDate, at));
   const open = mergedPeriods(week.days);
   const used = usedBlocks(week, room, now);
   const turnovers = turnoverBlocks(used, week.rules, now);
@@ -120,14 +117,13 @@ function dayStartHours(days) {
 function usedBlocks({ reservations }, room, now) {
   const stays = reservations.filter(({ status }) => status !== 'CANCELLED' && status !== 'NO_SHOW');
   const closures = closedPeriods(room);
-  const isIndefinite = isClosed(room) && !closures.some(({ start, end }) => start <= +now && end > +now);
   const as = (/** @type {Kind} */ kind, /** @type {Period[]} */ periods) => periods.map((each) => ({ ...each, kind }));
   return [
     ...as(
       'reserved',
       stays.map((reservation) => ({ ...periodOf(reservation), reservation })),
     ),
-    ...as('closed', isIndefinite ? [...closures, { start: +now, end: Infinity }] : closures),
+    ...as('closed', isClosedIndefinitely(room) ? [...closures, { start: +now, end: Infinity }] : closures),
     ...as('lent', room.lent_periods.map(periodOf)),
     ...as('held', room.taken.filter((each) => each.offered).map(periodOf)),
   ];

@@ -1,7 +1,7 @@
 /** Lets staff choose whose booking rules they edit: those of a place, a group of users, a period or weekdays. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatWeekday, weekdays } from '../../shared/base/times.js';
+import { formatWeekday, weekdays, mapWeek } from '../../shared/base/times.js';
 import { byName, say } from '../../shared/base/words.js';
 import { areaChoices, checkbox, field, form, select } from '../common/components.js';
 import { branchName, dismissDialog, desk, showDialog, worksEverywhere } from '../common/desk.js';
@@ -81,7 +81,7 @@ export const dayFields = (prefix = '') => html`
 /** @param {string} prefix @param {readonly string[]} checkedDays */
 export const weekdayBoxes = (prefix = '', checkedDays = []) => html`
   <fieldset class="rule-weekdays"><legend>${say('rules.weekdays')}</legend>
-    ${weekdays.map((day, at) =>
+    ${mapWeek((day, at) =>
       checkbox(formatWeekday(at + 1, 'short'), prefix + day, checkedDays.includes(day)),
     )}</fieldset>`;
 

@@ -1,7 +1,7 @@
 /** The form for the regular weekly opening hours. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { currentZone, isoDate, libraryNow } from '../../shared/base/times.js';
+import { currentZone, isoDate, libraryNow, mapWeek } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
 import { reasonField } from '../common/components.js';
@@ -42,7 +42,7 @@ export function editWeek(place, initialHours, inheritedText, save) {
   const isEmpty = () => week.every((spans) => !spans.length);
   /** Returns a new opening period. A day's first period is copied from the previous day; later periods start empty. */
   const createSpan = (/** @type {Span[]} */ spans, /** @type {number} */ day) =>
-    spans.length ? { opens: '', closes: '' } : { ...(week[Math.max(day - 1, 0)][0] ?? defaultHours) };
+    spans.length ? { opens: '', closes: '' } : { ...(week[(day + 6) % 7][0] ?? defaultHours) };
   const row = (/** @type {Span[]} */ spans, /** @type {number} */ day) => html`
     <tr><th scope="row">${weekdayName(day)}</th><td>${spanFields(spans, weekdayName(day))}
       ${
@@ -75,7 +75,7 @@ export function editWeek(place, initialHours, inheritedText, save) {
   showChangeDialog({
     title: say('staff.usual-week'),
     content: (displaces) => html`
-    <table class="week-form"><tbody>${week.map(row)}</tbody></table>
+    <table class="week-form"><tbody>${mapWeek((_, day) => row(week[day], day))}</tbody></table>
     ${
       isEmpty()
         ? html`<fieldset><legend>${say('staff.no-times')}</legend>

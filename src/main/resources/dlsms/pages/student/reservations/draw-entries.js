@@ -2,7 +2,14 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { formatDeadline, libraryNow, formatPeriod, parseTime, formatWeekday } from '../../shared/base/times.js';
+import {
+  formatDeadline,
+  libraryNow,
+  formatPeriod,
+  parseTime,
+  formatWeekday,
+  mapWeek,
+} from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { act } from '../actions/actions.js';
 import { refreshMine, showSeatOnPlan } from '../state/load.js';
@@ -67,7 +74,11 @@ function edit(entry) {
 }
 
 /** @param {number[]} weekdays */
-const dayNames = (weekdays) => weekdays.map((each) => formatWeekday(each, 'short')).join(', ');
+const dayNames = (weekdays) =>
+  mapWeek((_, at) => at + 1)
+    .filter((each) => weekdays.includes(each))
+    .map((each) => formatWeekday(each, 'short'))
+    .join(', ');
 
 /** @param {Entry} entry */
 const statusText = (entry) =>

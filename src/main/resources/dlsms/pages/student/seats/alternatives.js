@@ -1,17 +1,27 @@
 /** Suggests alternative seats and times when the selected seat is not available. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatClock, formatEnd } from '../../shared/base/times.js';
+import { ask } from '../../shared/api/api.js';
+import { formatEnd, isoDate } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
-import { textContext, isReported, isRoom, availability } from '../../shared/domain/availability.js';
-import { isWalkInOnly } from '../../shared/domain/slots.js';
+import {
+  textContext,
+  isReported,
+  isRoom,
+  availability,
+  areAllClosed,
+  nextClosing,
+} from '../../shared/domain/availability.js';
+import { isWalkInOnly, daysAfter } from '../../shared/domain/slots.js';
 import { reserve, joinWaitlist } from '../actions/actions.js';
 import { resolveOverlap, canMove, moveOffer } from '../reservations/own-seat.js';
 import { asksForPeople } from '../reservations/party.js';
 import { watchArea } from '../state/load.js';
 import * as mine from '../state/mine.js';
 import { seatTextValues, areaName } from '../state/names.js';
+import { branchPath } from '../state/overview.js';
 import * as place from '../state/place.js';
+import { createReader } from '../state/reads.js';
 import { show } from '../state/render.js';
 import { canReserve, endForSeat, laterStartAction, rulesAtRequestedStart } from '../state/requested-period.js';
 import * as selection from '../state/selection.js';
@@ -100,14 +110,42 @@ function sameAreaSuggestion(wish, matchingSeats) {
   return firstFreeTime < wish.closing.getTime()
     ? html`<p>${say('out.first-free', {
         ...textContextOf(matchingSeats),
-        time: formatClock(new Date(firstFreeTime)),
+        time: formatEnd(new Date(firstFreeTime), wish.from),
       })}</p>
       ${laterStartButton(new Date(firstFreeTime))}`
-    : laterStartButton(wish.closing);
+    : areSeatsClosed(matchingSeats, wish.closing)
+      ? nothing
+      : laterStartButton(wish.closing);
+}
+
+/** Whether staff have closed the area's seats at a time. @param {Shown[]} seats @param {Date} at */
+export const areSeatsClosed = (seats, at) =>
+  areAllClosed(
+    seats.map(({ seat }) => seat),
+    at,
+  );
+
+/** Reads the opening periods of other areas. The subject is a list of addresses. */
+const readOpenPeriods = createReader((subject) =>
+  Promise.all(
+    subject.split(' ').map(async (path) => {
+      /** @type {{days: import('../state/types.js').Schemas['BookingDay'][]}} */
+      const { days } = await ask(path);
+      return days.flatMap((day) => day.open_periods);
+    }),
+  ),
+);
+
+/** Returns those of the areas that are open for the whole period. @param {string[]} areas @param {Wish} wish */
+function openAreas(areas, { from, until }) {
+  const path = `${branchPath(place.branch)}/bookingDays?from_date=${daysAfter(isoDate(from), -1)}&day_count=3`;
+  const subject = areas.map((area) => `${path}&area=${encodeURIComponent(area)}`).join(' ');
+  const periods = subject ? readOpenPeriods({ subject, version: place.rules }).value : [];
+  return areas.filter((_, at) => periods && nextClosing(periods[at], from) >= until);
 }
 
 /**
- * Suggests the area with the most free seats.
+ * Suggests the open area with the most free seats.
  * @param {Wish} wish
  */
 function otherAreaSuggestion(wish) {
@@ -122,7 +160,9 @@ function otherAreaSuggestion(wish) {
       freeCountByArea.set(seat.area, (freeCountByArea.get(seat.area) ?? 0) + 1);
     }
   }
-  const [area, freeCount] = [...freeCountByArea].sort((one, other) => other[1] - one[1])[0] ?? [];
+  const areas = openAreas([...freeCountByArea.keys()].sort(), wish);
+  const [area, freeCount] =
+    [...freeCountByArea].sort((one, other) => other[1] - one[1]).find(([id]) => areas.includes(id)) ?? [];
   return area && freeCount
     ? html`<button @click=${() => watchArea(area)}>
     ${sayCount('seats.there', freeCount, { area: areaName(area) })}</button>`
@@ -146,7 +186,7 @@ export const noFreeSeatView = (wish, seats, offersAreas) => html`
     )}
     ${offersAreas ? otherAreaSuggestion(wish) : nothing}
     ${
-      mine.waiting.length
+      mine.waiting.length || areSeatsClosed(seats, wish.from)
         ? nothing
         : html`
       <button class="wait" @click=${() => joinWaitlist(wish.from, wish.until)}>

@@ -1,7 +1,7 @@
 /** The time picker's calendar. Every day can be selected, and one that can't be reserved says why. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatDay, formatShortDay, formatWeekday, isoDate, weekdayOf, weekdays } from '../../shared/base/times.js';
+import { formatDay, formatShortDay, formatWeekday, isoDate, mapWeek, daysIntoWeek } from '../../shared/base/times.js';
 import { locale } from '../../shared/base/words.js';
 import { isRoom, textContext } from '../../shared/domain/availability.js';
 import { dayOn, dayStatus } from '../../shared/domain/booking-times.js';
@@ -121,16 +121,13 @@ function monthHeader(month, date) {
 
 /** @param {Day[]} days @param {string} chosenDate @param {(date: string) => void} select */
 function monthGrid(days, chosenDate, select) {
-  const weekStart = (place.rules.week_start ?? 1) - 1;
-  const blankCount = (weekdays.indexOf(weekdayOf(days[0].date)) - weekStart + 7) % 7;
+  const blankCount = daysIntoWeek(days[0].date);
   const selectable = days.filter((day) => day.kind);
   const tabStop = selectable.find((day) => day.date === chosenDate) ?? selectable[0];
   const today = isoDate(currentSchedule().now);
   return html`
     <div class="month" role="group" aria-labelledby="month-title" @keydown=${moveFocus}>
-      ${weekdays.map(
-        (_, at) => html`<small aria-hidden="true">${formatWeekday(((weekStart + at) % 7) + 1, 'short')}</small>`,
-      )}
+      ${mapWeek((_, at) => html`<small aria-hidden="true">${formatWeekday(at + 1, 'short')}</small>`)}
       ${Array.from({ length: blankCount }, () => html`<span></span>`)}
       ${days.map(
         (day) => html`

@@ -1,7 +1,7 @@
 /** The seat page, which opens first. It shows an area's seats as a plan or a list, and suggests the best match. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { formatClock, formatDay } from '../../shared/base/times.js';
+import { formatClock, formatDay, formatEnd } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import {
   hasPressingOffer,
@@ -35,7 +35,7 @@ import {
 } from '../state/requested-period.js';
 import * as route from '../state/route.js';
 import * as selection from '../state/selection.js';
-import { noFreeSeatView, noAdjacentSeatsView } from './alternatives.js';
+import { noFreeSeatView, noAdjacentSeatsView, areSeatsClosed } from './alternatives.js';
 import { withLaterFreeTime } from './busy-seats.js';
 import { bestSeat, favourites, nearestTo, adjacentFreeSeats } from './choice.js';
 import { requestedDayNotes } from './day-notes.js';
@@ -287,11 +287,7 @@ function seatsPage(wish, seats, isStale) {
         <div class="map"><div class="hall" @click=${choose}>${planView(seats, group, areaOf())}</div></div>`
       }
       <div class="under">
-        ${
-          isStale
-            ? html`<div class="legend">${offlineNotice()}</div>`
-            : legend(wish, allFree.length, isList ? [] : seats)
-        }
+        ${isStale ? html`<div class="legend">${offlineNotice()}</div>` : legend(wish, allFree.length, seats, isList)}
         <div class="zoom">
           <button aria-label=${say('seats.further')} @click=${() => panZoom?.zoomOut()}>−</button>
           <button aria-label=${say('seats.closer')} @click=${() => panZoom?.zoomIn()}>+</button>
@@ -304,12 +300,17 @@ function seatsPage(wish, seats, isStale) {
 /** The free-seat count for screen readers. It is announced when the user changes a filter, not on every live update. */
 const announcedCount = { choice: '', text: '' };
 
-/** @param {Wish} wish @param {number} freeCount @param {Shown[]} seats */
-function legend({ from, until, closing }, freeCount, seats) {
+/** @param {Wish} wish @param {number} freeCount @param {Shown[]} seats @param {boolean} isList */
+function legend({ from, until, closing }, freeCount, seats, isList) {
   const kinds = /** @type {const} */ (['short', 'taken', 'lent', 'closed']);
-  const presentKinds = kinds.filter((kind) => seats.some((each) => each.fits && each.now.kind === kind));
-  const isOpen = closing >= until;
-  const text = isOpen ? sayCount('seats.free-count', freeCount) : closedUntil(from, closing);
+  const presentKinds = kinds.filter((kind) => !isList && seats.some((each) => each.fits && each.now.kind === kind));
+  const isClosedByStaff = areSeatsClosed(seats, from);
+  const isOpen = closing >= until && !isClosedByStaff;
+  const text = isOpen
+    ? sayCount('seats.free-count', freeCount)
+    : isClosedByStaff
+      ? say('when.closed')
+      : closedUntil(from, closing);
   const selectionKey = [
     place.area,
     selection.start,
@@ -340,7 +341,7 @@ function legend({ from, until, closing }, freeCount, seats) {
 function closedUntil(from, closing) {
   const opens = nextOpening(place.openPeriods ?? [], from);
   return closing > from
-    ? say('seats.area-closes-at', { time: formatClock(closing) })
+    ? say('seats.area-closes-at', { time: formatEnd(closing, from) })
     : opens
       ? say('seats.opens', { day: formatDay(opens), time: formatClock(opens) })
       : say('seats.closed-long');

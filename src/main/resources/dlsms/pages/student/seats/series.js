@@ -11,7 +11,7 @@ import {
   formatWeekday,
   parseTime,
   weekdayOf,
-  weekdays,
+  mapWeek,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { isTaken, seatLabel } from '../../shared/domain/availability.js';
@@ -24,7 +24,7 @@ import * as mine from '../state/mine.js';
 import { createReader } from '../state/reads.js';
 import { show } from '../state/render.js';
 import { openingDay, rulesOn } from '../state/requested-period.js';
-import { datesText, noonOf } from './date-texts.js';
+import { datesText } from './date-texts.js';
 import { statusText } from './day-notes.js';
 import { seatTitle } from './rooms.js';
 import { selectValue } from './select-value.js';
@@ -88,7 +88,7 @@ export function seriesSheet(series, close) {
           <small>${title} · ${formatClock(from)} – ${formatEnd(until, from)}</small></div>
         <button class="quiet close" aria-label=${say('seats.close')} @click=${close}>✕</button>
       </div>
-      ${patternControls(possibleDates, dates[dates.length - 1])}
+      ${patternControls(possibleDates, dates[dates.length - 1], startText)}
       <ul class="series-dates" tabindex="0" aria-label=${datesText('dates')}>
         ${dates.map((date, at) => dateRow(date, startText(date), read.value?.[at]))}</ul>
       ${read.problem ? failureView(read) : nothing}
@@ -108,9 +108,9 @@ export function seriesSheet(series, close) {
 const buttonText = (allowed, count) =>
   datesText(!allowed ? 'reserve-none' : allowed < count ? 'reserve-some' : 'reserve-all', { allowed, count });
 
-/** @param {string[]} possibleDates @param {string} lastDate */
-const patternControls = (possibleDates, lastDate) => html`
-  <div class="weekdays" role="group" aria-label=${datesText('weekdays')}>${weekdays.map(
+/** @param {string[]} possibleDates @param {string} lastDate @param {(date: string) => string} startText */
+const patternControls = (possibleDates, lastDate, startText) => html`
+  <div class="weekdays" role="group" aria-label=${datesText('weekdays')}>${mapWeek(
     (weekday, at) => html`
     <button class="chip" value=${weekday} aria-pressed=${draft.weekdays.includes(weekday)}
       @click=${() => change({ weekdays: toggleWeekday(draft.weekdays, weekday) })}
@@ -127,7 +127,7 @@ const patternControls = (possibleDates, lastDate) => html`
       ${possibleDates.map(
         (date) => html`
       <option value=${date} .selected=${date === lastDate}>
-        ${datesText('until', { day: formatShortDay(noonOf(date)) })}</option>`,
+        ${datesText('until', { day: startText(date) })}</option>`,
       )}
     </select>
   </div>`;

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { featureName } from '../../shared/api/features.js';
-import { formatClock, formatEnd, formatMinutes, formatPeriod, parseTime } from '../../shared/base/times.js';
+import { formatEnd, formatMinutes, formatPeriod, parseTime, formatTimeOrDate } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { isReported, isRoom, seatLabel, overlaps, textContext } from '../../shared/domain/availability.js';
 import { nextStepText, plannedStep } from '../../shared/domain/next-step.js';
@@ -127,7 +127,7 @@ export const reportNote = (seat, from) =>
     ? html`<p class="alert seat-report" role="status">
   ${say(`problem.reported-${/** @type {'BROKEN'} */ (seat.report?.kind)}`, {
     ...seatTextValues(seat.id),
-    time: formatClock(parseTime(seat.report?.create_time)),
+    time: formatTimeOrDate(parseTime(seat.report?.create_time)),
   })}</p>`
     : nothing;
 

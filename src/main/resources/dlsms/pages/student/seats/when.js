@@ -9,6 +9,7 @@ import {
   libraryNow,
   toInstant,
   isoTime,
+  formatEnd,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { daysAfter } from '../../shared/domain/slots.js';
@@ -143,7 +144,7 @@ function timeSelects(wish, date) {
         </select></label>
       <label>${say('when.end')}
         <select name="end" @change=${chooseEnd}>
-          ${endChoices(wish).map((each) => option(each, wish.until))}
+          ${endChoices(wish).map((each) => option(each, wish.until, formatEnd(each, wish.from)))}
         </select></label>
     </div>`;
 }

@@ -1,7 +1,7 @@
 /** Loads the days of the current area. The overview has two weeks, and later days are requested when needed. */
 
 import { ask } from '../../shared/api/api.js';
-import { isoDate, libraryNow } from '../../shared/base/times.js';
+import { isoDate, libraryNow, useWeekStart } from '../../shared/base/times.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 import { branchPath } from './overview.js';
 import * as place from './place.js';
@@ -64,6 +64,7 @@ async function loadThrough(known, date) {
 
 /** @param {BookingRules} rules @param {Days} loaded */
 function store(rules, loaded) {
+  useWeekStart(rules.week_start);
   place.setRules(rules, loaded.rules);
   place.setDays(loaded.days);
 }

@@ -205,6 +205,7 @@ export async function loadFirstViewWithRetries(afterFailure = () => {}) {
 export async function refreshMine(needsLatest = false) {
   await load({ own_only: true }, needsLatest);
   mine.countRefresh();
+  loadPlaceIfDue();
 }
 
 /**
@@ -390,7 +391,7 @@ export function watchBranch(branch, area = '') {
   selection.clearSeat();
   requestedPlace = '';
   localStorage.setItem(lastBranchKey, branch);
-  place.watch(new LiveSeats(branch, onSeatsChanged, refreshUserData));
+  place.watch(new LiveSeats(branch, onSeatsChanged, refreshUserData, refreshPlaceSoon));
   loadPlaceIfDue();
 }
 
@@ -476,17 +477,31 @@ function refreshPlace() {
   loadPlaceIfDue();
 }
 
-/** Loads the plans, booking rules and opening hours of the current area, at most once an hour. */
-function loadPlaceIfDue() {
+/** All open pages learn of a changed setting at the same moment, so their requests are spread over this time. */
+const settingsDelayMillisMax = 20_000;
+
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let settingsTimer;
+
+function refreshPlaceSoon() {
+  settingsTimer ??= setTimeout(() => {
+    settingsTimer = undefined;
+    requestedPlace = '';
+    loadPlaceIfDue(true);
+  }, Math.random() * settingsDelayMillisMax);
+}
+
+/** Loads the plans, booking rules and opening hours of the current area, unless they are less than an hour old. */
+function loadPlaceIfDue(needsLatest = false) {
   if (
     session.user
     && place.area
     && !runningEnterCalls
     && (requestedPlace !== placeAndDateKey() || Date.now() - placeRequestedAt > placeCacheMillis)
   ) {
-    loadPlace(askOverview, false)
+    loadPlace(askOverview, needsLatest)
       .catch(() => {})
-      .finally(show); // the next seat update retries
+      .finally(show); // the next seat update or refresh retries
   }
 }
 
@@ -498,6 +513,7 @@ async function loadPlace(source, needsLatest) {
   try {
     const { place: loaded } = await source({ branch: place.branch, area: place.area }, needsLatest);
     if (request === placeRequestCount && loaded?.branch === place.branch && loaded.area === place.area) {
+      place.setBranches(loaded.branches);
       await usePlace(loaded);
     }
   } catch (error) {
