@@ -49,10 +49,10 @@ final class BranchCommand {
     int areas(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
-            @Parameters(paramLabel = "BRANCH", description = "the branch, as in the BRANCH column of 'branch list'")
-                    String branch) {
+            @Parameters(paramLabel = "BRANCH", description = "the name of the branch") String branch) {
         var request = ListAreasRequest.newBuilder().setBranch(branch).build();
         try (LibraryClient client = cluster.open()) {
+            new PlaceLookup(client).check(output, branch, "");
             List<Area> all =
                     client.call(SeatServiceGrpc.getListAreasMethod(), request).getAreasList();
             output.print(() -> TextTable.of(AREAS_HEADER, all, BranchCommand::row), () -> Json.list(all, Json::of));
@@ -109,15 +109,15 @@ final class BranchCommand {
 
     @Command(
             name = "change",
-            description = "Changes how a branch or an area is shown to users. Commands and links keep using the"
-                    + " original name.")
+            description = "Changes how a branch or an area is shown to users. Commands and links also keep"
+                    + " working with the original name.")
     int change(
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Mixin Details details,
-            @Parameters(paramLabel = "BRANCH", description = "the branch, as in the BRANCH column of 'branch list'")
-                    String branch) {
+            @Parameters(paramLabel = "BRANCH", description = "the name of the branch") String branch) {
         try (LibraryClient client = cluster.open()) {
+            new PlaceLookup(client).check(output, branch, details.area == null ? "" : details.area);
             Message changed =
                     details.area == null ? updateBranch(client, details, branch) : updateArea(client, details, branch);
             if (details.area == null && details.floor != null) {

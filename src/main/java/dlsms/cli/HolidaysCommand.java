@@ -59,6 +59,8 @@ final class HolidaysCommand implements Callable<Integer> {
     public Integer call() {
         ByteString calendar = TableFiles.read(file);
         try (LibraryClient client = cluster.open()) {
+            var places = new PlaceLookup(client);
+            places.check(output, branch, "");
             if (listOnly) {
                 printHolidays(client, calendar);
             } else if (!needsConfirmation() || isConfirmed(printHolidays(client, calendar))) {
@@ -68,7 +70,9 @@ final class HolidaysCommand implements Callable<Integer> {
                         .addAllDates(dates)
                         .setCancelReservations(cancelReservations);
                 HoursCommand.print(
-                        output, client.callLong(OpeningHoursServiceGrpc.getImportHolidaysMethod(), request.build()));
+                        output,
+                        places,
+                        client.callLong(OpeningHoursServiceGrpc.getImportHolidaysMethod(), request.build()));
             }
             return ExitCode.OK.number();
         }

@@ -45,7 +45,8 @@ final class HoursCommand {
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
             List<OpeningHours> all = listHours(client).getOpeningHoursList();
-            output.print(() -> TextTable.of(HEADER, all, HoursCommand::row), () -> Json.list(all, Json::of));
+            var places = new PlaceLookup(client);
+            output.print(() -> TextTable.of(HEADER, all, each -> row(each, places)), () -> Json.list(all, Json::of));
             return ExitCode.OK.number();
         }
     }
@@ -87,6 +88,7 @@ final class HoursCommand {
                     int count,
             @Parameters(paramLabel = "BRANCH", description = "name of the branch") String branch) {
         try (LibraryClient client = cluster.open()) {
+            new PlaceLookup(client).check(output, branch, area);
             var request = ListOpenDaysRequest.newBuilder()
                     .setBranch(branch)
                     .setArea(area)
@@ -131,10 +133,12 @@ final class HoursCommand {
             hours.setReason(reason);
         }
         try (LibraryClient client = cluster.open()) {
+            var places = new PlaceLookup(client);
+            places.check(output, hours.getBranch(), hours.getArea());
             if (replace) {
                 hours.setExpectedRevision(listHours(client).getRevision());
             }
-            print(output, client.call(OpeningHoursServiceGrpc.getSetOpeningHoursMethod(), hours.build()));
+            print(output, places, client.call(OpeningHoursServiceGrpc.getSetOpeningHoursMethod(), hours.build()));
             return ExitCode.OK.number();
         }
     }
@@ -144,14 +148,14 @@ final class HoursCommand {
                 OpeningHoursServiceGrpc.getListOpeningHoursMethod(), ListOpeningHoursRequest.getDefaultInstance());
     }
 
-    static void print(Output output, OpeningHours set) {
-        output.print(() -> TextTable.of(HEADER, List.of(set), HoursCommand::row), () -> Json.of(set));
+    static void print(Output output, PlaceLookup places, OpeningHours set) {
+        output.print(() -> TextTable.of(HEADER, List.of(set), each -> row(each, places)), () -> Json.of(set));
     }
 
-    private static List<String> row(OpeningHours hours) {
+    private static List<String> row(OpeningHours hours, PlaceLookup places) {
         return List.of(
-                hours.getBranch().isEmpty() ? "all" : hours.getBranch(),
-                hours.getArea().isEmpty() ? "all" : hours.getArea(),
+                hours.getBranch().isEmpty() ? "all" : places.branchName(hours.getBranch()),
+                hours.getArea().isEmpty() ? "all" : places.areaName(hours.getBranch(), hours.getArea()),
                 orDash(hours.getTimeZone()),
                 hours.getClosedAllWeek()
                         ? "closed"

@@ -36,25 +36,25 @@ final class KeyEffects {
     }
 
     /** @param accountsBefore accounts as they were before; the program's is among them unless it is new */
-    static List<String> describe(List<User> accountsBefore, User after) {
+    static List<String> describe(List<User> accountsBefore, User after, PlaceLookup places) {
         Optional<User> before = accountsBefore.stream()
                 .filter(account -> account.getId() == after.getId())
                 .findFirst();
-        String rights = "Its keys have the rights of " + describeRights(after);
+        String rights = "Its keys have the rights of " + describeRights(after, places);
         if (before.isEmpty()) {
             return List.of("Created the account " + after.getStudentId() + ".", rights + ".");
         }
-        String oldRights = describeRights(before.get());
+        String oldRights = describeRights(before.get(), places);
         return List.of(
                 "The account " + after.getStudentId() + " existed already.",
                 rights
-                        + (oldRights.equals(describeRights(after))
+                        + (oldRights.equals(describeRights(after, places))
                                 ? ", as before."
                                 : ", no longer of " + oldRights + "."),
                 describeEndedKeys(before.get(), after));
     }
 
-    private static String describeRights(User account) {
+    private static String describeRights(User account, PlaceLookup places) {
         if (account.getRole() == User.Role.STAFF) {
             return "full staff";
         }
@@ -67,7 +67,7 @@ final class KeyEffects {
         return "the role " + account.getStaffRole().name().toLowerCase(Locale.ROOT) + " in "
                 + (account.getStaffOfAllBranches()
                         ? "all branches"
-                        : String.join(", ", account.getStaffBranchesList()));
+                        : places.branchNames(account.getStaffBranchesList()));
     }
 
     private static String describeEndedKeys(User before, User after) {

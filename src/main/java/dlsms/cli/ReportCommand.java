@@ -77,11 +77,22 @@ final class ReportCommand implements Callable<Integer> {
                     .setLastDay(begin.plusYears(1).minusDays(1).toString());
         }
         try (LibraryClient client = cluster.openWithLongTimeout()) {
+            var places = new PlaceLookup(client);
+            places.check(output, branch, "");
             BranchReport report = client.callLong(ReportServiceGrpc.getGetBranchReportMethod(), request.build());
             output.print(
-                    () -> year.isEmpty() ? formatReport(report) : formatAnnualReport(report), () -> Json.of(report));
+                    () -> year.isEmpty()
+                            ? formatReport(withNames(report, places))
+                            : formatAnnualReport(withNames(report, places)),
+                    () -> Json.of(report));
             return ExitCode.OK.number();
         }
+    }
+
+    private static BranchReport withNames(BranchReport report, PlaceLookup places) {
+        var named = report.toBuilder().setBranch(places.branchName(report.getBranch()));
+        named.getAreasBuilderList().forEach(area -> area.setArea(places.areaName(report.getBranch(), area.getArea())));
+        return named.build();
     }
 
     private LocalDate startOfYear() {

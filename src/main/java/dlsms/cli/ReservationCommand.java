@@ -56,7 +56,7 @@ final class ReservationCommand {
                             request.setPageToken(token).build()),
                     ListReservationsResponse::getReservationsList,
                     ListReservationsResponse::getNextPageToken);
-            return print(output, reservations);
+            return print(output, new PlaceLookup(client), reservations);
         }
     }
 
@@ -146,6 +146,7 @@ final class ReservationCommand {
         try (LibraryClient client = cluster.open()) {
             return print(
                     output,
+                    new PlaceLookup(client),
                     client.call(ReservationServiceGrpc.getBatchCreateReservationsMethod(), request)
                             .getReservationsList());
         }
@@ -186,7 +187,7 @@ final class ReservationCommand {
 
     private static int callAndPrint(ClusterOptions cluster, Output output, Function<LibraryClient, Reservation> call) {
         try (LibraryClient client = cluster.open()) {
-            return print(output, call.apply(client));
+            return print(output, new PlaceLookup(client), call.apply(client));
         }
     }
 
@@ -294,18 +295,18 @@ final class ReservationCommand {
                 request.toBuilder().setFirstDay(firstDay).setLastDay(lastDay).build()));
     }
 
-    static int print(Output output, List<Reservation> reservations) {
+    static int print(Output output, PlaceLookup places, List<Reservation> reservations) {
         output.print(
-                () -> formatTable(HEADER, reservations, ReservationCommand::row),
+                () -> formatTable(HEADER, reservations, each -> row(each, places)),
                 () -> Json.list(reservations, Json::of));
         return ExitCode.OK.number();
     }
 
-    private static int print(Output output, Reservation reservation) {
+    private static int print(Output output, PlaceLookup places, Reservation reservation) {
         List<String> header = new ArrayList<>(HEADER);
         header.addAll(List.of("MADE", "CHECKED IN"));
         output.print(
-                () -> formatTable(header, List.of(reservation), ReservationCommand::detailedRow),
+                () -> formatTable(header, List.of(reservation), each -> detailedRow(each, places)),
                 () -> Json.of(reservation));
         return ExitCode.OK.number();
     }
@@ -326,22 +327,22 @@ final class ReservationCommand {
         return Stream.concat(cells.stream(), Stream.of(lastDay)).toList();
     }
 
-    private static List<String> detailedRow(Reservation reservation) {
-        List<String> row = new ArrayList<>(row(reservation));
+    private static List<String> detailedRow(Reservation reservation, PlaceLookup places) {
+        List<String> row = new ArrayList<>(row(reservation, places));
         row.add(TimeText.format(reservation.getCreateTime()));
         row.add(reservation.hasCheckInTime() ? TimeText.format(reservation.getCheckInTime()) : "-");
         return row;
     }
 
-    private static List<String> row(Reservation reservation) {
+    private static List<String> row(Reservation reservation, PlaceLookup places) {
         return List.of(
                 Integer.toString(reservation.getId()),
                 reservation.getStatus().name().toLowerCase(Locale.ROOT),
                 TimeText.format(reservation.getStartTime()),
                 TimeText.format(reservation.getEndTime()),
                 Integer.toString(reservation.getSeatId()),
-                reservation.getBranch(),
-                reservation.getArea(),
+                places.branchName(reservation.getBranch()),
+                places.areaName(reservation.getBranch(), reservation.getArea()),
                 Integer.toString(reservation.getUserId()),
                 reservation.getStudentId(),
                 reservation.getUserName());

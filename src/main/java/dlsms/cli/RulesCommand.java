@@ -31,11 +31,12 @@ final class RulesCommand {
     @Command(name = "list", description = "Lists the booking rules of the library, its branches and its areas.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
         try (LibraryClient client = cluster.open()) {
+            var places = new PlaceLookup(client);
             ListBookingRulesResponse response = listRules(client);
             List<BookingRules> all = Stream.concat(
                             response.getBookingRulesList().stream(), response.getWeekdayRulesList().stream())
                     .toList();
-            output.print(() -> TextTable.of(HEADER, all, RulesCommand::row), () -> Json.list(all, Json::of));
+            output.print(() -> TextTable.of(HEADER, all, each -> row(each, places)), () -> Json.list(all, Json::of));
             return ExitCode.OK.number();
         }
     }
@@ -59,13 +60,15 @@ final class RulesCommand {
             @Parameters(paramLabel = "FILE", description = "JSON file with the rules") Path file) {
         List<BookingRules> rules = JsonFile.readAll(file, BookingRules::newBuilder, "rules for booking");
         try (LibraryClient client = cluster.open()) {
+            var places = new PlaceLookup(client);
+            rules.forEach(each -> places.check(output, each.getBranch(), each.getArea()));
             List<BookingRules> savedRules = rules.stream()
                     .map(each -> client.call(
                             BookingRulesServiceGrpc.getSetBookingRulesMethod(),
                             replace ? asReplacement(client, each) : each))
                     .toList();
             output.print(
-                    () -> TextTable.of(HEADER, savedRules, RulesCommand::row),
+                    () -> TextTable.of(HEADER, savedRules, each -> row(each, places)),
                     () -> savedRules.size() == 1 ? Json.of(savedRules.getFirst()) : Json.list(savedRules, Json::of));
             return ExitCode.OK.number();
         }
@@ -89,9 +92,11 @@ final class RulesCommand {
                 .addAllMoreBookingRules(ruleSets.subList(1, ruleSets.size()))
                 .setDayCount(days);
         try (LibraryClient client = cluster.open()) {
+            var places = new PlaceLookup(client);
+            ruleSets.forEach(each -> places.check(output, each.getBranch(), each.getArea()));
             request.setBookingRules(replace ? asReplacement(client, ruleSets.getFirst()) : ruleSets.getFirst());
             BookingRulesTrial trial = client.call(BookingRulesServiceGrpc.getTryBookingRulesMethod(), request.build());
-            output.print(() -> formatTrial(trial) + formatConflicts(trial), () -> Json.of(trial));
+            output.print(() -> formatTrial(trial) + formatConflicts(trial, places), () -> Json.of(trial));
             return ExitCode.OK.number();
         }
     }
@@ -140,10 +145,14 @@ final class RulesCommand {
                                         + String.join(", ", trial.getUntriedRulesList()));
     }
 
-    private static String formatConflicts(BookingRulesTrial trial) {
+    private static String formatConflicts(BookingRulesTrial trial, PlaceLookup places) {
         var text = new StringBuilder();
         for (BookingRulesTrial.Conflict each : trial.getConflictsList()) {
-            String where = Stream.of(each.getBranch(), each.getArea(), each.getGroup(), each.getDay())
+            String where = Stream.of(
+                            places.branchName(each.getBranch()),
+                            places.areaName(each.getBranch(), each.getArea()),
+                            each.getGroup(),
+                            each.getDay())
                     .filter(part -> !part.isEmpty())
                     .collect(Collectors.joining(", "));
             text.append("\nWarning: together, these rules allow no reservation: ")
@@ -153,7 +162,7 @@ final class RulesCommand {
         return text.toString();
     }
 
-    private static List<String> row(BookingRules rules) {
+    private static List<String> row(BookingRules rules, PlaceLookup places) {
         String values = rules.getAllFields().entrySet().stream()
                 .filter(each -> each.getKey().hasPresence()
                         || each.getKey().getNumber() == BookingRules.EXPLANATION_FIELD_NUMBER)
@@ -161,8 +170,8 @@ final class RulesCommand {
                         + quoteIfNeeded(each.getValue().toString()))
                 .collect(Collectors.joining(" "));
         return List.of(
-                rules.getBranch().isEmpty() ? "all" : rules.getBranch(),
-                rules.getArea().isEmpty() ? "all" : rules.getArea(),
+                rules.getBranch().isEmpty() ? "all" : places.branchName(rules.getBranch()),
+                rules.getArea().isEmpty() ? "all" : places.areaName(rules.getBranch(), rules.getArea()),
                 rules.getGroup().isEmpty() ? "all" : rules.getGroup(),
                 formatDays(rules),
                 values.isEmpty() ? "-" : values);

@@ -51,6 +51,10 @@ final class SeatFilter {
             description = "end of the requested period")
     private Timestamp to;
 
+    void checkPlace(PlaceLookup places, Output output) {
+        places.check(output, branch.equals(ALL_BRANCHES) ? "" : branch, area);
+    }
+
     ListSeatsRequest.Builder toRequest() {
         var request =
                 ListSeatsRequest.newBuilder().setBranch(branch).setArea(area).setAvailableOnly(free);

@@ -5,6 +5,7 @@ import dlsms.client.LibraryClient;
 import dlsms.server.exit.ExitCode;
 import dlsms.wire.v1.CreateSeatRequest;
 import dlsms.wire.v1.DeleteSeatFeatureRequest;
+import dlsms.wire.v1.GetSeatRequest;
 import dlsms.wire.v1.ImportServiceGrpc;
 import dlsms.wire.v1.LibraryServiceGrpc;
 import dlsms.wire.v1.ListSeatFeaturesRequest;
@@ -17,6 +18,7 @@ import dlsms.wire.v1.Seat;
 import dlsms.wire.v1.SeatFeature;
 import dlsms.wire.v1.SeatServiceGrpc;
 import dlsms.wire.v1.SetSeatFeatureRequest;
+import dlsms.wire.v1.UpdateSeatRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,23 +41,26 @@ final class SeatsCommand {
     int list(@Mixin ClusterOptions cluster, @Mixin Output output, @Mixin SeatFilter filter, @Mixin PageReader pages) {
         ListSeatsRequest.Builder request = filter.toRequest().setPageSize(pages.pageSize());
         try (LibraryClient client = cluster.open()) {
+            var places = new PlaceLookup(client);
+            filter.checkPlace(places, output);
             List<Seat> seats = pages.read(
                     token -> client.call(
                             SeatServiceGrpc.getListSeatsMethod(),
                             request.setPageToken(token).build()),
                     ListSeatsResponse::getSeatsList,
                     ListSeatsResponse::getNextPageToken);
-            output.print(() -> TextTable.of(HEADER, seats, SeatsCommand::row), () -> Json.list(seats, Json::of));
+            output.print(
+                    () -> TextTable.of(HEADER, seats, each -> row(each, places)), () -> Json.list(seats, Json::of));
             return ExitCode.OK.number();
         }
     }
 
-    private static List<String> row(Seat seat) {
+    private static List<String> row(Seat seat, PlaceLookup places) {
         return List.of(
                 Integer.toString(seat.getId()),
                 seat.getLabel().isEmpty() ? "-" : seat.getLabel(),
-                seat.getBranch(),
-                seat.getArea(),
+                places.branchName(seat.getBranch()),
+                places.areaName(seat.getBranch(), seat.getArea()),
                 seat.getFeaturesCount() == 0 ? "-" : String.join(",", seat.getFeaturesList()),
                 seat.getLent() ? "lent" : seat.getState().name().toLowerCase(Locale.ROOT),
                 formatAvailability(seat));
@@ -89,6 +94,7 @@ final class SeatsCommand {
     @Command(name = "add", description = "Adds a seat and shows its number.")
     int add(@Mixin ClusterOptions cluster, @Mixin Output output, @Mixin SeatOptions seat) {
         try (LibraryClient client = cluster.open()) {
+            new PlaceLookup(client).check(output, seat.branch, seat.area);
             int id = client.call(SeatServiceGrpc.getCreateSeatMethod(), seat.request())
                     .getId();
             var json = new JsonObject();
@@ -108,7 +114,7 @@ final class SeatsCommand {
             List<Reservation> reservations = client.call(
                             ReservationServiceGrpc.getListSeatReservationsMethod(), request)
                     .getReservationsList();
-            return ReservationCommand.print(output, reservations);
+            return ReservationCommand.print(output, new PlaceLookup(client), reservations);
         }
     }
 
@@ -119,8 +125,18 @@ final class SeatsCommand {
             @Mixin SeatChanges changes,
             @Parameters(paramLabel = "SEAT", description = "the seat's number") int seat) {
         try (LibraryClient client = cluster.open()) {
-            Seat changed = client.call(SeatServiceGrpc.getUpdateSeatMethod(), changes.toRequest(seat));
-            output.print(() -> TextTable.of(HEADER, List.of(changed), SeatsCommand::row), () -> Json.of(changed));
+            UpdateSeatRequest request = changes.toRequest(seat);
+            if (request.hasArea()) {
+                var lookup = GetSeatRequest.newBuilder().setSeatId(seat).build();
+                String branch =
+                        client.call(SeatServiceGrpc.getGetSeatMethod(), lookup).getBranch();
+                new PlaceLookup(client).checkArea(output, branch, request.getArea());
+            }
+            Seat changed = client.call(SeatServiceGrpc.getUpdateSeatMethod(), request);
+            var places = new PlaceLookup(client);
+
+            output.print(
+                    () -> TextTable.of(HEADER, List.of(changed), each -> row(each, places)), () -> Json.of(changed));
             return ExitCode.OK.number();
         }
     }

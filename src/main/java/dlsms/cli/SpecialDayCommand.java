@@ -75,8 +75,10 @@ final class SpecialDayCommand implements Callable<Integer> {
                             times.stream().map(SpecialDayCommand::parseOpenTime).toList()));
         }
         try (LibraryClient client = cluster.open()) {
+            var places = new PlaceLookup(client);
+            places.check(output, branch, area);
             OpeningHours hours = client.call(OpeningHoursServiceGrpc.getSetSpecialDaysMethod(), request.build());
-            HoursCommand.print(output, hours);
+            HoursCommand.print(output, places, hours);
             return ExitCode.OK.number();
         }
     }

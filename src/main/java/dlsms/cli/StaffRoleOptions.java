@@ -35,6 +35,12 @@ final class StaffRoleOptions {
                     + " '' for none")
     private List<String> branches;
 
+    void checkBranches(PlaceLookup places, Output output) {
+        if (branches != null) {
+            branches.forEach(branch -> places.check(output, branch, ""));
+        }
+    }
+
     /**
      * Returns the role and its branches, or empty if neither option was given. An omitted option keeps its value.
      *

@@ -54,13 +54,15 @@ final class UserCommand {
             @Parameters(paramLabel = "TEXT", description = "the text to find, in any letter case") String text) {
         var request = ListUsersRequest.newBuilder().setQuery(text).setPageSize(pages.pageSize());
         try (LibraryClient client = cluster.open()) {
+            var places = new PlaceLookup(client);
             List<User> users = pages.read(
                     token -> client.call(
                             AccountServiceGrpc.getListUsersMethod(),
                             request.setPageToken(token).build()),
                     ListUsersResponse::getUsersList,
                     ListUsersResponse::getNextPageToken);
-            output.print(() -> TextTable.of(HEADER, users, UserCommand::row), () -> Json.list(users, Json::of));
+            output.print(
+                    () -> TextTable.of(HEADER, users, each -> row(each, places)), () -> Json.list(users, Json::of));
             return ExitCode.OK.number();
         }
     }
@@ -164,6 +166,8 @@ final class UserCommand {
             @Parameters(paramLabel = "STUDENT_ID", description = "the user whose account is changed")
                     String studentId) {
         try (LibraryClient client = cluster.open()) {
+            var places = new PlaceLookup(client);
+            changes.staffRole.checkBranches(places, output);
             UpdateUserRequest request = changes.toRequest(client, ReservationCommand.userReference(studentId));
             if (mayRemoveRights(request)
                     && KeyEffects.warnOfOwnedKeys(client, output, studentId)
@@ -175,7 +179,7 @@ final class UserCommand {
             if (user.getRemovedCredentialsCount() > 0) {
                 output.printNote(describeRemovedCredentials(user));
             }
-            return print(output, user);
+            return print(output, places, user);
         }
     }
 
@@ -320,6 +324,8 @@ final class UserCommand {
                 .setRole(rights.role())
                 .setDays(days);
         try (LibraryClient client = cluster.open()) {
+            var places = new PlaceLookup(client);
+            staffRole.checkBranches(places, output);
             List<User> before = findPrograms(client, name);
             staffRole
                     .toBranches(() -> before.stream()
@@ -335,7 +341,7 @@ final class UserCommand {
                     () -> key.getToken() + System.lineSeparator() + "for "
                             + key.getUser().getStudentId() + " until " + TimeText.format(key.getExpireTime()),
                     () -> Json.of(key));
-            KeyEffects.describe(before, key.getUser()).forEach(output::printNote);
+            KeyEffects.describe(before, key.getUser(), places).forEach(output::printNote);
             return ExitCode.OK.number();
         }
     }
@@ -384,12 +390,13 @@ final class UserCommand {
                             request.setPageToken(token).build()),
                     ListUsersResponse::getUsersList,
                     ListUsersResponse::getNextPageToken);
+            var places = new PlaceLookup(client);
             List<List<String>> rows = programs.stream()
                     .flatMap(program -> program.getKeysList().stream()
                             .filter(key -> key.getOwnerId() == ownerId)
                             .map(key -> List.of(
                                     program.getStudentId(),
-                                    formatRole(program),
+                                    formatRole(program, places),
                                     key.getKind(),
                                     TimeText.format(key.getCreateTime()),
                                     TimeText.format(key.getExpireTime()))))
@@ -411,7 +418,10 @@ final class UserCommand {
             @Parameters(paramLabel = "PROGRAM", description = "the program's account, api:NAME") String program) {
         var request = AdoptKeysRequest.newBuilder().setUser(ReservationCommand.userReference(program));
         try (LibraryClient client = cluster.open()) {
-            return print(output, client.call(AccountServiceGrpc.getAdoptKeysMethod(), request.build()));
+            return print(
+                    output,
+                    new PlaceLookup(client),
+                    client.call(AccountServiceGrpc.getAdoptKeysMethod(), request.build()));
         }
     }
 
@@ -424,7 +434,10 @@ final class UserCommand {
             @Parameters(paramLabel = "USER", description = ReservationCommand.USER_HELP) String user) {
         var request = RemoveSecondFactorRequest.newBuilder().setUser(ReservationCommand.userReference(user));
         try (LibraryClient client = cluster.open()) {
-            return print(output, client.call(AccountServiceGrpc.getRemoveSecondFactorMethod(), request.build()));
+            return print(
+                    output,
+                    new PlaceLookup(client),
+                    client.call(AccountServiceGrpc.getRemoveSecondFactorMethod(), request.build()));
         }
     }
 
@@ -462,27 +475,27 @@ final class UserCommand {
         var request = SignOutEverywhereRequest.newBuilder().setUser(ReservationCommand.userReference(user));
         try (LibraryClient client = cluster.open()) {
             User updatedUser = client.call(AccountServiceGrpc.getSignOutEverywhereMethod(), request.build());
-            return print(output, updatedUser);
+            return print(output, new PlaceLookup(client), updatedUser);
         }
     }
 
-    private static int print(Output output, User user) {
-        output.print(() -> TextTable.of(HEADER, List.of(user), UserCommand::row), () -> Json.of(user));
+    private static int print(Output output, PlaceLookup places, User user) {
+        output.print(() -> TextTable.of(HEADER, List.of(user), each -> row(each, places)), () -> Json.of(user));
         return ExitCode.OK.number();
     }
 
-    private static List<String> row(User user) {
+    private static List<String> row(User user, PlaceLookup places) {
         return List.of(
                 Integer.toString(user.getId()),
                 user.getStudentId(),
                 user.getName(),
-                formatRole(user),
+                formatRole(user, places),
                 user.getGroup().isEmpty() ? "-" : user.getGroup(),
                 TimeText.format(user.getCreateTime()),
-                formatMayReserve(user));
+                formatMayReserve(user, places));
     }
 
-    private static String formatMayReserve(User user) {
+    private static String formatMayReserve(User user, PlaceLookup places) {
         if (user.getBlocked()) {
             return "no, blocked";
         }
@@ -490,7 +503,9 @@ final class UserCommand {
                 + user.getLocalSuspensionsList().stream()
                         .map(local -> ", in %s from %s"
                                 .formatted(
-                                        local.getArea().isEmpty() ? local.getBranch() : local.getArea(),
+                                        local.getArea().isEmpty()
+                                                ? places.branchName(local.getBranch())
+                                                : places.areaName(local.getBranch(), local.getArea()),
                                         TimeText.format(local.getEndTime())))
                         .collect(Collectors.joining());
     }
@@ -502,7 +517,7 @@ final class UserCommand {
                         "'" + text + "' is none of " + String.join(", ", new TreeSet<>(choices.keySet()))));
     }
 
-    private static String formatRole(User user) {
+    private static String formatRole(User user, PlaceLookup places) {
         if (user.hasEffectiveRole()
                 && !user.getEffectiveRole().equals(user.getStaffRole().name())) {
             return user.getEffectiveRole().toLowerCase(Locale.ROOT);
@@ -515,6 +530,6 @@ final class UserCommand {
         }
         // Show a manager as "staff of <branches>", because scripts expect that text.
         boolean showsRoleName = user.getStaffRole() == StaffRole.DESK || user.getStaffRole() == StaffRole.ANALYST;
-        return (showsRoleName ? staffRoleName : "staff") + " of " + String.join(", ", user.getStaffBranchesList());
+        return (showsRoleName ? staffRoleName : "staff") + " of " + places.branchNames(user.getStaffBranchesList());
     }
 }

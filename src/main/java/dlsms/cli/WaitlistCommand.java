@@ -29,10 +29,12 @@ final class WaitlistCommand {
             @Parameters(paramLabel = "USER", description = ReservationCommand.USER_HELP) String user) {
         var request = ListWaitlistEntriesRequest.newBuilder().setUser(ReservationCommand.userReference(user));
         try (LibraryClient client = cluster.open()) {
+            var places = new PlaceLookup(client);
             List<WaitlistEntry> entries = client.call(
                             WaitlistServiceGrpc.getListWaitlistEntriesMethod(), request.build())
                     .getEntriesList();
-            output.print(() -> TextTable.of(HEADER, entries, WaitlistCommand::row), () -> Json.list(entries, Json::of));
+            output.print(
+                    () -> TextTable.of(HEADER, entries, each -> row(each, places)), () -> Json.list(entries, Json::of));
             return ExitCode.OK.number();
         }
     }
@@ -43,10 +45,10 @@ final class WaitlistCommand {
         @Option(names = "--seat", paramLabel = "NUMBER", description = "only this seat")
         private int seat;
 
-        @Option(names = "--branch", paramLabel = "ID", description = "any seat of this branch")
+        @Option(names = "--branch", paramLabel = "NAME", description = "any seat of this branch")
         private String branch = "";
 
-        @Option(names = "--area", paramLabel = "ID", description = "with --branch: any seat of this area")
+        @Option(names = "--area", paramLabel = "NAME", description = "with --branch: any seat of this area")
         private String area = "";
 
         @Option(
@@ -93,8 +95,10 @@ final class WaitlistCommand {
             @Parameters(paramLabel = "USER", description = ReservationCommand.USER_HELP) String user,
             @Mixin SeatOptions options) {
         try (LibraryClient client = cluster.open()) {
-            return print(
-                    output, client.call(WaitlistServiceGrpc.getCreateWaitlistEntryMethod(), options.toRequest(user)));
+            CreateWaitlistEntryRequest request = options.toRequest(user);
+            var places = new PlaceLookup(client);
+            places.check(output, request.getBranch(), request.getArea());
+            return print(output, places, client.call(WaitlistServiceGrpc.getCreateWaitlistEntryMethod(), request));
         }
     }
 
@@ -105,20 +109,23 @@ final class WaitlistCommand {
             @Parameters(paramLabel = "ENTRY", description = "the entry's number") int entry) {
         var request = DeleteWaitlistEntryRequest.newBuilder().setEntryId(entry).build();
         try (LibraryClient client = cluster.open()) {
-            return print(output, client.call(WaitlistServiceGrpc.getDeleteWaitlistEntryMethod(), request));
+            return print(
+                    output,
+                    new PlaceLookup(client),
+                    client.call(WaitlistServiceGrpc.getDeleteWaitlistEntryMethod(), request));
         }
     }
 
-    private static int print(Output output, WaitlistEntry entry) {
-        output.print(() -> TextTable.of(HEADER, List.of(entry), WaitlistCommand::row), () -> Json.of(entry));
+    private static int print(Output output, PlaceLookup places, WaitlistEntry entry) {
+        output.print(() -> TextTable.of(HEADER, List.of(entry), each -> row(each, places)), () -> Json.of(entry));
         return ExitCode.OK.number();
     }
 
-    private static List<String> row(WaitlistEntry entry) {
+    private static List<String> row(WaitlistEntry entry, PlaceLookup places) {
         return List.of(
                 Integer.toString(entry.getId()),
                 Integer.toString(entry.getUserId()),
-                entry.getBranch(),
+                places.branchName(entry.getBranch()),
                 number(entry.getSeatId()),
                 timeOrDash(entry.hasDesiredTime(), entry.getDesiredTime()),
                 timeOrDash(entry.hasDesiredEndTime(), entry.getDesiredEndTime()),

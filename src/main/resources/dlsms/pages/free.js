@@ -29,8 +29,24 @@
    * @param {FreePlace[]} branches
    */
   function selectPlaces(branches) {
-    const areas = branches.find((each) => each.id === branch)?.areas ?? [];
-    return branch ? areas.filter((each) => !area || each.id === area) : branches;
+    if (!branch) {
+      return branches;
+    }
+    const areas = findPlaces(branches, branch)[0]?.areas ?? [];
+    return area ? findPlaces(areas, area) : areas;
+  }
+
+  /**
+   * Returns the place with this id, or else those with this name in any language.
+   * @param {FreePlace[]} places
+   * @param {string} text
+   */
+  function findPlaces(places, text) {
+    const key = (name = '') => name.normalize('NFKC').replace(/\s+/g, ' ').trim().toUpperCase();
+    const hasName = (/** @type {FreePlace} */ { name, names = {} }) =>
+      [name, ...Object.values(names)].some((each) => key(each) === key(text));
+    const byId = places.find(({ id }) => id === text) ?? places.find(({ id }) => key(id) === key(text));
+    return byId ? [byId] : places.filter(hasName);
   }
 
   /** @param {string} kind @param {...(string | Node)} content */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The description of a branch, an area or the whole library. Renaming doesn't change the id, so records and links stay
@@ -60,6 +61,11 @@ public record PlaceDetails(
         int baseEnd = language.lastIndexOf('-');
         return translatedNames.getOrDefault(
                 language, baseEnd < 0 ? displayName() : displayName(language.substring(0, baseEnd)));
+    }
+
+    /** Returns the display name and its translations. */
+    public Stream<String> allNames() {
+        return Stream.concat(Stream.of(displayName()), translatedNames.values().stream());
     }
 
     /**

@@ -22,6 +22,8 @@ public enum Refusal {
     BRANCH_UNKNOWN(Kind.NOT_FOUND, "Branch not found"),
     /** The branch has no seat in an area with this id. */
     AREA_UNKNOWN(Kind.NOT_FOUND, "Area not found"),
+    /** Another branch, or another area of the branch, has this name in some language. Reports the name. */
+    PLACE_NAME_TAKEN(Kind.EXISTS, "Another place is already called '%s'"),
     /** No seat has this number. */
     SEAT_UNKNOWN(Kind.NOT_FOUND, "Seat not found"),
     /** No area or seat has a picture with this hash. */

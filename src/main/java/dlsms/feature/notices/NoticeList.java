@@ -169,8 +169,18 @@ public final class NoticeList {
                 .limit(max)
                 .map(notice -> notice.kind() == PersonalNotice.Kind.INVITED
                         ? notice.withReason("").withHostName(state::user)
-                        : notice)
+                        : withPlaceName(state, user, notice))
                 .toList();
+    }
+
+    private static PersonalNotice withPlaceName(LibraryState state, UserId user, PersonalNotice notice) {
+        return state.user(user)
+                .map(found -> notice.withPlaceName(
+                        found,
+                        place -> state.places()
+                                .detailsOf(place)
+                                .displayName(found.details().profile().messageLanguage())))
+                .orElse(notice);
     }
 
     /** Returns the branch that a notice concerns, or an empty string for the whole library. */

@@ -1,7 +1,6 @@
 package dlsms.feature.seats;
 
 import dlsms.core.model.PlaceDetails;
-import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.command.LibraryCommand;
@@ -9,7 +8,6 @@ import dlsms.core.model.state.Revisions;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
-import dlsms.core.model.value.TypedText;
 import dlsms.feature.notices.NoticeFeed;
 import dlsms.feature.settings.ChangePreviewProtos;
 import dlsms.feature.settings.Places;
@@ -180,7 +178,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                         .then(change -> places.change(
                                 incoming.call("").withExpectedRevision(request.getExpectedRevision()), scope, change))
                         .thenCompose(result -> result.thenRead(savedDetails -> buildAreas(
-                                        incoming.read(), request.getBranch())
+                                        incoming.read(), savedDetails.scope().branch())
                                 .thenApply(all -> all.map(found -> found.stream()
                                         .filter(each -> each.getId()
                                                 .equals(savedDetails.scope().area()))
@@ -214,20 +212,8 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     private CompletableFuture<Result<List<Seats.SeatView>>> requireBranch(
             Call call, String branch, CompletableFuture<Result<List<Seats.SeatView>>> seatsFound) {
         return seatsFound.thenCompose(found -> found.then(list -> list.isEmpty() && !branch.isEmpty()
-                ? requireBranch(call, branch).thenApply(name -> name.flatMap(any -> found))
+                ? seats.findBranch(call, branch).thenApply(name -> name.flatMap(any -> found))
                 : seatsFound));
-    }
-
-    private static Optional<String> storedBranchName(List<Seats.Branch> branches, String input) {
-        for (Seats.Branch branch : branches) {
-            if (branch.name().equals(input)) {
-                return Optional.of(input);
-            }
-        }
-        return branches.stream()
-                .map(Seats.Branch::name)
-                .filter(name -> TypedText.areEquivalent(name, input))
-                .findFirst();
     }
 
     private static Result<Page> parsePage(ListSeatsRequest request) {
@@ -397,20 +383,13 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         var watcher = new WatchSeatsApi((ServerCallStreamObserver<SeatsChange>) to, changeProtoCache);
         Replies.startStream(
                 to,
-                incoming -> requireBranch(incoming.read().withBatchedRead(), request.getBranch())
+                incoming -> seats.findBranch(incoming.read().withBatchedRead(), request.getBranch())
                         .thenCompose(result -> result.then(
                                 branch -> notices.listenFromNow(incoming.actor().user(), watcher)
                                         .thenApply(watcher::attach)
                                         .thenCompose(any ->
                                                 feed.watch(branch, result.index(), request.getAfterIndex(), watcher))
                                         .thenApply(watch -> Result.ok(watcher.attach(watch))))));
-    }
-
-    /** Returns the stored name of a branch that has seats. */
-    private CompletableFuture<Result<String>> requireBranch(Call call, String input) {
-        return seats.branches(call)
-                .thenApply(all ->
-                        all.flatMap(branches -> Result.of(storedBranchName(branches, input), Refusal.BRANCH_UNKNOWN)));
     }
 
     private static SeatsChange toProto(SeatFeed.Change change) {

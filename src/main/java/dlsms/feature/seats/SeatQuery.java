@@ -26,7 +26,7 @@ sealed interface SeatQuery {
     record Branches() implements SeatQuery {}
 
     /**
-     * Returns the query with place names in their stored spelling. Queries from the original system's API are returned
+     * Returns the query with ids for its place names. Queries from the original system's API are returned
      * unchanged, because that API requires the exact spelling.
      */
     default SeatQuery withStoredNames(PlaceNames names) {
@@ -83,7 +83,10 @@ sealed interface SeatQuery {
         return "seats?branch=" + urlEncode(filter.branch()) + "&area=" + urlEncode(filter.area()) + "&power="
                 + text(filter.power()) + "&monitor=" + text(filter.monitor()) + "&free=" + filter.availableOnly()
                 + (filter.features().isEmpty() ? "" : "&features=" + filter.features())
-                + (filter.retired() ? "&retired" : "");
+                + (filter.retired() ? "&retired" : "")
+                + (filter.namedAreas().isEmpty()
+                        ? ""
+                        : "&areas=" + urlEncode(filter.namedAreas().toString()));
     }
 
     private static String text(Slot window) {

@@ -1,5 +1,7 @@
 package dlsms.feature.settings;
 
+import static java.util.function.Predicate.not;
+
 import dlsms.core.hours.Calendar;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.model.OpeningHours;
@@ -24,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Closes places on the holidays listed in a calendar file. Thread-safe. */
 public final class Holidays {
@@ -83,7 +86,7 @@ public final class Holidays {
 
     /** @param explicitlyOpenDays the special days for which staff have set opening hours */
     private record PlaceCalendar(
-            String branch, List<String> branches, Calendar calendar, Set<LocalDate> explicitlyOpenDays) {}
+            List<String> branchNames, List<String> otherNames, Calendar calendar, Set<LocalDate> explicitlyOpenDays) {}
 
     private static Optional<PlaceCalendar> placeCalendar(LibraryState state, Scope input) {
         List<String> branches =
@@ -91,14 +94,24 @@ public final class Holidays {
         return state.places()
                 .find(input)
                 .map(scope -> new PlaceCalendar(
-                        branchOf(branches, scope),
-                        branches,
+                        namesOf(state, branches.stream().filter(branchOf(branches, scope)::equals)),
+                        namesOf(state, branches.stream().filter(not(branchOf(branches, scope)::equals))),
                         state.calendars().at(scope),
                         state.calendars().get(scope).stream()
                                 .flatMap(set -> set.hours().special().entrySet().stream())
                                 .filter(day -> !day.getValue().isClosed())
                                 .map(day -> day.getKey())
                                 .collect(Collectors.toSet())));
+    }
+
+    /** Returns all that a calendar may call the branches: their names, the translations, and their ids. */
+    private static List<String> namesOf(LibraryState state, Stream<String> branches) {
+        return branches.filter(id -> !id.isEmpty())
+                .flatMap(id -> Stream.concat(
+                        state.places().detailsOf(new Scope(id, "")).allNames(),
+                        Stream.of(id).filter(name -> !state.places().directory().isNameTaken(new Scope(id, ""), name))))
+                .distinct()
+                .toList();
     }
 
     /**
@@ -117,11 +130,13 @@ public final class Holidays {
 
     private Result<HolidayList> read(PlaceCalendar place, byte[] calendar) {
         LocalDate today = place.calendar().day(gateway.now());
-        List<String> otherBranches = place.branches().stream()
-                .filter(each -> !each.equals(place.branch()))
-                .toList();
+
         var window = new HolidayFile.Window(
-                today, today.plusDays(LOOKAHEAD_DAYS), place.calendar().zone(), place.branch(), otherBranches);
+                today,
+                today.plusDays(LOOKAHEAD_DAYS),
+                place.calendar().zone(),
+                place.branchNames(),
+                place.otherNames());
         return switch (HolidayFile.read(calendar, window)) {
             case HolidayFile.Unreadable(String problem) -> invalid("file", problem);
             case HolidayFile.Found(List<HolidayFile.Day> days, int leftOut) ->

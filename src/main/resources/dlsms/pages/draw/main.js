@@ -27,10 +27,15 @@ let allAllocations;
 /** @type {Problem | undefined} */
 let problem;
 /**
- * The branch names in the user's language, by id.
- * @type {Map<string, string>}
+ * The branches and their areas, with names in the user's language.
+ * @type {import('dlsms/api').components['schemas']['FreePlace'][]}
  */
-let branchNames = new Map();
+let branches = [];
+
+const branchOf = (/** @type {string | undefined} */ id) => branches.find((each) => each.id === id);
+
+/** @param {{branch?: string, area: string}} place */
+const areaName = ({ branch, area }) => branchOf(branch)?.areas?.find((each) => each.id === area)?.name || area;
 
 async function load() {
   problem = undefined;
@@ -39,6 +44,7 @@ async function load() {
     if (allocationId) {
       const record = new DrawRecord(
         await ask(`/v1/allocations/${allocationId}/draw`, { token: '', millisMax: requestMillisMax }),
+        areaName,
       );
       currentDraw = { record, tickets: new TicketsView(record, show), check: new DrawCheck(record, show) };
     } else {
@@ -54,12 +60,10 @@ async function load() {
   showLinkedTicket();
 }
 
-/** Loads the branch names. If that fails, the page shows branch ids instead. */
+/** Loads the names of branches and areas. If that fails, the page shows their ids instead. */
 async function loadBranches() {
   const response = await ask('/v1/free', { token: '' }).catch(() => ({ branches: [] }));
-  branchNames = new Map(
-    response.branches.map((/** @type {{id: string, name: string}} */ each) => [each.id, each.name]),
-  );
+  ({ branches } = response);
   show();
 }
 
@@ -105,7 +109,7 @@ const failureAlert = (failure) =>
 /** @param {Allocation} allocation */
 const branchAndPeriod = (allocation) =>
   html`<small>${
-    branchNames.get(allocation.terms.branch) || allocation.terms.branch
+    branchOf(allocation.terms.branch)?.name || allocation.terms.branch
   } · ${loanPeriodText(allocation)}</small>`;
 
 /** @param {Allocation[]} allocations */

@@ -23,8 +23,9 @@ const normalizeCode = (code) =>
     .toUpperCase();
 
 export class DrawRecord {
-  /** @param {Draw} draw */
-  constructor(draw) {
+  /** @param {Draw} draw @param {(place: Place) => string} areaName */
+  constructor(draw, areaName = (place) => place.area) {
+    this.areaName = areaName;
     this.draw = draw;
     this.allocation = draw.allocation;
     this.isDrawn = Boolean(draw.allocation.draw_time);
@@ -69,7 +70,7 @@ export class DrawRecord {
    */
   placeLabel(id) {
     const place = this.placesById.get(id);
-    return !place ? `#${id}` : this.hasUniqueLabels ? place.label : `${place.area} / ${place.label}`;
+    return !place ? `#${id}` : this.hasUniqueLabels ? place.label : `${this.areaName(place)} / ${place.label}`;
   }
 
   /**
@@ -101,7 +102,7 @@ export class DrawRecord {
   findPlaces(query) {
     const text = toSearchText(query);
     return text
-      ? this.places.filter(({ area, label }) => toSearchText(`${area} / ${label}`).includes(text))
+      ? this.places.filter((place) => toSearchText(`${this.areaName(place)} / ${place.label}`).includes(text))
       : this.places;
   }
 }

@@ -167,9 +167,11 @@ export class TicketsView {
         <h2 id="places-title">${drawText('terms.places')}</h2>
         ${this.places.searchField(drawText('places.search'))}
         ${this.places.list(
-          ({ id, area, label, kind }) => html`
-          <li><b>${label}</b> <span class="small">${drawText(/** @type {Text} */ (`kind.${kind}`))} · ${area}</span>
-            <span class="fate">${this.holderView(id)}</span></li>`,
+          (place) => html`
+          <li><b>${place.label}</b>
+            <span class="small">${drawText(`kind.${/** @type {'SEAT'} */ (place.kind)}`)} ·
+              ${this.record.areaName(place)}</span>
+            <span class="fate">${this.holderView(place.id)}</span></li>`,
         )}
       </section>`
       : nothing;

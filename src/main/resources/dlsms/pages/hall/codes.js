@@ -4,6 +4,7 @@ import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../shared/api/api.js';
 import { say } from '../shared/base/words.js';
 import { textContext, isRoom, seatLabel } from '../shared/domain/availability.js';
+import { findPlace } from '../shared/domain/places.js';
 import { baseUrlField, printedBaseUrl, loopbackWarning } from '../shared/ui/printed-address.js';
 import { displayWidth } from '../shared/ui/seat-plan.js';
 
@@ -30,10 +31,10 @@ const page = {
 async function load() {
   try {
     page.branches = (await ask('/v1/branches')).branches;
-    page.branch = (page.branches.find((each) => each.id === page.branch) ?? page.branches[0])?.id ?? '';
+    page.branch = (findPlace(page.branches, page.branch) ?? page.branches[0])?.id ?? '';
     const branchPath = `/v1/branches/${encodeURIComponent(page.branch)}`;
     page.areas = (await ask(`${branchPath}/areas`)).areas;
-    page.area = page.areas.some((each) => each.id === page.area) ? page.area : '';
+    page.area = findPlace(page.areas, page.area)?.id ?? '';
     page.seats = (await ask(`${branchPath}/seats?${new URLSearchParams({ area: page.area })}`)).seats;
     page.notice = '';
   } catch (error) {

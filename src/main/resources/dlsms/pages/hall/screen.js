@@ -6,6 +6,7 @@ import { loadOwnFeatures } from '../shared/api/features.js';
 import { signInMethods } from '../shared/api/session.js';
 import { formatClock, isoDate, libraryNow, formatShortDay, formatEnd } from '../shared/base/times.js';
 import { say } from '../shared/base/words.js';
+import { findPlace } from '../shared/domain/places.js';
 import { nameAndLogo, languageButtons, loadLibrary } from '../shared/ui/library.js';
 import { noticeBanners } from '../shared/ui/public-notices.js';
 import { hasAccount, isKeyRefused, isSetUp, askAsScreen, createAccount, useKey } from './account.js';
@@ -72,7 +73,7 @@ export class Screen {
 
   async loadBranch() {
     this.branches = (await askAsScreen('/v1/branches')).branches;
-    this.branch = this.branches.find((each) => each.id === this.parameters.get('branch')) ?? this.branches[0];
+    this.branch = findPlace(this.branches, this.parameters.get('branch')) ?? this.branches[0];
     this.notice = this.branch ? '' : say('hall-empty');
     if (!this.branch) {
       this.show();
@@ -185,7 +186,7 @@ export class Screen {
     const now = libraryNow();
     const seats = [...(this.seats?.seats.values() ?? [])];
     const hours = /** @type {OpeningHours} */ (this.hours);
-    const area = this.areas.find((each) => each.id === this.parameters.get('area'));
+    const area = findPlace(this.areas, this.parameters.get('area'));
     const shownSeats = seats.filter((each) => !area || each.area === area.id);
     const layout =
       area
@@ -213,7 +214,7 @@ export class Screen {
         <p class="where"><a href=${this.urlOf(this.branch)}>${this.branch?.name}</a></p>
         <time>${formatClock(now)}</time>
         ${banners}</header>
-      ${this.parameters.get('branch') === this.branch?.id ? nothing : this.branchLinks()}
+      ${findPlace(this.branches, this.parameters.get('branch')) ? nothing : this.branchLinks()}
       ${
         layout
           ? planView(layout, seatDataTime, isOpen)

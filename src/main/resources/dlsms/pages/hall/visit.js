@@ -8,6 +8,7 @@ import { byName, say } from '../shared/base/words.js';
 import { textContext, isRoom, mergedPeriods, seatLabel } from '../shared/domain/availability.js';
 import { nearestEnd, offeredEnds } from '../shared/domain/booking-times.js';
 import { nextStepOf, nextStepText } from '../shared/domain/next-step.js';
+import { findPlace } from '../shared/domain/places.js';
 import { digitsForm } from '../shared/ui/digits.js';
 import { displayWidth } from '../shared/ui/seat-plan.js';
 import { openDaysPath } from './hours.js';
@@ -88,7 +89,7 @@ export class KioskVisit {
    */
   async refresh(confirmation = '') {
     const { branches } = await this.ask('/v1/branches');
-    this.branch = (branches.find((/** @type {{id: string}} */ each) => each.id === this.branch) ?? branches[0])?.id;
+    this.branch = (findPlace(branches, this.branch) ?? branches[0])?.id;
     const branchPath = `/v1/branches/${encodeURIComponent(this.branch)}`;
     const hours = await this.ask(`${branchPath}/openDays?day_count=1`);
     const { areas } = await this.ask(`${branchPath}/areas`);

@@ -8,6 +8,7 @@ import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../shared/api/api.js';
 import { useOwnFeatures } from '../shared/api/features.js';
 import { say } from '../shared/base/words.js';
+import { findPlace } from '../shared/domain/places.js';
 import { languageButtons, legalLinks, nameAndLogo, useLibrary } from '../shared/ui/library.js';
 import { noticeBanners } from '../shared/ui/public-notices.js';
 import { loading } from '../shared/ui/view-state.js';
@@ -67,7 +68,8 @@ function content() {
   if (!times) {
     return loading();
   }
-  const branches = times.branches.filter((each) => !requestedBranch || each.id === requestedBranch);
+  const requested = findPlace(times.branches, requestedBranch);
+  const branches = times.branches.filter((each) => !requestedBranch || each === requested);
   return branches.length
     ? branches.map(
         (each) => html`

@@ -64,6 +64,7 @@ public final class Refusals {
             case NOT_FOR_GROUP -> refusal.rejected("groups_excluded", "guest");
             case TOO_FEW_PEOPLE, TOO_MANY_PEOPLE, TOO_FEW_GUESTS, NOT_CONFIRMED_YET -> refusal.rejected(3);
             case GUEST_UNKNOWN -> refusal.rejected("guest", "S7");
+            case PLACE_NAME_TAKEN -> refusal.rejected("place", "Great Hall");
             case GUEST_BUSY -> refusal.rejected(SLOT);
             case NOT_AWAITING_APPROVAL -> refusal.rejected(Reservation.Status.CANCELLED);
             case SEAT_LENT -> refusal.rejected(SLOT).retryableFrom(SLOT.end());

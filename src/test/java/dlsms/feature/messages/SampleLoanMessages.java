@@ -70,6 +70,7 @@ public final class SampleLoanMessages {
         var facts = new LoanMessageData(
                 new Scope("Main", ""),
                 "Main library",
+                PLACE.area(),
                 Optional.of(PLACE),
                 Optional.of(allocation()),
                 List.of(PLACE),

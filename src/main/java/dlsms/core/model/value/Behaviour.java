@@ -28,6 +28,8 @@ public enum Behaviour {
     UNIQUE_CARDS(Level.SEVEN),
     /** A special day only shortens the hours that a place within has of its own, and refusals give a day's hours. */
     NESTED_HOURS(Level.SEVEN),
+    /** Commands find a place by its current name too, and two places of one parent can't have the same name. */
+    PLACE_NAMES(Level.SEVEN),
     /** An erasure removes the reasons of the staff's latest changes that affected the person. */
     ANNOUNCEMENT_ERASURE(Level.SEVEN);
 

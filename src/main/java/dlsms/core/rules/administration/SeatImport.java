@@ -17,6 +17,7 @@ import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.ImportedChanges;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.seating.Displacement;
+import dlsms.core.rules.settings.PlaceRules;
 import dlsms.core.rules.settings.TypedSpelling;
 import dlsms.core.rules.waitlist.OfferWithdrawals;
 import java.util.List;
@@ -86,7 +87,7 @@ final class SeatImport {
     private Optional<Outcome.Rejected> addOrUpdateSeat(LibraryCommand.SeatRow row) {
         LibraryState state = context.state();
         String branch = state.places().resolveBranch(row.branch(), newPlaceNames);
-        String area = state.places().resolveArea(row.area(), newPlaceNames);
+        String area = state.places().resolveArea(branch, row.area(), newPlaceNames);
         Optional<Seat> before = row.seat().isPresent()
                 ? Optional.ofNullable(seatsByNumber.get(row.seat().get().value()))
                 : findByLabel(branch, area, row);
@@ -102,6 +103,10 @@ final class SeatImport {
         var id = new SeatId(state.lastIds().seat() + 1 + changes.addedCount());
         var blank = new Seat(id, branch, area, false, false, false, "", SeatDetails.DEFAULT);
         Seat seat = TypedSpelling.keepInTexts(row.change().applyTo(blank), row.change());
+        Optional<Outcome.Rejected> refusal = PlaceRules.checkPlaceOf(context, seat);
+        if (refusal.isPresent()) {
+            return refusal;
+        }
         spelling.addArea(seat, row.area());
         seatCount += capacityUsedBy(seat);
         changes.add(Cause.SEAT_ADDED, seat);

@@ -154,10 +154,12 @@ final class LoanDraft {
                 || seat(place)
                         .filter(seat -> seat.isClosedIndefinitelyBefore(slot.end()))
                         .isPresent()) {
-            return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected("place", place.displayName()));
+            return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected(
+                    "place", context.state().places().titleOf(place)));
         }
         return committedPeriods(place.number()).anyMatch(context.remainingSlot(slot)::overlaps)
-                ? Optional.of(Refusal.PLACE_PROMISED.rejected("place", place.displayName()))
+                ? Optional.of(Refusal.PLACE_PROMISED.rejected(
+                        "place", context.state().places().titleOf(place)))
                 : Optional.empty();
     }
 
@@ -169,7 +171,8 @@ final class LoanDraft {
                                         .addSeatChange(seat, seat.withLentPeriods(List.of(slot)))
                                         .affectedCount()
                                 > 0)
-                        .map(seat -> Refusal.PLACE_PROMISED.rejected("place", place.displayName())));
+                        .map(seat -> Refusal.PLACE_PROMISED.rejected(
+                                "place", context.state().places().titleOf(place))));
     }
 
     private Optional<Seat> seat(LoanPlace place) {

@@ -154,7 +154,8 @@ final class LoanImport {
     /** Checks the place after all of its changes, so that their order doesn't matter. */
     private Optional<Outcome.Rejected> checkConflicts(LoanDraft draft, LoanPlace place, List<Loan> storedLoans) {
         if (place.outOfOrder() && draft.loansAt(place.number()).anyMatch(loan -> !loan.isOver(draft.now()))) {
-            return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected("place", place.displayName()));
+            return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected(
+                    "place", context.state().places().titleOf(place)));
         }
         if (storedLoans.stream()
                 .filter(loan -> !loan.isOver(draft.now()))
@@ -163,7 +164,8 @@ final class LoanImport {
                                 .filter(rest::overlaps)
                                 .count()
                         > 1)) {
-            return Optional.of(Refusal.PLACE_PROMISED.rejected("place", place.displayName()));
+            return Optional.of(Refusal.PLACE_PROMISED.rejected(
+                    "place", context.state().places().titleOf(place)));
         }
         if (draft.loansAt(place.number()).filter(loan -> loan.key().isOut()).count() > 1) {
             return Optional.of(Refusal.KEY_STILL_OUT.rejected());

@@ -10,6 +10,7 @@ import dlsms.core.model.LoanPlace;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.state.LoanBook;
@@ -17,6 +18,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.TypedText;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.settings.PlaceRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +67,7 @@ final class LoanPlaceRules {
                 .distinct()
                 .filter(existing -> TypedText.areEquivalent(existing, command.area()))
                 .findFirst()
-                .orElseGet(() -> context.state().places().resolveArea(command.area()));
+                .orElseGet(() -> context.state().places().resolveArea(branch, command.area()));
         return Stream.concat(
                         command.labels().stream()
                                 .map(label ->
@@ -83,6 +85,13 @@ final class LoanPlaceRules {
     }
 
     private static Decision add(RuleContext context, List<LoanPlace> newPlaces) {
+        Optional<Outcome.Rejected> refusal = newPlaces.stream()
+                .filter(place -> place.seat().isEmpty())
+                .findFirst()
+                .flatMap(place -> PlaceRules.checkFirstUse(context, new Scope(place.branch(), place.area())));
+        if (refusal.isPresent()) {
+            return Decision.of(refusal.get());
+        }
         LoanBook book = context.state().loans();
         SortedSet<String> existing =
                 book.places().stream().map(LoanPlaceRules::uniqueKey).collect(Collectors.toCollection(TreeSet::new));

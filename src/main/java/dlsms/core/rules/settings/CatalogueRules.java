@@ -92,15 +92,20 @@ public final class CatalogueRules {
         if (!Capacity.hasRoomForSeats(context.state(), 1, policy)) {
             return Decision.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
         }
+        String branch = context.state().places().resolveBranch(command.branch());
         var seat = new Seat(
                 new SeatId(context.state().lastIds().seat() + 1),
-                context.state().places().resolveBranch(command.branch()),
-                context.state().places().resolveArea(command.area()),
+                branch,
+                context.state().places().resolveArea(branch, command.area()),
                 command.power(),
                 command.monitor(),
                 command.maintenance(),
                 "",
                 SeatDetails.DEFAULT);
+        Optional<Outcome.Rejected> refusal = PlaceRules.checkPlaceOf(context, seat);
+        if (refusal.isPresent()) {
+            return Decision.of(refusal.get());
+        }
         return Decision.of(new Outcome.SeatAdded(seat), LibraryEvent.Changed.added(Cause.SEAT_ADDED, seat))
                 .followedBy(
                         new TypedSpelling(context).addArea(seat, command.area()).nameNewAreas());

@@ -5,9 +5,11 @@ import static dlsms.feature.imports.table.SeatTable.BRANCH;
 
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.model.Scope;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.value.TextRule;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.PlaceCells;
 import dlsms.feature.imports.table.PlaceRowGroups;
 import dlsms.feature.imports.table.RemarkRows;
 import dlsms.integration.sheet.Column;
@@ -64,7 +66,9 @@ final class HoursGrid {
                 .distinct()
                 .flatMap(place -> withBranch(PlaceRowGroups.normalize(place)))
                 .collect(Collectors.toSet());
-        List<SheetFile.Line> mappedLines = prepare(job.mapping().applyTo(file)).lines();
+        List<SheetFile.Line> mappedLines = new PlaceCells(prepare(job.mapping().applyTo(file)), job)
+                .withIds()
+                .lines();
         Map<Boolean, List<Integer>> indexesByBlank = IntStream.range(0, mappedLines.size())
                 .boxed()
                 .collect(Collectors.partitioningBy(
@@ -96,7 +100,7 @@ final class HoursGrid {
     }
 
     /** Returns the opening hours of each place in the table. Problems are reported to {@code cells}. */
-    static List<PlaceHours> readPlaces(SheetFile.Table table, CellReader cells) {
+    static List<PlaceHours> readPlaces(SheetFile.Table table, PlaceDirectory places, CellReader cells) {
         List<Column> days = dayColumns(table.columns());
         Optional<String> refusal = checkLayout(table, days);
         refusal.ifPresent(cells::reportProblem);
@@ -104,7 +108,7 @@ final class HoursGrid {
                 ? List.of()
                 : table.lines().stream()
                         .filter(line -> !cells.isSkipped(line))
-                        .flatMap(line -> readPlace(table, line, days, cells).stream())
+                        .flatMap(line -> readPlace(table, line, days, places, cells).stream())
                         .toList();
     }
 
@@ -158,13 +162,13 @@ final class HoursGrid {
     }
 
     private static Optional<PlaceHours> readPlace(
-            SheetFile.Table table, SheetFile.Line line, List<Column> days, CellReader cells) {
+            SheetFile.Table table, SheetFile.Line line, List<Column> days, PlaceDirectory places, CellReader cells) {
         ImportJob.checkCancelled();
         int problemsBefore = cells.problemCount();
         String area = cells.readText(line, AREA, TextRule.AREA).orElse("");
         boolean isLibraryWide = area.isEmpty() && !line.cells().containsKey(BRANCH.name());
         String branch = isLibraryWide ? "" : cells.readRequiredText(line, BRANCH, TextRule.BRANCH);
-        cells.requireUnique(line, area.isEmpty() ? BRANCH : AREA, branch + "/" + area);
+        cells.requireUnique(PlaceCells.withNames(line, places), area.isEmpty() ? BRANCH : AREA, branch + "/" + area);
         if (isRemarkLine(line)) {
             cells.reportProblem(line, days.getFirst(), "the whole week is empty: write the opening times, or closed");
             return Optional.empty();

@@ -6,6 +6,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.rules.context.Decision;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ChangeList;
@@ -62,7 +63,7 @@ public final class HoursImports {
                 "OPENING_HOURS",
                 HoursTable.READER,
                 HoursGrid::isRemarkLine,
-                (table, mapping) -> withMissingPmRemark(table));
+                (table, mapping) -> prepare(withMissingPmRemark(table)));
         return queue.submit(
                 call,
                 source.kind(),
@@ -71,6 +72,10 @@ public final class HoursImports {
                 options.validateOnly(),
                 job -> source.runImport(job, HoursGrid::findBlankWeeks, table -> importFile(job, table, options))
                         .withAdviceOnTitles(OpeningHoursCells.EXPECTED_FORM));
+    }
+
+    private static SheetFile.Table prepare(SheetFile.Table table) {
+        return HoursGrid.isGrid(table) ? HoursGrid.prepare(table) : table;
     }
 
     /**
@@ -94,11 +99,11 @@ public final class HoursImports {
     }
 
     /** Sets the hours place by place. After a failure, importing the same file again applies the rest. */
-    private ImportReport importFile(ImportJob job, SheetFile.Table file, Options options) {
+    private ImportReport importFile(ImportJob job, SheetFile.Table table, Options options) {
         var cells = job.newCellReader(Calendars.NONE);
-        boolean isGrid = HoursGrid.isGrid(file);
-        SheetFile.Table table = isGrid ? HoursGrid.prepare(file) : file;
-        List<PlaceHours> hours = isGrid ? HoursGrid.readPlaces(table, cells) : HoursTable.readPlaces(table, job, cells);
+        List<PlaceHours> hours = HoursGrid.isGrid(table)
+                ? HoursGrid.readPlaces(table, job.places(), cells)
+                : HoursTable.readPlaces(table, job, cells);
         if (job.skippedRows().canSkipMore()) { // don't check a place's hours while some of its rows are invalid
             return new ChangeList().toReport(table, cells);
         }
@@ -121,7 +126,7 @@ public final class HoursImports {
                         table.ignoredTitles(),
                         changes.stream()
                                 .limit(ImportReport.LISTED_MAX)
-                                .map(PlaceChange::toReportChange)
+                                .map(change -> change.toReportChange(job.places()))
                                 .toList(),
                         new ImportReport.Counts(
                                 addedCount, changes.size() - addedCount, unchangedCount, 0, cells.problemCount()),
@@ -154,8 +159,10 @@ public final class HoursImports {
 
     private record PlaceChange(PlacePlan plan, ImportReport.Kind kind, LibraryCommand command) {
 
-        ImportReport.Change toReportChange() {
-            return new ImportReport.Change(plan.place().row(), kind, title(plan.place()), plan.describe());
+        ImportReport.Change toReportChange(PlaceDirectory places) {
+            Scope scope = plan.place().scope();
+            String title = scope.branch().isEmpty() ? "all seats" : places.title(scope);
+            return new ImportReport.Change(plan.place().row(), kind, title, plan.describe());
         }
     }
 
@@ -186,13 +193,6 @@ public final class HoursImports {
         return Optional.empty();
     }
 
-    private static String title(PlaceHours place) {
-        String area = place.scope().area();
-        return place.scope().branch().isEmpty()
-                ? "all seats"
-                : place.scope().branch() + (area.isEmpty() ? "" : ", " + area);
-    }
-
     /**
      * Exports all opening hours as a spreadsheet.
      *
@@ -204,7 +204,7 @@ public final class HoursImports {
                         () -> new Result.Ok<>(SheetWriter.write(export.rows(), asExcel), result.basis()))));
     }
 
-    private record Export(List<OpeningHours> hours, Map<Scope, DayOfWeek> firstWeekdays) {
+    private record Export(List<OpeningHours> hours, Map<Scope, DayOfWeek> firstWeekdays, PlaceDirectory places) {
 
         static Export of(LibraryState state, Instant now) {
             List<OpeningHours> hours = List.copyOf(state.calendars().all());
@@ -214,11 +214,12 @@ public final class HoursImports {
                             .map(OpeningHours::scope)
                             .collect(Collectors.toMap(
                                     place -> place,
-                                    place -> state.rules().at(place, now).firstWeekday())));
+                                    place -> state.rules().at(place, now).firstWeekday())),
+                    state.places().directory());
         }
 
         List<List<String>> rows() {
-            return HoursTable.toExportRows(hours, firstWeekdays::get);
+            return HoursTable.toExportRows(hours, firstWeekdays::get, places);
         }
     }
 }

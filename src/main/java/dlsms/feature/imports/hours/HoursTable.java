@@ -12,8 +12,8 @@ import dlsms.core.hours.ClockTime;
 import dlsms.core.hours.SpecialDay;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Scope;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.value.TextRule;
-import dlsms.core.model.value.TypedText;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.ImportReport;
@@ -194,18 +194,21 @@ final class HoursTable {
      * would apply to more seats than intended.
      */
     static void reportPlaceInUnknownColumn(SheetFile.Table table, ImportJob job, CellReader cells) {
-        Set<String> areas = table.columns().contains(SeatTable.AREA.name())
-                ? Set.of()
-                : job.read(state -> List.copyOf(state.seats())).stream()
-                        .map(seat -> TypedText.comparisonKey(seat.area()))
-                        .collect(Collectors.toSet());
+        PlaceDirectory places = job.places();
+        boolean hasAreas = table.columns().contains(SeatTable.AREA.name());
         table.lines().stream()
                 .limit(ROWS_MAX)
                 .filter(line -> !line.unknownCells().isEmpty())
-                .flatMap(line -> (line.cell(SeatTable.BRANCH).isEmpty()
-                                ? job.read(state -> findPlaceInUnknownColumn(line, state.places()::hasBranch))
-                                : findPlaceInUnknownColumn(line, text -> areas.contains(TypedText.comparisonKey(text))))
-                        .stream())
+                .flatMap(line -> {
+                    String branch = line.cell(SeatTable.BRANCH);
+                    Predicate<String> isPlace = branch.isEmpty()
+                            ? text -> !places.findByName(new Scope(text, "")).isEmpty()
+                            : text -> !hasAreas
+                                    && !text.isEmpty()
+                                    && !places.findByName(new Scope(branch, text))
+                                            .isEmpty();
+                    return findPlaceInUnknownColumn(line, isPlace).stream();
+                })
                 .findFirst()
                 .ifPresent(found -> cells.reportProblem(found.row(), found.column(), found.text()));
     }
@@ -368,7 +371,8 @@ final class HoursTable {
     }
 
     /** Returns all opening hours as rows that can be imported again. */
-    static List<List<String>> toExportRows(List<OpeningHours> all, Function<Scope, DayOfWeek> firstWeekday) {
+    static List<List<String>> toExportRows(
+            List<OpeningHours> all, Function<Scope, DayOfWeek> firstWeekday, PlaceDirectory places) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
                 SeatTable.BRANCH.name(),
@@ -379,20 +383,20 @@ final class HoursTable {
                 REASON.name(),
                 HoursZones.ZONE.name()));
         for (OpeningHours stored : all) {
+            var names = new Scope(places.branchName(stored.scope().branch()), places.areaName(stored.scope()));
             stored.zone()
-                    .ifPresent(zone -> rows.add(
-                            List.of(stored.scope().branch(), stored.scope().area(), "", "", "", "", zone.zone())));
+                    .ifPresent(zone -> rows.add(List.of(names.branch(), names.area(), "", "", "", "", zone.zone())));
             if (!stored.hours().week().isEmpty()) {
                 for (int days = 0; days < DayOfWeek.values().length; days++) {
                     DayOfWeek day = firstWeekday.apply(stored.scope()).plus(days);
                     add(
                             rows,
-                            stored.scope(),
+                            names,
                             day.name(),
                             new SpecialDay(stored.hours().week().getOrDefault(day, List.of()), ""));
                 }
             }
-            stored.hours().special().forEach((date, day) -> add(rows, stored.scope(), date.toString(), day));
+            stored.hours().special().forEach((date, day) -> add(rows, names, date.toString(), day));
         }
         return rows;
     }

@@ -60,9 +60,7 @@ record PlacePlan(PlaceHours place, List<LocalDate> keptClosed, List<SpecialDays>
             PlaceHours place = places.get(days.scope());
             List<String> alsoChanged = InnerPlace.of(days, stored, imported).stream()
                     .filter(inner -> !inner.isUnchanged() && !places.containsKey(inner.scope()))
-                    .map(inner -> inner.scope().area().isEmpty()
-                            ? inner.scope().branch()
-                            : inner.scope().area())
+                    .map(inner -> job.places().name(inner.scope()))
                     .toList();
             List<SpecialDays> within = stored.shortensPlacesWithin() ? openDaysWithin(days, daysByPlace) : List.of();
             plans.put(place.row(), new PlacePlan(place, keptClosed.get(days.scope()), within, alsoChanged));

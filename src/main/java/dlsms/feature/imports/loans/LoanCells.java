@@ -42,7 +42,9 @@ final class LoanCells {
         this.storedLoans = storedLoans;
         this.cells = cells;
         this.userResolver = new RowUserResolver(
-                stateCopy.users(), new UserSeatResolver(stateCopy.users(), List.of(), cells), cells);
+                stateCopy.users(),
+                new UserSeatResolver(stateCopy.users(), List.of(), stateCopy.directory(), cells),
+                cells);
         this.dates = new DayRangeCells(table, cells);
     }
 

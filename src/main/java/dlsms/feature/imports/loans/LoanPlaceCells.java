@@ -1,13 +1,14 @@
 package dlsms.feature.imports.loans;
 
 import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
-import dlsms.feature.imports.people.UserSeatResolver;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.MangledNumbers;
+import dlsms.feature.imports.table.PlaceCells;
 import dlsms.feature.imports.table.SeatTable;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
@@ -73,7 +74,7 @@ final class LoanPlaceCells {
         List<LoanPlace> candidates =
                 placesByLabel.computeIfAbsent(TypedText.comparisonKey(label), any -> new ArrayList<>());
         List<LoanPlace> matches = candidates.stream()
-                .filter(place -> matchesLocation(line, place.branch(), storedLoans.area(place)))
+                .filter(place -> PlaceCells.matches(line, storedLoans.area(place), job.places()))
                 .filter(place -> kind.isEmpty() || place.seat().isPresent() == (kind.get() == LoanPlace.Kind.SEAT))
                 .filter(place -> kind.orElse(place.kind()) == place.kind()
                         || !line.cell(SeatTable.AREA).isEmpty())
@@ -95,17 +96,12 @@ final class LoanPlaceCells {
                 place.withKind(kind.orElse(place.kind())).withOutOfOrder(outOfOrder.orElse(place.outOfOrder()))));
     }
 
-    private static boolean matchesLocation(SheetFile.Line line, String branch, String area) {
-        return UserSeatResolver.matches(line.cell(SeatTable.BRANCH), branch)
-                && UserSeatResolver.matches(line.cell(SeatTable.AREA), area);
-    }
-
     private Optional<LoanPlace> newPlace(SheetFile.Line line, String label, Optional<LoanPlace.Kind> kind) {
         if (line.cell(SeatTable.BRANCH).isEmpty() || line.cell(SeatTable.AREA).isEmpty()) {
             return refuse(line, LoanColumns.LABEL, "is a new place, which needs a branch and an area");
         }
         Optional<Seat> seat = seatsByLabel.getOrDefault(TypedText.comparisonKey(label), List.of()).stream()
-                .filter(each -> matchesLocation(line, each.branch(), each.area()))
+                .filter(each -> PlaceCells.matches(line, Scope.of(each), job.places()))
                 .min(Comparator.comparing(each -> each.details().retired()));
         if (kind.equals(Optional.of(LoanPlace.Kind.SEAT))) {
             return seat.map(found -> new LoanPlace(

@@ -153,10 +153,11 @@ final class LoanTable {
 
     /** Finds the open loans that are missing from the table, but only in the areas that the table mentions. */
     private void findMissing() {
-        Set<Scope> areas = changesByPlace.keySet().stream().map(this::area).collect(Collectors.toSet());
+        Set<Scope> areas =
+                changesByPlace.keySet().stream().map(storedLoans::area).collect(Collectors.toSet());
         for (LoanPlace place : stateCopy.places()) {
             for (Loan loan : storedLoans.loansAt(place)) {
-                if (areas.contains(area(place))
+                if (areas.contains(storedLoans.area(place))
                         && loan.isOpen(stateCopy.now())
                         && loan.canBeReimported()
                         && !loanCells.isMatched(loan)) {
@@ -170,10 +171,6 @@ final class LoanTable {
                 }
             }
         }
-    }
-
-    private Scope area(LoanPlace place) {
-        return new Scope(place.branch(), storedLoans.area(place));
     }
 
     ImportReport report() {

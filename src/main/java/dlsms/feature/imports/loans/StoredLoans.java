@@ -9,6 +9,7 @@ import dlsms.core.model.User;
 import dlsms.core.model.command.ImportLoans;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.imports.table.DayRangeCells;
@@ -39,6 +40,7 @@ final class StoredLoans {
             List<Loan> loans,
             List<User> users,
             List<Seat> seats,
+            PlaceDirectory directory,
             Calendars calendars,
             Instant now) {
 
@@ -48,6 +50,7 @@ final class StoredLoans {
                     List.copyOf(state.loans().loans()),
                     List.copyOf(state.users()),
                     List.copyOf(state.seats()),
+                    state.places().directory(),
                     state.calendars(),
                     now);
         }
@@ -79,12 +82,12 @@ final class StoredLoans {
     }
 
     /** Returns the place's area. A seat may have moved since it became a loan place. */
-    String area(LoanPlace place) {
-        return place.seat().map(seats::get).map(Seat::area).orElse(place.area());
+    Scope area(LoanPlace place) {
+        return place.seat().map(seats::get).map(Scope::of).orElse(new Scope(place.branch(), place.area()));
     }
 
     String title(LoanPlace place) {
-        return place.branch() + ", " + area(place) + ", " + label(place);
+        return stateCopy.directory().title(area(place)) + ", " + label(place);
     }
 
     /** Returns a loan's values. For a loan that ended early, the last day is its last full day. */
@@ -137,8 +140,8 @@ final class StoredLoans {
 
     private List<String> cells(LoanPlace place, Optional<ImportLoans.Row> loan) {
         Map<String, String> fields = fields(place, loan);
-        fields.put(SeatTable.BRANCH.name(), place.branch());
-        fields.put(SeatTable.AREA.name(), area(place));
+        fields.put(SeatTable.BRANCH.name(), stateCopy.directory().branchName(place.branch()));
+        fields.put(SeatTable.AREA.name(), stateCopy.directory().areaName(area(place)));
         fields.put(LoanColumns.LABEL.name(), label(place));
         return LoanColumns.EXPORT_COLUMNS.stream()
                 .map(column -> fields.getOrDefault(column.name(), ""))

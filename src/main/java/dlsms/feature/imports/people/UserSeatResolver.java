@@ -1,10 +1,13 @@
 package dlsms.feature.imports.people;
 
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.value.TypedText;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.MangledNumbers;
+import dlsms.feature.imports.table.PlaceCells;
 import dlsms.feature.imports.table.SeatTable;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
@@ -21,9 +24,10 @@ public final class UserSeatResolver {
     private final MangledNumbers mangledIds;
     private final Map<String, List<Seat>> seatsByLabel;
     private final Map<String, List<Seat>> seatsByNumber;
+    private final PlaceDirectory places;
     private final CellReader cells;
 
-    public UserSeatResolver(List<User> users, List<Seat> seats, CellReader cells) {
+    public UserSeatResolver(List<User> users, List<Seat> seats, PlaceDirectory places, CellReader cells) {
         this.users = users.stream()
                 .filter(user -> !user.isErased())
                 .collect(Collectors.toMap(
@@ -35,6 +39,7 @@ public final class UserSeatResolver {
         this.seatsByLabel =
                 seats.stream().collect(Collectors.groupingBy(seat -> TypedText.comparisonKey(seat.label())));
         this.seatsByNumber = seats.stream().collect(Collectors.groupingBy(seat -> Integer.toString(seat.number())));
+        this.places = places;
         this.cells = cells;
     }
 
@@ -74,9 +79,8 @@ public final class UserSeatResolver {
                 number.isEmpty() ? seatsByLabel.get(TypedText.comparisonKey(label)) : seatsByNumber.get(number);
         List<Seat> matchingSeats = Stream.ofNullable(named)
                 .flatMap(List::stream)
-                .filter(seat -> matches(label, seat.label())
-                        && matches(line.cell(SeatTable.BRANCH), seat.branch())
-                        && matches(line.cell(SeatTable.AREA), seat.area()))
+                .filter(seat -> (label.isEmpty() || TypedText.areEquivalent(label, seat.label()))
+                        && PlaceCells.matches(line, Scope.of(seat), places))
                 .toList();
         List<Seat> preferredSeats = matchingSeats.stream()
                 .filter(seat -> matchingSeats.size() == 1 || !seat.details().retired())
@@ -84,7 +88,8 @@ public final class UserSeatResolver {
         if (preferredSeats.size() == 1) {
             return Optional.of(preferredSeats.getFirst());
         }
-        String input = Stream.of(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA), label, number)
+        SheetFile.Line withNames = PlaceCells.withNames(line, places);
+        String input = Stream.of(withNames.cell(SeatTable.BRANCH), withNames.cell(SeatTable.AREA), label, number)
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(", ", "'", "'"));
         cells.reportProblem(
@@ -95,9 +100,5 @@ public final class UserSeatResolver {
                         : input + " can be " + matchingSeats.size()
                                 + " seats: add the branch and the area, or the number");
         return Optional.empty();
-    }
-
-    public static boolean matches(String input, String name) {
-        return input.isEmpty() || TypedText.areEquivalent(input, name);
     }
 }

@@ -5,6 +5,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.state.Retention;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.SeatId;
@@ -22,12 +23,18 @@ import java.util.function.Consumer;
  * @param lastReservationId the newest reservation's number
  */
 record ReservationData(
-        List<User> users, Timetable seats, Calendars calendars, Retention retention, int lastReservationId) {
+        List<User> users,
+        Timetable seats,
+        PlaceDirectory places,
+        Calendars calendars,
+        Retention retention,
+        int lastReservationId) {
 
     static ReservationData of(LibraryState state) {
         return new ReservationData(
                 List.copyOf(state.users()),
                 state.timetable(),
+                state.places().directory(),
                 state.calendars(),
                 state.retention(),
                 state.lastIds().reservation());

@@ -1,6 +1,7 @@
 package dlsms.feature.imports.reservations;
 
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.command.ImportReservations.Extras;
 import dlsms.core.model.command.ImportReservations.Row;
@@ -179,8 +180,8 @@ public final class ReservationExport {
         return List.of(
                 entry.id(),
                 entry.person(),
-                seat.branch(),
-                seat.area(),
+                data.places().branchName(seat.branch()),
+                data.places().areaName(Scope.of(seat)),
                 seat.label(),
                 seatDescriptions.get(seat.id()).number(),
                 format.apply(row.slot().start()),

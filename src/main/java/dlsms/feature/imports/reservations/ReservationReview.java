@@ -2,6 +2,7 @@ package dlsms.feature.imports.reservations;
 
 import dlsms.core.model.command.ImportReservations.Row;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
@@ -33,6 +34,7 @@ final class ReservationReview {
 
     private final ReservationMatcher matcher;
     private final Set<ReservationId> idsToDelete;
+    private final PlaceDirectory places;
     private final Instant now;
     private final boolean skipsConflicts;
     private final Map<UserId, List<Row>> acceptedRowsByUser = new HashMap<>();
@@ -42,12 +44,17 @@ final class ReservationReview {
     private int leftOutCount;
 
     ReservationReview(
-            ReservationMatcher matcher, List<StoredReservation> idsToDelete, Instant now, boolean skipsConflicts) {
+            ReservationMatcher matcher,
+            List<StoredReservation> idsToDelete,
+            PlaceDirectory places,
+            Instant now,
+            boolean skipsConflicts) {
         this.idsToDelete = idsToDelete.stream()
                 .filter(StoredReservation::wasOpen)
                 .map(each -> new ReservationId(each.number()))
                 .collect(Collectors.toSet());
         this.matcher = matcher;
+        this.places = places;
         this.now = now;
         this.skipsConflicts = skipsConflicts;
     }
@@ -133,7 +140,10 @@ final class ReservationReview {
                     .map(each -> "; its outdated reservation " + each.number() + " is deleted")
                     .orElse("");
             conflicts.add(new ImportReport.Conflict(
-                    entry.row(), entry.title() + ", " + entry.format(entry.slot()), text + deletionRemark, isLeftOut));
+                    entry.row(),
+                    entry.title(places) + ", " + entry.format(entry.slot()),
+                    text + deletionRemark,
+                    isLeftOut));
         }
     }
 }

@@ -5,6 +5,7 @@ import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.Seat;
 import dlsms.core.model.command.ImportReservations.Extras;
 import dlsms.core.model.command.ImportReservations.Row;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -98,8 +99,8 @@ record ReservationRow(
                 hasPartySize);
     }
 
-    String title() {
-        return (person.isEmpty() ? "no name" : person) + " at " + new SeatTable().title(seat);
+    String title(PlaceDirectory places) {
+        return (person.isEmpty() ? "no name" : person) + " at " + SeatTable.title(seat, places);
     }
 
     String details() {

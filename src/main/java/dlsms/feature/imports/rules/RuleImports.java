@@ -7,6 +7,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.command.LibraryCommand.SetBookingRules;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.feature.imports.table.ChangeList;
 import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.ImportProgress;
@@ -57,13 +58,14 @@ public record RuleImports(Gateway gateway, ImportQueue queue) {
             SetBookingRules command = job.read(state -> BookingSettings.withStoredRules(state, ruleSet.command()));
             Map<String, String> newFields = RuleTable.fields(command.values(), command.terms());
             String group = target.scope().group();
-            String title =
-                    target.title() + (group.isEmpty() || groups.contains(group) ? "" : " (no account has this group)");
+            String title = target.title(job.places())
+                    + (group.isEmpty() || groups.contains(group) ? "" : " (no account has this group)");
             Map<String, String> oldFields = storedRules.getOrDefault(target, Map.of());
             if (changes.compare(ruleSet.row(), title, oldFields, newFields)) {
                 commands.add(command);
                 checkCommand(job, command)
-                        .ifPresent(why -> cells.reportProblem(ruleSet.row(), "", target.title() + ": " + why));
+                        .ifPresent(
+                                why -> cells.reportProblem(ruleSet.row(), "", target.title(job.places()) + ": " + why));
             }
         });
         if (storedRules.size() + changes.count(ImportReport.Kind.ADDED) > PlaceRecord.RECORD_NUMBER_MAX) {
@@ -72,7 +74,7 @@ public record RuleImports(Gateway gateway, ImportQueue queue) {
         }
         storedRules.keySet().removeAll(ruleSets.keySet());
         if (job.skippedRows().canFindMissing()) {
-            storedRules.forEach((target, fields) -> changes.addMissing(target.title(), fields));
+            storedRules.forEach((target, fields) -> changes.addMissing(target.title(job.places()), fields));
         }
         ImportReport report = changes.toReport(table, cells);
         if (validateOnly || !report.isValid()) {
@@ -95,9 +97,12 @@ public record RuleImports(Gateway gateway, ImportQueue queue) {
 
     /** @param asExcel true for an Excel workbook, false for CSV */
     public CompletableFuture<Result<byte[]>> export(Call call, boolean asExcel) {
-        return gateway.read(call, RuleImports::allRules)
-                .thenCompose(result -> gateway.runAsync(
-                        () -> result.map(all -> SheetWriter.write(RuleTable.toExportRows(all), asExcel))));
+        record Export(List<BookingRules> rules, PlaceDirectory places) {}
+        return gateway.read(
+                        call,
+                        state -> new Export(allRules(state), state.places().directory()))
+                .thenCompose(result -> gateway.runAsync(() -> result.map(
+                        all -> SheetWriter.write(RuleTable.toExportRows(all.rules(), all.places()), asExcel))));
     }
 
     private static List<BookingRules> allRules(LibraryState state) {

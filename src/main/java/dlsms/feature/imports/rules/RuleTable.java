@@ -7,6 +7,7 @@ import dlsms.core.model.PlaceRecord;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand.SetBookingRules;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
 import dlsms.feature.imports.table.CellReader;
@@ -80,9 +81,8 @@ final class RuleTable {
             return new Target(rules.scope(), rules.terms().days(), rules.terms().weekdays());
         }
 
-        String title() {
-            return (scope.branch().isEmpty() ? "all seats" : scope.branch())
-                    + (scope.area().isEmpty() ? "" : ", " + scope.area())
+        String title(PlaceDirectory places) {
+            return (scope.branch().isEmpty() ? "all seats" : places.title(scope))
                     + (scope.group().isEmpty() ? "" : ", group " + scope.group())
                     + days.map(range -> ", " + range.first() + " to " + range.last())
                             .orElse("")
@@ -271,7 +271,8 @@ final class RuleTable {
                 .distinct()
                 .toList();
         if (explanations.size() > 1) {
-            cells.reportProblem(line, EXPLANATION, "an earlier row for " + target.title() + " has another explanation");
+            cells.reportProblem(
+                    line, EXPLANATION, "an earlier row for " + target.title(job.places()) + " has another explanation");
         }
         var terms = new RuleTerms(
                 texts, target.days(), target.weekdays(), explanations.isEmpty() ? "" : explanations.getFirst());
@@ -304,7 +305,7 @@ final class RuleTable {
      * Returns the column titles and rows of an export. The last column, for weekdays, is included only if some rule is
      * limited to certain weekdays.
      */
-    static List<List<String>> toExportRows(List<BookingRules> all) {
+    static List<List<String>> toExportRows(List<BookingRules> all, PlaceDirectory places) {
         List<List<String>> rows = new ArrayList<>(List.of(SOURCE.reader().columnNames()));
         var generalFirst = Comparator.comparing(BookingRules::scope)
                 .thenComparing(ruleSet -> ruleSet.terms().days().isPresent())
@@ -316,8 +317,8 @@ final class RuleTable {
             String last = terms.days().map(days -> days.last().toString()).orElse("");
             valueCells(ruleSet.values(), terms)
                     .forEach((rule, value) -> rows.add(List.of(
-                            scope.branch(),
-                            scope.area(),
+                            places.branchName(scope.branch()),
+                            places.areaName(scope),
                             scope.group(),
                             first,
                             last,

@@ -1,12 +1,12 @@
 package dlsms.feature.imports.table;
 
 import static dlsms.feature.imports.table.SeatTable.ACTIVE;
-import static dlsms.feature.imports.table.SeatTable.AREA;
-import static dlsms.feature.imports.table.SeatTable.BRANCH;
 import static dlsms.feature.imports.table.SeatTable.LABEL;
 import static dlsms.feature.imports.table.SeatTable.NUMBER;
 
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.value.TypedText;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.Mapping;
@@ -16,6 +16,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -74,8 +75,8 @@ final class AmbiguousTitles {
     }
 
     private static SheetFile resolveSeatNumber(SheetFile.Table table, String title, ImportJob job) {
-        SheetFile.Table mappedTable = job.mapping().applyTo(table);
-        Set<Match> matches = findMatches(mappedTable, job.read(state -> List.copyOf(state.seats())));
+        SheetFile.Table mappedTable = new PlaceCells(job.mapping().applyTo(table), job).withIds();
+        Set<Match> matches = findMatches(mappedTable, job.read(state -> List.copyOf(state.seats())), job.places());
         boolean canBeLabels = !mappedTable.columns().contains(LABEL.name());
         boolean canBeIds = !matches.contains(Match.NOTHING) && !matches.contains(Match.LABEL);
         if (canBeLabels && !canBeIds && !matches.contains(Match.ID)) {
@@ -90,7 +91,7 @@ final class AmbiguousTitles {
                 table.titleRow());
     }
 
-    private static Set<Match> findMatches(SheetFile.Table table, List<Seat> seats) {
+    private static Set<Match> findMatches(SheetFile.Table table, List<Seat> seats, PlaceDirectory places) {
         var byId = seats.stream().collect(Collectors.toMap(seat -> Integer.toString(seat.number()), seat -> seat));
         var byLabel = seats.stream().collect(Collectors.groupingBy(seat -> TypedText.comparisonKey(seat.label())));
         Set<Match> matches = EnumSet.noneOf(Match.class);
@@ -99,13 +100,14 @@ final class AmbiguousTitles {
             String cell = line.cell(NUMBER);
             if (!cell.isEmpty()) {
                 String number = MangledNumbers.repairNumber(cell);
+                Predicate<Seat> isInPlace = seat -> PlaceCells.matches(line, Scope.of(seat), places);
                 matches.add(classifyMatch(
                         line,
-                        Optional.ofNullable(byId.get(number)).filter(seat -> isInPlace(seat, line)),
+                        Optional.ofNullable(byId.get(number)).filter(isInPlace),
                         byLabel
                                 .getOrDefault(TypedText.comparisonKey(cell), byLabel.getOrDefault(number, List.of()))
                                 .stream()
-                                .filter(seat -> isInPlace(seat, line))
+                                .filter(isInPlace)
                                 .toList()));
             }
         }
@@ -123,10 +125,5 @@ final class AmbiguousTitles {
             return Match.ID;
         }
         return seatsWithLabel.equals(List.of(seatById.get())) ? Match.SAME_SEAT : Match.TWO_SEATS;
-    }
-
-    private static boolean isInPlace(Seat seat, SheetFile.Line line) {
-        return (line.cell(BRANCH).isEmpty() || TypedText.areEquivalent(line.cell(BRANCH), seat.branch()))
-                && (line.cell(AREA).isEmpty() || TypedText.areEquivalent(line.cell(AREA), seat.area()));
     }
 }

@@ -6,6 +6,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.LibraryRules;
@@ -53,6 +54,7 @@ public final class ImportJob {
     private SkippedRows skippedRows;
     private Upload upload;
     private long lastIndex;
+    private Optional<PlaceDirectory> places = Optional.empty();
     private volatile Optional<Failure.HeapFull> heapRefusal = Optional.empty();
     private volatile ImportProgress progress = ImportProgress.WAITING;
 
@@ -103,6 +105,7 @@ public final class ImportJob {
         } finally {
             releaseFile();
             skippedRows = new SkippedRows(false); // the queue remembers finished jobs
+            places = Optional.empty();
             progress = progress.withResult(result);
         }
         return result;
@@ -209,6 +212,14 @@ public final class ImportJob {
         // The first read uses the caller's consistency level. Later reads only have to be as recent as that read and
         // the job's own writes.
         return await(() -> gateway.read(lastIndex == 0 ? call : call.withLocalRead(lastIndex), query));
+    }
+
+    /** Returns the branches and areas as they were when the job first asked for them. */
+    public PlaceDirectory places() {
+        if (places.isEmpty()) {
+            places = Optional.of(read(state -> state.places().directory()));
+        }
+        return places.get();
     }
 
     /** Returns what the rules would decide for a command now, without applying it. */

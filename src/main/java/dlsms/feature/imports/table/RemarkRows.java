@@ -60,8 +60,9 @@ public record RemarkRows(Set<Integer> dataRows, List<ImportReport.Conflict> warn
         List<LoanPlace> places = job.read(state -> List.copyOf(state.loans().places()));
         List<User> users = job.read(state -> List.copyOf(state.users()));
         return Stream.of(
-                        seats.stream().flatMap(seat -> Stream.of(seat.branch(), seat.area(), seat.label())),
-                        places.stream().flatMap(place -> Stream.of(place.area(), place.label())),
+                        job.places().allNames(),
+                        seats.stream().map(Seat::label),
+                        places.stream().map(LoanPlace::label),
                         users.stream().map(User::studentId))
                 .flatMap(names -> names);
     }

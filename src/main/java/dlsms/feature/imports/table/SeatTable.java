@@ -12,6 +12,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TextRule;
@@ -143,23 +144,25 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
 
     private final SortedMap<SeatFeature, Column> ownColumns;
     private final DateTimeCells dateParser;
+    private final PlaceDirectory places;
 
     /** Creates a table with only the built-in columns. */
     public SeatTable() {
-        this(new TreeMap<>(), new DateTimeCells());
+        this(new TreeMap<>(), new DateTimeCells(), PlaceDirectory.EMPTY);
     }
 
-    private SeatTable(SortedMap<SeatFeature, Column> ownColumns, DateTimeCells dateParser) {
+    private SeatTable(SortedMap<SeatFeature, Column> ownColumns, DateTimeCells dateParser, PlaceDirectory places) {
         this.ownColumns = ownColumns;
         this.dateParser = dateParser;
+        this.places = places;
     }
 
     /**
      * Adds a column for each of the library's own features. Its title is the feature's id, or one of its names that no
      * other column has.
      */
-    private SeatTable(OwnFeatures features) {
-        this();
+    private SeatTable(OwnFeatures features, PlaceDirectory places) {
+        this(new TreeMap<>(), new DateTimeCells(), places);
         var candidates = new TreeMap<SeatFeature, Column>();
         features.all()
                 .forEach((feature, names) -> candidates.put(
@@ -180,12 +183,12 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
 
     @Override
     public SeatTable forLibrary(LibraryState state) {
-        return new SeatTable(state.ownFeatures());
+        return new SeatTable(state.ownFeatures(), state.places().directory());
     }
 
     @Override
     public SeatTable forFile(SheetFile.Table file, LocalDate today) {
-        return new SeatTable(ownColumns, file.dateParser(CLOSED_FROM, CLOSED_UNTIL));
+        return new SeatTable(ownColumns, file.dateParser(CLOSED_FROM, CLOSED_UNTIL), places);
     }
 
     @Override
@@ -416,7 +419,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
                     && !(TypedText.areEquivalent(seat.branch(), line.cell(BRANCH))
                             && TypedText.areEquivalent(seat.area(), line.cell(AREA)))) {
                 reader.reportProblem(
-                        line, NUMBER, "seat " + seat.number() + " stands in " + seat.branch() + ", " + seat.area());
+                        line, NUMBER, "seat " + seat.number() + " stands in " + places.title(Scope.of(seat)));
             }
         }
     }
@@ -503,7 +506,11 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
 
     @Override
     public String title(Seat seat) {
-        return seat.branch() + ", " + seat.area() + ", "
+        return title(seat, places);
+    }
+
+    public static String title(Seat seat, PlaceDirectory places) {
+        return places.title(Scope.of(seat)) + ", "
                 + (seat.label().isEmpty() ? "number " + seat.number() : seat.label());
     }
 
@@ -511,8 +518,8 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
     public List<Cell> toCells(Seat seat, Calendars calendars) {
         var cells = new ArrayList<>(List.of(
                 new Cell(NUMBER.name(), Integer.toString(seat.number())),
-                new Cell(BRANCH.name(), seat.branch()),
-                new Cell(AREA.name(), seat.area()),
+                new Cell(BRANCH.name(), places.branchName(seat.branch())),
+                new Cell(AREA.name(), places.areaName(Scope.of(seat))),
                 new Cell(LABEL.name(), seat.label()),
                 new Cell(POWER.name(), seat.power() ? "yes" : "no"),
                 new Cell(MONITOR.name(), seat.monitor() ? "yes" : "no"),

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * @param kind the name of the kind of records, as used in log messages and in {@link ProductMappings}
  * @param isRemarkLine recognizes lines that aren't data. Runs before the mapping replaces cell values and adds fixed
  *     values
- * @param prepare skips rows or adds remarks. Runs after the mapping has been applied
+ * @param prepare skips rows or adds remarks. Runs after the mapping has been applied, and before the names of
+ *     places are replaced by their ids
  */
 public record TableSource(
         String kind,
@@ -110,7 +111,11 @@ public record TableSource(
         if (SkippedRowsFile.isSourceOf(table)) {
             skippedRows.setFileOfSkippedRows();
         }
-        SheetFile.Table mappedTable = prepare.apply(job.mapping().applyTo(table), job.mapping());
+        var placeCells = new PlaceCells(prepare.apply(job.mapping().applyTo(table), job.mapping()), job);
+        if (placeCells.problem().isPresent()) {
+            return ImportReport.ofUnreadableFile(placeCells.problem().get());
+        }
+        SheetFile.Table mappedTable = placeCells.withIds();
         skippedRows.recordShiftedRows(mappedTable);
         ImportReport report = work.apply(mappedTable);
         ByteString file = ByteString.EMPTY;

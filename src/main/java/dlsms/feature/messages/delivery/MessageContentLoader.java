@@ -180,7 +180,8 @@ final class MessageContentLoader {
                 translations);
         var content = new MessageContent(
                 message.id(),
-                notice,
+                notice.withPlaceName(
+                        user, place -> state.places().detailsOf(place).displayName(language)),
                 user.withPassword(""),
                 seat.map(each -> toSeatLocation(each, language, isAboutUsingSeat(notice, step))),
                 library,

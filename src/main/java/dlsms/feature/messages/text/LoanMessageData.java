@@ -15,10 +15,12 @@ import java.util.Optional;
  *
  * @param scope the branch, whose time zone applies
  * @param branch the branch's name in the reader's language
+ * @param area the name of the place's area in the reader's language; empty without a place
  */
 public record LoanMessageData(
         Scope scope,
         String branch,
+        String area,
         Optional<LoanPlace> place,
         Optional<Allocation> allocation,
         List<LoanPlace> preferences,
@@ -37,6 +39,10 @@ public record LoanMessageData(
         return new LoanMessageData(
                 scope,
                 state.places().detailsOf(scope).displayName(language),
+                place.map(known -> state.places()
+                                .detailsOf(new Scope(known.branch(), known.area()))
+                                .displayName(language))
+                        .orElse(""),
                 place,
                 allocation,
                 view.map(ApplicationView::preferences).orElse(List.of()),

@@ -47,7 +47,7 @@ final class LoanText {
         content.notice().until().ifPresent(until -> put("until", formatDeadline(until)));
         data.place().ifPresent(place -> {
             put("place", formatPlaceName(place));
-            put("area", place.area());
+            put("area", data.area());
         });
         data.allocation().ifPresent(this::addValues);
         update.application().map(Application::ticket).ifPresent(this::addValues);

@@ -2,6 +2,7 @@ package dlsms.integration.sheet.calendar;
 
 import static dlsms.integration.sheet.calendar.HolidayWords.compile;
 
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -59,7 +60,12 @@ final class ClosureTitles {
     ClosureTitles(HolidayFile.Window window) {
         // Chinese has no spaces between words.
         String letter = "[\\w&&\\P{IsHan}]";
-        String name = window.branch().isEmpty() ? "(?!)" : Pattern.quote(window.branch());
+        String name = window.branchNames().isEmpty()
+                ? "(?!)"
+                : window.branchNames().stream()
+                        .sorted(Comparator.comparing(String::length).reversed())
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining("|", "(?:", ")"));
         this.branch = compile("(?<!" + letter + ")(?:\\w+bibliothek )?" + name + "(?!" + letter + ")");
         this.otherBranches = window.otherBranches().stream()
                 .map(other -> unknownWords(other.toLowerCase(Locale.ROOT)))

@@ -113,14 +113,15 @@ public final class HolidayFile {
      * The range of days to read, and the branch that they apply to.
      *
      * @param zone the library's time zone
-     * @param branch the name of the branch to be closed, or empty for the whole library
+     * @param branchNames the names of the branch to be closed, or empty for the whole library
      * @param otherBranches the names of the other branches, whose events don't close this place
      */
-    public record Window(LocalDate first, LocalDate last, ZoneOffsets zone, String branch, List<String> otherBranches) {
+    public record Window(
+            LocalDate first, LocalDate last, ZoneOffsets zone, List<String> branchNames, List<String> otherBranches) {
 
         /** Creates a window for the whole library. */
         public Window(LocalDate first, LocalDate last, ZoneOffsets zone) {
-            this(first, last, zone, "", List.of());
+            this(first, last, zone, List.of(), List.of());
         }
     }
 

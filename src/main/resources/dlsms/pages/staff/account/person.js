@@ -17,6 +17,7 @@ import {
   showDialog,
   seatKind,
   seatNameOf,
+  anyPlaceName,
 } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { changedValues } from '../common/guarded-save.js';
@@ -192,7 +193,7 @@ function accountStatus(user) {
     ${localSuspensions(user).map(
       (each) =>
         html`<p class="alert">${say('staff.is-paused-here', {
-          place: each.area || (each.branch ?? ''),
+          place: anyPlaceName(each),
           day: formatDay(parseTime(each.end_time)),
         })}</p>`,
     )}

@@ -22,7 +22,7 @@ import { weekdayName, weekdays } from '../common/weekdays.js';
 /** @typedef {Schemas['AuditEntry']} Entry */
 /** @typedef {import('../../shared/base/words.js').Text} Text */
 /** @typedef {Record<string, any>} Row a record with the columns that it has in PostgreSQL */
-/** @typedef {(branch: string, area?: string) => string} PlaceName */
+/** @typedef {(branch: string, area?: string, omitsBranch?: boolean) => string} PlaceName */
 
 /**
  * @typedef {object} Told
@@ -231,15 +231,15 @@ function placeholderValues(entry, row, placeName) {
     span: say('span.days', { count: row.days ?? 0 }),
     text: row.text ?? '',
     language: languageName(row.language ?? ''),
-    ...loanValues(entry, row),
+    ...loanValues(entry, row, placeName),
   };
 }
 
-/** @param {Entry} entry @param {Row} row */
-function loanValues(entry, row) {
-  const { area, label } = 'out_of_order' in row ? row : (entry.loan_place ?? {});
+/** @param {Entry} entry @param {Row} row @param {PlaceName} placeName */
+function loanValues(entry, row, placeName) {
+  const { branch, area, label } = 'out_of_order' in row ? row : (entry.loan_place ?? {});
   return {
-    lent: label ? `${area} / ${label}` : say('did.removed-place'),
+    lent: label ? `${placeName(branch, area, true)} / ${label}` : say('did.removed-place'),
     title: entry.allocation_title ?? '',
     days: row.last_day ? `${formatDate(row.first_day)} – ${formatDate(row.last_day)}` : '',
     last: row.last_day ? formatDate(row.last_day) : '',
@@ -247,8 +247,8 @@ function loanValues(entry, row) {
   };
 }
 
-/** @param {string} name @param {any} value @param {(area: string) => string} areaName @returns {string} */
-function formatValue(name, value, areaName) {
+/** @param {string} name @param {any} value @param {string} branch @param {PlaceName} placeName @returns {string} */
+function formatValue(name, value, branch, placeName) {
   if (typeof value === 'boolean') {
     return say(value ? 'staff.choice-true' : 'staff.choice-false');
   }
@@ -257,7 +257,7 @@ function formatValue(name, value, areaName) {
   }
   /** @type {Record<string, () => string>} */
   const formatters = {
-    area: () => areaName(value),
+    area: () => placeName(branch, value),
     features: () =>
       value
         .split(',')
@@ -271,8 +271,17 @@ function formatValue(name, value, areaName) {
     presence: () => optionalText(`staff.choice-${value}`),
     ends_at: () => dayAndTime(value),
     notice_end_time: () => dayAndTime(value),
+    paused_in: () =>
+      value
+        .split(', ')
+        .map((/** @type {string} */ each) => placeName(each))
+        .join(', '),
     paused_until_at: () => dayAndTime(value),
-    staff_branches: () => value.split('\n').join(', '),
+    staff_branches: () =>
+      value
+        .split('\n')
+        .map((/** @type {string} */ each) => placeName(each))
+        .join(', '),
     staff_role: () => optionalText(`staff.role-${value}`),
   };
   return formatters[name]?.() ?? String(value);
@@ -325,7 +334,7 @@ function describeChangedFields(before, after, coveredFields, placeName) {
   const hasChanged = (/** @type {string} */ name) => (before[name] || '') !== (after[name] || '');
   const branch = after.branch ?? before.branch;
   const formatField = (/** @type {string} */ name, /** @type {Row} */ row) =>
-    formatValue(name, row[name], (area) => placeName(branch, area));
+    formatValue(name, row[name], branch, placeName);
   return Object.keys({ ...before, ...after })
     .filter(
       (name) =>

@@ -15,7 +15,7 @@ import {
 import { sayCount, toSearchText, say } from '../../shared/base/words.js';
 import { labelCharsMax } from '../../shared/domain/availability.js';
 import { field, submittedValues, findPeople, saveTable } from '../common/components.js';
-import { areaName, attempt, desk, may, branchPath, seatName, branchSeats } from '../common/desk.js';
+import { areaName, attempt, desk, may, branchPath, seatName, branchSeats, anyPlaceName } from '../common/desk.js';
 import { isLoaded, loadPageData, withPageData } from '../common/view-state.js';
 import { describeEntry } from './entry-texts.js';
 import { serverLogPage } from './server-log.js';
@@ -67,10 +67,10 @@ const state = {
 };
 
 /** @type {import('./entry-texts.js').PlaceName} */
-const placeName = (branch, area) =>
+const placeName = (branch, area, omitsBranch) =>
   [
     area && (state.areas.get(branch)?.find((each) => each.id === area)?.name ?? area),
-    desk.branches.find((each) => each.id === branch)?.name ?? branch,
+    !omitsBranch && anyPlaceName({ branch }),
   ]
     .filter(Boolean)
     .join(' · ');
@@ -78,7 +78,9 @@ const placeName = (branch, area) =>
 /** @param {Entry[]} entries */
 function loadAreas(entries) {
   const branchIds = new Set(
-    entries.map((each) => each.seat?.branch ?? JSON.parse(each.after || each.before || '{}').branch),
+    entries.map(
+      (each) => (each.seat ?? each.loan_place)?.branch ?? JSON.parse(each.after || each.before || '{}').branch,
+    ),
   );
   return Promise.all(
     desk.branches

@@ -313,9 +313,17 @@ export function forgetUser() {
   state.user = undefined;
 }
 
+/**
+ * All branches, including those in which the user has no rights.
+ * @type {Schemas['Branch'][]}
+ */
+let allBranches = [];
+
 /** Loads the branches in which the user has rights, and the features that their seats can have. */
 export async function refreshBranches() {
   const [{ branches }] = await Promise.all([ask('/v1/branches'), loadOwnFeatures(ask)]);
+  allBranches = branches;
+  otherAreas.clear();
   const ownBranches = worksEverywhere() ? undefined : desk.user?.staff_branches;
   state.branches = branches.filter(
     (/** @type {Schemas['Branch']} */ each) => !ownBranches || ownBranches.includes(each.id ?? ''),
@@ -424,6 +432,30 @@ export function seatCountText(seatList) {
 
 /** @param {string | undefined} id */
 export const areaName = (id) => desk.areas.find((each) => each.id === id)?.name || id || '';
+
+/**
+ * The areas of the other branches whose names a page has asked for, by branch.
+ * @type {Map<string, Schemas['Area'][]>}
+ */
+const otherAreas = new Map();
+
+/**
+ * Returns the name of an area of any branch, or else of the branch. An area's id is shown until its name has loaded.
+ * @param {{branch?: string, area?: string}} place
+ */
+export function anyPlaceName({ branch = '', area = '' }) {
+  if (!area) {
+    return allBranches.find((each) => each.id === branch)?.name || branch;
+  }
+  if (branch === desk.branch) {
+    return areaName(area);
+  }
+  if (!otherAreas.has(branch)) {
+    otherAreas.set(branch, []);
+    loadOptional(async () => void otherAreas.set(branch, (await ask(`${branchPath(branch)}/areas`)).areas));
+  }
+  return otherAreas.get(branch)?.find((each) => each.id === area)?.name || area;
+}
 
 export const branchName = () => desk.branches.find((each) => each.id === desk.branch)?.name || desk.branch;
 

@@ -6,7 +6,7 @@ import { formatDate, formatClock, isoDate, dayMillis, shownDeadline, parseTime }
 import { byName, say } from '../../shared/base/words.js';
 import { refreshAttention } from '../common/attention.js';
 import { field, inputValue } from '../common/components.js';
-import { areaName, dismissDialog, desk, show } from '../common/desk.js';
+import { areaName, dismissDialog, desk, show, anyPlaceName } from '../common/desk.js';
 import { reloadPageData, updatePageData } from '../common/view-state.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
@@ -46,7 +46,7 @@ export const enumLabel = (keyPrefix, constant) => say(/** @type {Text} */ (`lend
 export const placeName = (place) => `${enumLabel('kind', place.kind)} ${place.label}`;
 
 /** @param {Place} place */
-export const placeInArea = (place) => `${placeName(place)} · ${areaName(place.area)}`;
+export const placeInArea = (place) => `${placeName(place)} · ${anyPlaceName(place)}`;
 
 /** @param {{user_name: string}} record a loan or an application */
 export const holderName = (record) => record.user_name || say('lending.no-name');

@@ -3,6 +3,7 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../shared/api/api.js';
 import { sayCount, toSearchText, say } from '../../shared/base/words.js';
+import { placesNamed } from '../../shared/domain/places.js';
 import { areaChoices, checkbox, form, select, inputValue } from '../common/components.js';
 import {
   loadAllPages,
@@ -250,7 +251,8 @@ const openRemoveDialog = (places) =>
 
 function openAddDialog() {
   const existingPlaces = state.groups.flatMap((group) => group.places);
-  const areas = new Set([...existingPlaces.map((place) => place.area), ...desk.areas.map((each) => each.id)]);
+  const areaIds = [...existingPlaces.map((place) => place.area), ...desk.areas.map((each) => each.id)];
+  const areas = new Set(areaIds.map(areaName));
   const usedSeatIds = new Set(existingPlaces.map((place) => place.seat_id));
   const selection = { kind: 'LOCKER', area: desk.areas[0]?.id ?? '' };
   const fieldSetter = (/** @type {'kind' | 'area'} */ name) => (/** @type {Event} */ event) => {
@@ -302,7 +304,7 @@ async function sendPlaces(values) {
   }
   const { added, skipped } = await submitChange(`${branchPath(desk.branch)}/loanPlaces`, {
     kind: values.kind,
-    area: values.area,
+    area: placesNamed(desk.areas, values.area ?? '')[0]?.id ?? values.area,
     labels: values.labels,
     seat_ids: ids,
   });

@@ -2,13 +2,15 @@
 
 import { html } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { comparisonKey, languages, say } from '../../shared/base/words.js';
+import { languages, say } from '../../shared/base/words.js';
+import { defaultName, placesNamed } from '../../shared/domain/places.js';
 import { field, form } from '../common/components.js';
 import { attempt, branchPath, desk, dismissDialog, refreshAreas, refreshBranches, showDialog } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { changedValues } from '../common/guarded-save.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../common/time-zone.js';
-import { createSeatsFromForm, defaultName, newSeatFields } from './seat-forms.js';
+import { idForName, nameBranch } from './new-places.js';
+import { createSeatsFromForm, newSeatFields } from './seat-forms.js';
 
 export const addBranch = () =>
   attempt(async () => {
@@ -30,12 +32,13 @@ export const addBranch = () =>
           text: say('staff.add'),
           send: async (values) => {
             await refreshBranches();
-            const names = desk.branches.flatMap((each) => [each.id, defaultName(each)]);
-            if (names.some((name) => name && comparisonKey(name) === comparisonKey(values.branch))) {
+            if (placesNamed(desk.branches, values.branch).length) {
               feedback.showProblem(say('staff.branch-exists'));
               return;
             }
-            await createSeatsFromForm({ branch: values.branch, area: values.area }, values);
+            const branch = idForName(desk.branches, values.branch);
+            const seat = await createSeatsFromForm({ branch, area: values.area }, values);
+            await nameBranch(seat.branch, values.branch);
             await setUpNewBranches(values.time_zone);
           },
         },

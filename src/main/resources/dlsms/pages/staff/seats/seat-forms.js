@@ -24,6 +24,7 @@ import {
 } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
 import { labelAfter } from './labels.js';
+import { idForName, nameArea } from './new-places.js';
 import { createSeats } from './new-seats.js';
 
 /** @typedef {import('../common/desk.js').Seat} Seat */
@@ -70,19 +71,6 @@ const areaField = (/** @type {string} */ area, isRequired = true) => html`
       placeholder=${isRequired ? say('staff.area-hint') : nothing}></label>
   <datalist id="areas">${desk.areas.map((each) => html`<option value=${each.name || each.id}></option>`)}</datalist>`;
 
-/**
- * Returns the id of the area with the given name, or the name itself if there is no such area.
- * @param {string} name
- */
-const areaId = (name) =>
-  (desk.areas.find((each) => each.name === name) ?? desk.areas.find((each) => defaultName(each) === name))?.id ?? name;
-
-/**
- * Returns the default name of a branch or area, which is used for languages without a translation.
- * @param {{name?: string, usual_name?: string}} [place]
- */
-export const defaultName = (place) => place?.usual_name ?? place?.name;
-
 /** @param {string} area the area's name @param {string} label */
 export const newSeatFields = (area, label, areRooms = false) => html`
   ${areaField(area)}
@@ -104,21 +92,25 @@ export const newSeatFields = (area, label, areRooms = false) => html`
     allFeatures().filter((each) => each !== 'group_room'),
   )}`;
 
-/** @param {{branch: string, area: string}} place @param {Record<string, string>} values */
+/**
+ * Creates the seats, and returns the first.
+ * @param {{branch: string, area: string}} place
+ * @param {Record<string, string>} values
+ */
 export async function createSeatsFromForm(place, values) {
   const labels = Array.from({ length: Number(values.count) }, (_, at) => labelAfter(values.label, at));
-  await createSeats(place, labels, () => ({
+  const [first] = await createSeats(place, labels, () => ({
     ...featureChange(allFeatures().filter((each) => values[each])),
     ...(values.people ? { people: Number(values.people), group_room: true } : {}),
   }));
   feedback.confirm(sayCount(values.people ? 'staff.said-rooms-added' : 'staff.said-added', labels.length));
+  return first;
 }
 
 /** @typedef {(area: string) => void} OnAdded is called with the id of the area that got new seats */
 
 /** @param {string} area the area's id */
-export const addSeats = (area) =>
-  openNewSeatsForm('staff.add-seats', areaName(area), nextLabel(branchSeats(area), 'A1'));
+export const addSeats = (area) => openNewSeatsForm('staff.add-seats', area, nextLabel(branchSeats(area), 'A1'));
 
 /** @param {OnAdded} onAdded */
 export const addArea = (onAdded) => openNewSeatsForm('staff.add-area', '', 'A1', onAdded);
@@ -126,7 +118,7 @@ export const addArea = (onAdded) => openNewSeatsForm('staff.add-area', '', 'A1',
 /** Opens the form for new group rooms, which suggests the area of the last existing room. @param {OnAdded} onAdded */
 export function addRooms(onAdded) {
   const rooms = branchSeats().filter(isRoom);
-  const area = rooms.length ? areaName(rooms[rooms.length - 1].area) : say('staff.rooms-area');
+  const area = rooms[rooms.length - 1]?.area ?? '';
   openNewSeatsForm('staff.add-rooms', area, nextLabel(rooms, 'G1'), onAdded);
 }
 
@@ -135,24 +127,30 @@ const nextLabel = (seatList, first) => labelAfter(seatList[seatList.length - 1]?
 
 /**
  * @param {import('../../shared/base/words.js').Text} title
- * @param {string} area the suggested area's name
+ * @param {string} area the id of the suggested area, if any
  * @param {string} label
  * @param {OnAdded} [onAdded]
  */
 function openNewSeatsForm(title, area, label, onAdded) {
   const areRooms = title === 'staff.add-rooms';
+  const suggestedName = areRooms && !area ? say('staff.rooms-area') : areaName(area);
   showDialog(() =>
     form(
       say(title),
       html`
     ${areRooms ? field(say('staff.room-size'), 'people', 6, { type: 'number', least: 2, isNeeded: true }) : nothing}
-    ${newSeatFields(area, label, areRooms)}`,
+    ${newSeatFields(suggestedName, label, areRooms)}`,
       {
         text: say('staff.add'),
         send: async (values) => {
-          await createSeatsFromForm({ branch: desk.branch, area: areaId(values.area) }, values);
           await refreshAreas();
-          onAdded?.(areaId(values.area));
+          const id = area && values.area === suggestedName ? area : idForName(desk.areas, values.area);
+          const seat = await createSeatsFromForm({ branch: desk.branch, area: id }, values);
+          if (id !== area) {
+            await nameArea(seat.branch, seat.area, values.area);
+          }
+          await refreshAreas();
+          onAdded?.(seat.area);
           dismissDialog();
         },
       },
@@ -179,7 +177,7 @@ export function editSeats(seatList, onDone) {
   const area = areaName(commonValue(seatList.map((seat) => seat.area)));
   // The new area may have different opening hours.
   const areaChange = (/** @type {Record<string, string>} */ values) =>
-    values.area === area ? undefined : { area: areaId(values.area) };
+    values.area === area ? undefined : { area: idForName(desk.areas, values.area) };
   showChangeDialog({
     title: titleOf(seatList),
     content: (displaces) => html`
@@ -213,6 +211,9 @@ export function editSeats(seatList, onDone) {
       );
       if (Object.keys(body).length) {
         await updateSeats(seatList, body, values, displaces);
+      }
+      if (typeof body.area === 'string') {
+        await nameArea(desk.branch, body.area, values.area);
       }
       feedback.confirm(say('staff.said-seats-changed'));
       await refreshAreas();

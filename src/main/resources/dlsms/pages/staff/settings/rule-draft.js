@@ -2,7 +2,7 @@
 
 import { formatDate, weekdayList, weekdayOf, weekdays } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { areaName, branchName, desk } from '../common/desk.js';
+import { areaName, branchName, desk, anyPlaceName } from '../common/desk.js';
 import { ruleEffect, ruleNames } from '../common/rule-catalogue.js';
 
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
@@ -196,7 +196,7 @@ export const scopeName = (scope) =>
 /** @param {Scope} scope */
 function placeName({ branch, area }) {
   if (branch && branch !== desk.branch) {
-    return [desk.branches.find(({ id }) => id === branch)?.name || branch, area].filter(Boolean).join(' · ');
+    return [anyPlaceName({ branch }), area && anyPlaceName({ branch, area })].filter(Boolean).join(' · ');
   }
   return area ? areaName(area) : branch ? branchName() : say('staff.all-libraries');
 }

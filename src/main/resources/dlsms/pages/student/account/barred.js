@@ -2,6 +2,8 @@
 
 import { say } from '../../shared/base/words.js';
 import { currentSuspensions, suspensionText } from '../../shared/domain/suspensions.js';
+import { loadAreaNames } from '../state/load.js';
+import { anyPlaceName } from '../state/names.js';
 import * as place from '../state/place.js';
 import * as session from '../state/session.js';
 
@@ -10,9 +12,10 @@ import * as session from '../state/session.js';
  * @param {(place: {branch?: string, area?: string}) => boolean} isRelevant selects the local suspensions
  */
 export function suspensionTexts(isRelevant = () => true) {
+  loadAreaNames(session.user?.local_suspensions ?? []);
   const sentences = currentSuspensions(session.user ?? {})
     .filter((each) => !each.branch || isRelevant(each))
-    .map(({ branch, area, end_time: end }) => suspensionText(end, area || branch));
+    .map((each) => suspensionText(each.end_time, anyPlaceName(each)));
   return session.user?.blocked ? [say('me.blocked'), ...sentences] : sentences;
 }
 

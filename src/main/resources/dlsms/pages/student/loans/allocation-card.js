@@ -13,7 +13,7 @@ import {
   placeName,
   loanText,
 } from '../state/loan-words.js';
-import { locationText } from '../state/names.js';
+import { locationText, anyPlaceName } from '../state/names.js';
 import { confirmingButton, submitChange } from './loan-actions.js';
 import { choosePreferences } from './loan-wishes.js';
 
@@ -220,7 +220,7 @@ const facts = (factList) => html`
 
 /** @param {Application} application */
 const wishList = ({ wishes, any_other: takesAny }) => html`
-  <ol>${wishes.map((each) => html`<li>${placeName(each)}<small>${each.area}</small></li>`)}
+  <ol>${wishes.map((each) => html`<li>${placeName(each)}<small>${anyPlaceName(each)}</small></li>`)}
     ${takesAny ? html`<li>${loanText(wishes.length ? 'any-other' : 'any')}</li>` : nothing}</ol>`;
 
 /** @param {Allocation} allocation @param {Application} application @returns {Fact[]} */

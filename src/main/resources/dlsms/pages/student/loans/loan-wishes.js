@@ -9,6 +9,7 @@ import { byName, toSearchText } from '../../shared/base/words.js';
 import { attempt } from '../actions/attempt.js';
 import * as feedback from '../state/feedback.js';
 import { placeName, loanText } from '../state/loan-words.js';
+import { anyPlaceName } from '../state/names.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
 import * as session from '../state/session.js';
@@ -54,7 +55,9 @@ export const choosePreferences = ({ id }, application) =>
         from: 0,
       });
     }
-    draft.places = places.sort((one, other) => byName(one.area, other.area) || byName(one.label, other.label));
+    draft.places = places
+      .map((each) => ({ ...each, area: anyPlaceName(each) }))
+      .sort((one, other) => byName(one.area, other.area) || byName(one.label, other.label));
     if (route.tab === 'loans') {
       // Add a history entry so that the back button returns to the allocations. After a reload, it already exists.
       history[history.state?.wishesFor ? 'replaceState' : 'pushState']({ wishesFor: id }, '');

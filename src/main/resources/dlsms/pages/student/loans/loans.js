@@ -4,6 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
 import { failureView, whenLoaded } from '../../shared/ui/view-state.js';
 import { offlineNotice } from '../reservations/card.js';
+import { loadAreaNames } from '../state/load.js';
 import { loansRead } from '../state/loan-data.js';
 import { hasKey } from '../state/loan-hints.js';
 import { formatTerm, loanText } from '../state/loan-words.js';
@@ -18,6 +19,8 @@ import { preferencesPage } from './loan-wishes.js';
 export function loansPage() {
   const read = loansRead();
   const overview = read.value;
+  loadAreaNames(overview?.allocations.map((each) => each.terms) ?? []);
+  loadAreaNames(overview?.loans.map((each) => each.place) ?? []);
   const isEmpty = !overview?.allocations.length && !overview?.loans.length;
   return (
     (overview && preferencesPage(overview))

@@ -8,8 +8,9 @@ import { languageName, loadTexts, locale, say } from '../../shared/base/words.js
 import { noticeText } from '../../shared/domain/notice-texts.js';
 import { whenLoaded } from '../../shared/ui/view-state.js';
 import { attempt } from '../actions/attempt.js';
-import { seatTextValues, rememberSeatName } from '../state/names.js';
-import * as place from '../state/place.js';
+import { loadAreaNames } from '../state/load.js';
+import { seatTextValues, rememberSeatName, anyPlaceName } from '../state/names.js';
+
 import { createReader } from '../state/reads.js';
 
 /** @typedef {import('../../shared/api/personal-file.js').PersonalData} PersonalData */
@@ -96,7 +97,13 @@ const periodOf = (each) =>
 const joinParts = (...parts) => parts.filter(Boolean).join(' · ');
 
 /** @param {string} [id] */
-const branchName = (id = '') => place.branches.find((each) => each.id === id)?.name ?? id;
+const branchName = (id) => anyPlaceName({ branch: id });
+
+/** @param {{branch?: string, area?: string}} where */
+function areaName(where) {
+  loadAreaNames([where]);
+  return where.area && anyPlaceName(where);
+}
 
 /** @param {PersonalData} data @returns {[string, string | undefined | false][]} */
 const facts = ({ account, ...data }) => [
@@ -200,7 +207,7 @@ const seatLists = (data) => [
     ),
   ),
   listOf('waitlist', data.waitlist_entries, (each) => [
-    joinParts(branchName(each.branch), each.seat_id ? dataText('seat', seatTextValues(each.seat_id)) : each.area),
+    joinParts(branchName(each.branch), each.seat_id ? dataText('seat', seatTextValues(each.seat_id)) : areaName(each)),
     dataText('since', { time: formatDateTime(each.create_time) }),
   ]),
   listOf('draw-entries', data.draw_entries, (each) => [
@@ -218,14 +225,14 @@ const seatLists = (data) => [
     joinParts(
       formatMinutes(each.minutes ?? 0),
       dataText('counted', { count: each.reservations ?? 0 }),
-      each.area,
+      areaName(each),
       each.weekday && weekdayList([each.weekday]),
     ),
   ]),
 ];
 
-/** @param {{area?: string, label?: string}} [lent] */
-const placeName = (lent) => lent && `${lent.area} / ${lent.label}`;
+/** @param {{branch?: string, area?: string, label?: string}} [lent] */
+const placeName = (lent) => lent && `${areaName(lent)} / ${lent.label}`;
 
 /** @param {PersonalData} data */
 const loanLists = (data) => [

@@ -77,13 +77,20 @@ export function rememberAreas(branch, areas) {
 }
 
 /**
+ * Returns the name of an area of any branch whose areas have been loaded, or else of the branch.
+ * @param {{branch?: string, area?: string}} where
+ */
+export const anyPlaceName = ({ branch = '', area = '' }) =>
+  (area ? areasByBranch.get(branch) : place.branches)?.find((each) => each.id === (area || branch))?.name
+  ?? (area || branch);
+
+/**
  * Returns a location, such as “Silent Study Zone · Floor 2 · City Campus”.
  * @param {{branch?: string, area?: string}} where
  */
 export function locationText({ branch = '', area = '' }) {
   const knownArea = areasByBranch.get(branch)?.find((each) => each.id === area);
-  const library = place.branches.find((each) => each.id === branch)?.name ?? branch;
-  return [knownArea?.name ?? area, floorName(knownArea?.floor), library].filter(Boolean).join(' · ');
+  return [knownArea?.name ?? area, floorName(knownArea?.floor), anyPlaceName({ branch })].filter(Boolean).join(' · ');
 }
 
 /**

@@ -165,14 +165,14 @@ class AttendanceTest {
         assertThat(moved.area()).isEqualTo("Loud");
         assertThat(moved.details().position()).isEmpty();
         library.does(change(new SeatId(2), Optional.empty(), Optional.of("Loud")));
-        assertThat(library.state.places().resolveArea("SILENT"))
+        assertThat(library.state.places().spellArea("SILENT"))
                 .as("no seat has that name any more")
                 .isEqualTo("SILENT");
         library.does(change(new SeatId(2), Optional.empty(), Optional.of("Silent")));
         var rule = new TreeMap<>(java.util.Map.of(BookingRule.MINUTES_MAX, 60));
         library.does(new LibraryCommand.SetBookingRules(new Scope("Main", "Silent"), rule));
         library.does(change(new SeatId(2), Optional.empty(), Optional.of("Loud")));
-        assertThat(library.state.places().resolveArea("SILENT"))
+        assertThat(library.state.places().spellArea("SILENT"))
                 .as("but rules have")
                 .isEqualTo("Silent");
     }

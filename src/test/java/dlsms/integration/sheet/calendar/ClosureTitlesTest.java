@@ -6,6 +6,7 @@ import static dlsms.integration.sheet.calendar.HolidayFileTest.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,8 @@ class ClosureTitlesTest {
         var otherBranches = Stream.of("Oak Hall", "Medicine")
                 .filter(other -> !other.equals(branch))
                 .toList();
-        var window = new HolidayFile.Window(WINDOW.first(), WINDOW.last(), WINDOW.zone(), branch, otherBranches);
+        List<String> names = branch.isEmpty() ? List.of() : List.of(branch);
+        var window = new HolidayFile.Window(WINDOW.first(), WINDOW.last(), WINDOW.zone(), names, otherBranches);
         var found = (HolidayFile.Found) HolidayFile.read(file.getBytes(StandardCharsets.UTF_8), window);
         return found.days().getFirst().guess().closes();
     }
