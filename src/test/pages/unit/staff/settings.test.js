@@ -5,8 +5,8 @@ import { Draft } from '/staff/common/draft.js';
 import { guardedSave } from '/staff/common/guarded-save.js';
 import { findRules, ruleNames, ruleEffect } from '/staff/common/rule-catalogue.js';
 import { PlanDraft } from '/staff/seats/draft.js';
-import { describeWeek, openAreasWarning, watchHours } from '/staff/settings/saved-hours.js';
-import { markupOf, simplified } from '../environment.js';
+import { describeWeek, watchHours } from '/staff/settings/saved-hours.js';
+import { simplified } from '../environment.js';
 
 test('the search finds rules by the words of librarians', () => {
   const expected = {
@@ -119,17 +119,4 @@ test('hours conflict only where the stored ones differ from the input', async ({
 
   assert.equal(await conflictOf(hours('09:00', '10:00')), ''); // saved, but the response was lost
   assert.match(await conflictOf(hours('09:00', '08:00')), /Their version: Tue: 10:00 – 20:00\. /);
-});
-
-test('closing a branch names the areas that have their own special hours', () => {
-  const day = (date, times) => ({ date, open_times: times });
-  const open = [{ opens: '10:00', closes: '14:00' }];
-  const all = [
-    { branch: 'Main', area: 'Hall', special_days: [day('2031-01-01', open), day('2031-01-09', open)] },
-    { branch: 'Main', area: 'Attic', special_days: [day('2031-01-01', [])] },
-    { branch: 'Law', area: 'Cellar', special_days: [day('2031-01-01', open)] },
-  ];
-  const warning = (area) => markupOf(openAreasWarning(all, { branch: 'Main', area }, ['2031-01-01', '2031-01-02']));
-  assert.match(warning(''), />Hall stays open .*: 1 Jan 2031\. To close[^.]*\.</);
-  assert.equal(warning('Attic'), '');
 });

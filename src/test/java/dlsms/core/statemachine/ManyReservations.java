@@ -8,6 +8,7 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.Library;
 import dlsms.core.storage.LibraryStore;
 import dlsms.core.storage.NewestLevel;
 import dlsms.core.storage.RocksDatabase;
@@ -51,6 +52,7 @@ final class ManyReservations {
             var store = new RocksLogStore(database);
             var machine = new LibraryMachine(NewestLevel.in(new LibraryStore(database)), Policy.DEFAULT);
             store.append(Optional.of(new HardState(1, Optional.of(SELF))), List.of());
+            log.add(Library.MANY_SEATS);
             for (int i = 0; i < USERS; i++) {
                 log.add(new LibraryCommand.Register("S" + i, "Name " + i, "$2b$12$" + "x".repeat(53), Role.STUDENT));
             }

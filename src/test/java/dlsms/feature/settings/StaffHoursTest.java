@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.browser.Browser;
 import dlsms.browser.DoubleTaps;
 import dlsms.browser.PageFixture;
+import dlsms.http.JsonCalls;
 import dlsms.http.SampleSettings;
 import dlsms.http.WebNode;
 import dlsms.pages.Librarian;
@@ -13,6 +14,7 @@ import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -167,6 +169,22 @@ class StaffHoursTest {
         assertThat(areasDay).contains("Exam weeks", "open_periods\":[{");
         assertThat(day(first.plusDays(2))).contains("Founders").doesNotContain("open_periods\":[{");
         assertThat(day(first.plusDays(3))).contains("Exam weeks");
+    }
+
+    @Test
+    void calendarJumpsToADateAndStartsWeeksOnTheFirstWeekday() {
+        JsonCalls staff = JsonCalls.staff(node);
+        staff.ok("POST /v1/bookingRules:set", "{'branch':'Main Library','week_start':7}");
+        LocalDate later = inDays(200);
+        open();
+        browser.set(".calendar .date-jump", later.toString());
+        browser.find(".day[data-date='" + later + "']");
+
+        LocalDate first = LocalDate.parse(browser.find(".calendar .day").getDomAttribute("data-date"));
+        List<String> titles = browser.texts(".calendar th");
+        staff.ok("POST /v1/bookingRules:set", "{'branch':'Main Library','week_start':1}");
+        assertThat(first.getDayOfWeek()).isEqualTo(DayOfWeek.SUNDAY);
+        assertThat(titles).startsWith("Sun", "Mon");
     }
 
     @Test

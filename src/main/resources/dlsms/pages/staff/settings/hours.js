@@ -9,20 +9,22 @@ import {
   formatDay,
   toInstant,
   formatShortDay,
+  mapWeek,
   parseTime,
   useZone,
   currentZone,
 } from '../../shared/base/times.js';
 import { locale, say } from '../../shared/base/words.js';
+import { startOfWeek } from '../../shared/domain/slots.js';
 import { areaChoices, select, inputValue } from '../common/components.js';
+import { dateJump } from '../common/date-jump.js';
 import { dismissDialog, desk, refreshInBackground, branchPath, noteZone } from '../common/desk.js';
 import { guardedSave } from '../common/guarded-save.js';
 import { browserZone } from '../common/time-zone.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
-import { weekdayName, weekdays } from '../common/weekdays.js';
+import { weekdayName } from '../common/weekdays.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
-import { addDays } from './date-lists.js';
 import { importHolidays } from './holidays.js';
 import { describeDays, describeWeek, hoursOf, watchHours } from './saved-hours.js';
 import { editSpecialDays } from './special-days.js';
@@ -35,7 +37,8 @@ const weeksShown = 6;
 const state = {
   /** The id of the selected area, or empty for the whole branch. */
   area: '',
-  month: '',
+  /** A date in the month that the calendar shows. */
+  date: '',
   /** @type {Schemas['OpenDay'][]} */
   days: [],
   /** @type {Schemas['OpeningHours'][]} */
@@ -43,18 +46,15 @@ const state = {
   revision: '',
 };
 
-/** Returns the Monday on or before the first day of the month. */
-function firstShownDay() {
-  const first = `${state.month}-01`;
-  return addDays(first, -((new Date(first).getUTCDay() + 6) % 7));
-}
+const shownMonth = () => state.date.slice(0, 7);
 
 async function read() {
   if (!desk.branch) {
     return;
   }
-  state.month ||= isoDate(new Date()).slice(0, 7);
-  const rangeQuery = `from_date=${firstShownDay()}&day_count=${weeksShown * 7}&area=${encodeURIComponent(state.area)}`;
+  state.date ||= isoDate(new Date());
+  const firstDay = startOfWeek(`${shownMonth()}-01`);
+  const rangeQuery = `from_date=${firstDay}&day_count=${weeksShown * 7}&area=${encodeURIComponent(state.area)}`;
   const [calendar, hoursResponse] = await Promise.all([
     ask(`${branchPath(desk.branch)}/openDays?${rangeQuery}`),
     ask('/v1/openingHours'),
@@ -160,7 +160,7 @@ function week() {
     }</p>`;
   }
   const weeklyHours = ownHours()?.week ?? [];
-  return html`<dl>${weekdays.map((weekday, at) => {
+  return html`<dl>${mapWeek((weekday, at) => {
     const times = weeklyHours.filter((each) => each.days?.includes(weekday));
     return html`<div><dt>${weekdayName(at)}</dt>
       <dd>${
@@ -178,25 +178,31 @@ function week() {
 
 // The calendar -------------------------------------------------------------------------------------------------------
 
+/** @param {string} date */
+function showDate(date) {
+  state.date = date;
+  refresh();
+}
+
 /** @param {number} months */
 function shiftMonth(months) {
-  const [year, month] = state.month.split('-').map(Number);
-  state.month = new Date(Date.UTC(year, month - 1 + months)).toISOString().slice(0, 7);
-  refresh();
+  const [year, month] = state.date.split('-').map(Number);
+  showDate(new Date(Date.UTC(year, month - 1 + months)).toISOString().slice(0, 10));
 }
 
 function calendar() {
   const today = isoDate(new Date());
-  const title = new Date(`${state.month}-15`).toLocaleDateString(locale, { month: 'long', year: 'numeric' });
+  const title = new Date(`${shownMonth()}-15`).toLocaleDateString(locale, { month: 'long', year: 'numeric' });
   const weeks = Array.from({ length: weeksShown }, (_, at) => state.days.slice(at * 7, at * 7 + 7));
   return html`
     <section class="calendar" aria-label=${say('staff.calendar')}>
       <div class="row"><h2 class="grow" aria-live="polite">${title}</h2>
         <button class="quiet" aria-label=${say('staff.month-before')} @click=${() => shiftMonth(-1)}>
           <span class="turns">‹</span></button>
+        ${dateJump(state.date, showDate)}
         <button class="quiet" aria-label=${say('staff.month-after')} @click=${() => shiftMonth(1)}>
           <span class="turns">›</span></button></div>
-      <table><thead><tr>${weekdays.map((_, at) => html`<th scope="col">${weekdayName(at, 'short')}</th>`)}</tr></thead>
+      <table><thead><tr>${mapWeek((_, at) => html`<th scope="col">${weekdayName(at, 'short')}</th>`)}</tr></thead>
         <tbody>${weeks.map((days) => html`<tr>${days.map((each) => html`<td>${cell(each, today)}</td>`)}</tr>`)}</tbody>
       </table>
     </section>`;
@@ -220,7 +226,7 @@ function cell(each, today) {
   const kind = [
     each.open_periods?.length ? '' : 'shut',
     isSpecial ? 'special' : '',
-    id.startsWith(state.month) ? '' : 'other',
+    id.startsWith(shownMonth()) ? '' : 'other',
   ].join(' ');
   return html`
     <button class="day ${kind}" aria-current=${id === today ? 'date' : nothing} data-date=${id}

@@ -1,10 +1,10 @@
 /** Compares a change of opening hours with the hours that are saved. */
 
 import { ask } from '../../shared/api/api.js';
-import { formatDate, formatTimesOfDay } from '../../shared/base/times.js';
+import { formatDate, formatTimesOfDay, mapWeek } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { conflictingFields, conflictText } from '../common/guarded-save.js';
-import { weekdayName, weekdays } from '../common/weekdays.js';
+import { weekdayName } from '../common/weekdays.js';
 
 /** @typedef {import('../common/desk.js').Schemas['OpeningHours']} OpeningHours */
 /** @typedef {{branch: string, area: string}} Place */
@@ -22,7 +22,7 @@ const timesText = (times) =>
 /** @type {Describe} */
 export function describeWeek(hours) {
   const hasWeek = hours?.week?.length || hours?.closed_all_week;
-  const days = weekdays.map((day, at) => [
+  const days = mapWeek((day, at) => [
     weekdayName(at, 'short'),
     hasWeek ? timesText(hours.week?.filter((each) => each.days?.includes(day)) ?? []) : '',
   ]);

@@ -3,11 +3,11 @@
 import { html, nothing } from '../../lib/lit-html.js';
 import { formatDay, isoTime, parseTime, toInstant } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { daysAfter } from '../../shared/domain/slots.js';
 import { showChangeDialog } from '../common/change-dialog.js';
 import { field, inputValue } from '../common/components.js';
 import { areaName, branchName, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
-import { addDays } from './date-lists.js';
 import { HoursChoices } from './hours-choices.js';
 import { addButton, spanFields } from './spans.js';
 
@@ -50,7 +50,7 @@ export function editSpecialDays(place, day, isSpecial, save) {
       type: 'date',
       isNeeded: true,
       least: period.first,
-      most: period.first && addDays(period.first, periodDaysMax - 1),
+      most: period.first && daysAfter(period.first, periodDaysMax - 1),
     })}</div>`;
   const timeFields = () => html`<div class="day-form">${spanFields(spans, dayName)}
     ${addButton(dayName, () => spans.push({ opens: '', closes: '' }))}</div>`;
@@ -94,7 +94,7 @@ export function editSpecialDays(place, day, isSpecial, save) {
 /** @param {string} first @param {string} last */
 function datesBetween(first, last) {
   const dates = [];
-  for (let date = first; date <= last; date = addDays(date, 1)) {
+  for (let date = first; date <= last; date = daysAfter(date, 1)) {
     dates.push(date);
   }
   return dates;
