@@ -168,6 +168,6 @@ final class ReportCommand implements Callable<Integer> {
     }
 
     private static String percentage(long part, long whole) {
-        return whole == 0 ? "-" : PERCENT * part / whole + " %";
+        return whole == 0 ? "-" : Math.min(PERCENT, PERCENT * part / whole) + " %";
     }
 }

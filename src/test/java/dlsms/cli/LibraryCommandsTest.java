@@ -21,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,7 +112,10 @@ class LibraryCommandsTest {
                         .lines())
                 .containsExactly("forever", "names: forever");
         assertThat(node.type("report", "Main Library", "--year", "2023-10").out())
-                .contains("2023-10-01 to 2024-09-30", "OCCUPANCY", "2024-02", "0.0 %", "ISO 11620");
+                .contains("2023-10-01 to 2024-09-30", "OCCUPANCY", "ISO 11620");
+        String thisMonth = YearMonth.now(ZoneOffset.UTC).toString();
+        assertThat(node.type("report", "Main Library", "--year", thisMonth).out())
+                .containsPattern("(?m)^" + thisMonth + " ");
         assertThat(node.type("report", "Main Library", "--year", "last").text()).contains("--year is a year");
     }
 

@@ -1,5 +1,6 @@
 package dlsms.sim;
 
+import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.Picture;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.state.LibraryState;
@@ -64,6 +65,11 @@ final class SimulatedRecords implements LibraryRecords {
     @Override
     public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
         return disk.records().pastReservationsUpTo(last, max);
+    }
+
+    @Override
+    public List<AvailabilityChange> availabilityChanges(int subject) {
+        return disk.records().availabilityChanges(subject);
     }
 
     @Override

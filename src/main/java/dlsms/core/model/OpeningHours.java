@@ -4,6 +4,7 @@ import dlsms.core.hours.Hours;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.value.Slot;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +24,13 @@ public record OpeningHours(int number, Scope scope, Optional<ZoneOffsets> zone, 
     /** Returns whether the place inherits everything, so that the record can be removed. */
     public boolean isEmpty() {
         return zone.isEmpty() && hours.isEmpty();
+    }
+
+    /** Returns a copy without the special days that can't affect any time before {@code moment}, in any time zone. */
+    public OpeningHours withoutSpecialDaysAfter(Instant moment) {
+        // A day's hours past midnight can depend on the next day.
+        LocalDate lastDay = LocalDate.ofInstant(moment, ZoneOffset.MAX).plusDays(1);
+        return withHours(new Hours(hours.week(), hours.special().headMap(lastDay.plusDays(1))));
     }
 
     /**

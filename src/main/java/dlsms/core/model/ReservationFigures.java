@@ -1,6 +1,6 @@
 package dlsms.core.model;
 
-import dlsms.core.hours.Calendar;
+import dlsms.core.hours.LocalDays;
 import dlsms.core.model.value.Figure;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
@@ -14,12 +14,11 @@ import java.util.function.ObjLongConsumer;
  * Computes the {@link Figure} amounts for one area's reservations. Both reports and the stored daily totals are
  * computed by this class, so a report stays the same when old reservations are replaced by totals.
  *
- * <p>A reservation is counted on the day on which it starts. Its minutes are counted in the day and hour in which they
- * fall.
+ * <p>A reservation is counted on one day. Its minutes are counted in the day and hour in which they fall.
  *
  * @param now the current time, up to which a seat can count as used
  */
-public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally tally) {
+public record ReservationFigures(LocalDays days, Instant now, DayTotals.Tally tally) {
 
     /**
      * The hypothetical check-in deadlines, in minutes. For each of them, reports show how much seat time it would have
@@ -30,9 +29,10 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
     private static final int SECONDS_PER_MINUTE = 60;
     private static final int SECONDS_PER_HOUR = 3_600;
 
-    public void add(Reservation stored) {
+    /** @param countedAt a moment of the day on which the reservation counts */
+    public void add(Reservation stored, Instant countedAt) {
         Reservation reservation = stored.asCountedInReports();
-        LocalDate day = calendar.day(reservation.slot().start());
+        LocalDate day = days.day(countedAt);
         countStay(day, reservation, Figure.RESERVATIONS, 0);
         if (reservation.status() != Reservation.Status.CANCELLED) {
             tally.add(day, Figure.SEATS, reservation.seat().value(), 1);
@@ -93,11 +93,9 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
      * midnight is split there, so that each day's changes sum to zero.
      */
     private void addTime(Slot slot, Figure minutes, Figure changes) {
-        for (LocalDate day = calendar.day(slot.start());
-                calendar.startOfDay(day).isBefore(slot.end());
-                day = day.plusDays(1)) {
-            Instant dayStart = calendar.startOfDay(day);
-            Slot part = slot.intersection(new Slot(dayStart, calendar.startOfDay(day.plusDays(1))));
+        for (LocalDate day = days.day(slot.start()); days.startOfDay(day).isBefore(slot.end()); day = day.plusDays(1)) {
+            Instant dayStart = days.startOfDay(day);
+            Slot part = slot.intersection(new Slot(dayStart, days.startOfDay(day.plusDays(1))));
             int startMinute = (int) Duration.between(dayStart, part.start()).toMinutes();
             int endMinute = (int) Duration.between(dayStart, part.end()).toMinutes();
             if (startMinute < endMinute) {
@@ -105,17 +103,17 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
                 tally.add(day, changes, endMinute, -1);
             }
             forEachHour(
-                    calendar,
+                    days,
                     part,
                     (local, length) -> addIfPositive(local.toLocalDate(), minutes, local.getHour(), length));
         }
     }
 
     /** Splits the slot at full hours of local time, and passes each part's local start and length in minutes. */
-    public static void forEachHour(Calendar calendar, Slot slot, ObjLongConsumer<LocalDateTime> consumer) {
+    public static void forEachHour(LocalDays days, Slot slot, ObjLongConsumer<LocalDateTime> consumer) {
         Instant from = slot.start();
         while (from.isBefore(slot.end())) {
-            LocalDateTime local = calendar.toLocal(from);
+            LocalDateTime local = days.toLocal(from);
             Instant nextHour = from.plusSeconds(
                             SECONDS_PER_HOUR - (long) SECONDS_PER_MINUTE * local.getMinute() - local.getSecond())
                     .minusNanos(local.getNano());

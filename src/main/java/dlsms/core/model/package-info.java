@@ -38,7 +38,7 @@
  *       {@link MessageProgress}, {@link MessagePreferences}, {@link MessageDefaults}, {@link PushSubscription},
  *       {@link Webhook}
  *   <li>History and retention: {@link HistoryQuery}, {@link ReservationFigures}, {@link DayTotals},
- *       {@link NameRetention}, {@link NameRetentionEvent}
+ *       {@link AvailabilityChange}, {@link SeatAvailability}, {@link NameRetention}, {@link NameRetentionEvent}
  * </ul>
  */
 package dlsms.core.model;

@@ -2,6 +2,7 @@ package dlsms.core.rules;
 
 import dlsms.core.hours.Calendar;
 import dlsms.core.model.Actor;
+import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.BookingDay;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NextStep;
@@ -121,14 +122,23 @@ public final class LibraryRules {
         this(policy, id -> Optional.empty());
     }
 
+    /** Creates rules that assume that seats and time zones have never changed when they add up old reservations. */
+    public LibraryRules(Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations) {
+        this(policy, pastReservations, subject -> List.of());
+    }
+
     /**
-     * Creates rules that can also look up past reservations.
+     * Creates rules that can also look up the history.
      *
      * @param pastReservations finds reservations that are no longer in memory, so that a late check-in gets a precise
      *     refusal. It must find exactly the reservations that earlier log entries evicted, so that all nodes reach the
      *     same decision
+     * @param availabilityChanges must likewise find exactly the changes of earlier log entries
      */
-    public LibraryRules(Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations) {
+    public LibraryRules(
+            Policy policy,
+            Function<ReservationId, Optional<Reservation>> pastReservations,
+            AvailabilityChange.Source availabilityChanges) {
         this.catalogueRules = new CatalogueRules(policy);
         this.waitlistRules = new WaitlistRules(policy);
         var deadlines = new DeadlineExtensions(policy);
@@ -141,8 +151,8 @@ public final class LibraryRules {
         this.undoRules = new UndoRules(policy, reservationRules);
         this.seatChangeRules = new SeatChangeRules(policy, changeRules);
         this.seatProblemRules = new SeatProblemRules(reservationRules, changeRules, seatChangeRules);
-        this.retentionRules = new RetentionRules(policy, pastReservations);
-        this.historyRules = new HistoryRules(policy, pastReservations);
+        this.retentionRules = new RetentionRules(policy, pastReservations, availabilityChanges);
+        this.historyRules = new HistoryRules(policy, pastReservations, retentionRules);
         this.importRules = new ImportRules(policy);
         this.reservationImport = new ReservationImport(policy, pastReservations);
         this.erasureRules = new ErasureRules(policy);

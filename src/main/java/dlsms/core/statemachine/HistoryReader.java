@@ -1,5 +1,6 @@
 package dlsms.core.statemachine;
 
+import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.NameRetention;
@@ -7,11 +8,12 @@ import dlsms.core.model.Reservation;
 import dlsms.core.storage.LibraryRecords;
 import dlsms.core.storage.StoredHistory;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Gives other threads access to past reservations, the daily totals and the retention period for names. */
+/** Gives other threads access to the history on disk and the retention period for names. */
 public final class HistoryReader {
 
     private static final int DAYS_PER_READ = 7;
@@ -52,6 +54,11 @@ public final class HistoryReader {
                     .totals(branch, from, until.isAfter(lastDay) ? lastDay : until)
                     .forEach(consumer);
         }
+    }
+
+    /** See {@link LibraryRecords#availabilityChanges}. */
+    public List<AvailabilityChange> availabilityChanges(int subject) {
+        return records.availabilityChanges(subject);
     }
 
     /** See {@link StoredHistory#search}. */

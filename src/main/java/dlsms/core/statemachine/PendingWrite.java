@@ -2,6 +2,7 @@ package dlsms.core.statemachine;
 
 import dlsms.core.codec.EventCodec;
 import dlsms.core.model.Actor;
+import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NameRetentionEvent;
@@ -82,6 +83,10 @@ final class PendingWrite {
         }
     }
 
+    void addTotals(List<DayTotals> amounts) {
+        totals.addAll(amounts);
+    }
+
     // Reservations that this batch deletes must not be written to the history.
     private void markDeleted(List<Reservation> dropped) {
         dropped.forEach(reservation -> deletedIds.add(reservation.id()));
@@ -137,6 +142,7 @@ final class PendingWrite {
     /** Returns the batch to write to disk. */
     StateChange toStateChange(
             AppliedState appliedState,
+            List<AvailabilityChange> availabilityChanges,
             Map<Long, Optional<Instant>> calendarChanges,
             List<RememberedRequest> requests,
             long oldestRequestIndex) {
@@ -151,6 +157,7 @@ final class PendingWrite {
                 historyRecords,
                 messages,
                 totals,
+                availabilityChanges,
                 pictures,
                 calendarChanges,
                 requests,

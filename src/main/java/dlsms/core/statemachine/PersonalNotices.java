@@ -487,7 +487,7 @@ public final class PersonalNotices {
     }
 
     /** Returns the offers that one log entry both makes and withdraws. Their users need not be notified. */
-    private static Set<WaitlistEntry> immediatelyWithdrawnOffers(OutboxEntry entry) {
+    static Set<WaitlistEntry> immediatelyWithdrawnOffers(OutboxEntry entry) {
         Set<WaitlistEntry> newOffers = new LinkedHashSet<>();
         Set<WaitlistEntry> withdrawn = new LinkedHashSet<>();
         for (LibraryEvent event : entry.events()) {

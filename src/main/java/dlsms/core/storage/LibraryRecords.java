@@ -1,5 +1,6 @@
 package dlsms.core.storage;
 
+import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.Picture;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.state.LibraryState;
@@ -58,6 +59,9 @@ public interface LibraryRecords {
 
     /** Returns at most {@code max} past reservations of all users, from the id {@code last} downwards. Thread-safe. */
     List<Reservation> pastReservationsUpTo(ReservationId last, int max);
+
+    /** Returns the recorded changes of an {@link AvailabilityChange#subject}, oldest first. Thread-safe. */
+    List<AvailabilityChange> availabilityChanges(int subject);
 
     /** Returns the content of a picture. The default implementation returns empty. Thread-safe. */
     default Optional<Picture.Content> picture(String hash) {

@@ -8,6 +8,7 @@ import dlsms.core.codec.RecordCodec;
 import dlsms.core.codec.ReservationCodec;
 import dlsms.core.codec.UserCodec;
 import dlsms.core.codec.ValueCodec;
+import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Cluster;
 import dlsms.core.model.DayTotals;
@@ -143,6 +144,7 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
         if (!change.totals().isEmpty()) {
             totals.add(batch, change.totals());
         }
+        change.availabilityChanges().forEach(each -> AvailabilityRecords.put(batch, each));
         Instant retentionCutoff = change.applied().retention().names().droppedBefore();
         outbox.dropBefore(batch, Micros.of(retentionCutoff));
         outbox.write(batch, change.events(), change.applied().position().index());
@@ -239,6 +241,11 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     @Override
     public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
         return database.readOrReportCorruption(() -> pastRecords.findUpTo(last, max));
+    }
+
+    @Override
+    public List<AvailabilityChange> availabilityChanges(int subject) {
+        return database.readOrReportCorruption(() -> AvailabilityRecords.find(database, subject));
     }
 
     @Override

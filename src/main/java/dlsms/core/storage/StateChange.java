@@ -1,6 +1,7 @@
 package dlsms.core.storage;
 
 import dlsms.core.codec.EventCodec;
+import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Picture;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * @param evictedReservations reservations to write to the history: those evicted from memory, and updated past ones
  * @param messages changes to outgoing messages, in order
  * @param totals amounts that are added to the totals
+ * @param availabilityChanges new records of what was available
  * @param pictures the content of pictures by hash; empty to delete it
  * @param calendarChanges when calendar entries changed, keyed by the record that they show; empty to delete a time
  * @param requests applied requests
@@ -30,6 +32,7 @@ public record StateChange(
         List<Reservation> evictedReservations,
         List<LibraryEvent.MessagesChanged> messages,
         List<DayTotals> totals,
+        List<AvailabilityChange> availabilityChanges,
         Map<String, Optional<Picture.Content>> pictures,
         Map<Long, Optional<Instant>> calendarChanges,
         List<RememberedRequest> requests,
@@ -38,7 +41,7 @@ public record StateChange(
     /** The key in {@link #calendarChanges} for a change that may affect any entry, such as a renamed place. */
     public static final long ALL_CALENDAR_ENTRIES = 0;
 
-    /** Creates a change without pictures and calendar changes. */
+    /** Creates a change without pictures and changes of availability or calendars. */
     public StateChange(
             AppliedState applied,
             List<EntryEvents> events,
@@ -47,7 +50,17 @@ public record StateChange(
             List<DayTotals> totals,
             List<RememberedRequest> requests,
             long requestsKeptFrom) {
-        this(applied, events, evictedReservations, messages, totals, Map.of(), Map.of(), requests, requestsKeptFrom);
+        this(
+                applied,
+                events,
+                evictedReservations,
+                messages,
+                totals,
+                List.of(),
+                Map.of(),
+                Map.of(),
+                requests,
+                requestsKeptFrom);
     }
 
     /** Creates a change without messages, totals and pictures. */

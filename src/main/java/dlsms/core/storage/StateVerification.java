@@ -212,6 +212,7 @@ final class StateVerification {
                 case PastRecords.USER_KEY_PREFIX -> verifyPastByUser(key, record);
                 case PastRecords.ID_INDEX_PREFIX -> verifyPastById(key, record);
                 case PastRecords.ROOM_ANSWER_INDEX_PREFIX -> Frame.verifyAndGetPayload(ColumnFamily.PAST, key, record);
+                case AvailabilityRecords.KEY_PREFIX -> AvailabilityRecords.decode(key, record);
                 case TotalsRecords.KEY_PREFIX -> TotalsRecords.decode(key, record);
                 default -> throw new CorruptDataException("a key of the unknown kind " + key[0]);
             }

@@ -1,13 +1,16 @@
 package dlsms.feature.notices;
 
 import dlsms.core.model.Actor;
+import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.state.BranchHistory;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.Timetable;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -209,10 +212,14 @@ public final class NoticeList {
      * Returns how long users had been on the waitlist when they were offered a seat during the period. Excludes waits
      * that are already in the anonymous totals. Reads from disk.
      */
-    public synchronized List<NameRetentionCommand.Wait> waitingTimes(long applied, Slot period) {
+    public synchronized List<NameRetentionCommand.Wait> unrecordedWaitingTimes(long applied, Slot period) {
         readUpTo(applied);
+        Instant recordingStart = BranchHistory.recordingStart(
+                gateway.machine().level().has(Behaviour.RECORDED_AVAILABILITY),
+                gateway.machine().history().availabilityChanges(AvailabilityChange.LIBRARY));
         return cache.stream()
                 .filter(notice -> notice.kind() == PersonalNotice.Kind.SEAT_FREE && period.contains(notice.time()))
+                .filter(notice -> notice.time().isBefore(recordingStart))
                 .flatMap(notice -> waitingTime(notice).stream())
                 .toList();
     }

@@ -121,7 +121,7 @@ public final class NameSweeper implements AutoCloseable {
 
     private void sweep(ExpiredDataSearch.SearchInput input) {
         List<NameRetentionCommand.Wait> waits =
-                notices.waitingTimes(gateway.appliedIndex(), new Slot(Instant.EPOCH, input.cutoff()));
+                notices.unrecordedWaitingTimes(gateway.appliedIndex(), new Slot(Instant.EPOCH, input.cutoff()));
         search.run(
                 input, waits, command -> joinOrAbort(gateway.propose(systemCall(), command, CommandAnswer::outcome)));
         // Each command computes its own cutoff from the timestamp of its log entry. If that cutoff was earlier than

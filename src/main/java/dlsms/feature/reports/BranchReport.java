@@ -1,11 +1,12 @@
 package dlsms.feature.reports;
 
-import dlsms.core.hours.Calendar;
+import dlsms.core.hours.LocalDays;
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationFigures;
 import dlsms.core.model.Seat;
 import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.state.BranchHistory;
 import dlsms.core.model.value.Figure;
 import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.SeatId;
@@ -29,26 +30,29 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.ObjLongConsumer;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/** The seat usage of a branch, by area, weekday and local hour. Not thread-safe. */
+/**
+ * The seat usage of a branch, by area, weekday and local hour. Add the reservations and totals, and then call {@link
+ * #finish}. Not thread-safe.
+ */
 public final class BranchReport {
+
+    private static final int HOURS_PER_DAY = 24;
 
     private final Slot period;
 
     /** The elapsed part of the report's period. Its length is negative if the period is in the future. */
     private final Slot elapsedPeriod;
 
+    private final BranchHistory history;
     private final Map<SeatId, Seat> seats = new HashMap<>();
-    private final Map<String, Calendar> calendars = new TreeMap<>();
     private final Map<String, Area> areas = new TreeMap<>(SearchText.NATURAL_ORDER);
     private final SortedMap<LocalDate, SeatMinutes> minutesByDay = new TreeMap<>();
     private final Attendance attendance = new Attendance();
     private final ConcurrentSeatCounter seatsInUse;
     private final BitSet countedReservationIds = new BitSet();
-    private final Set<SeatId> countedClosedSeats = new HashSet<>();
+    private final Set<SeatId> seatsReservedBeforeUpgrade = new HashSet<>();
     private final SortedMap<LocalDate, Map<Figure, Long>> countsByDay = new TreeMap<>();
     private final Instant now;
     private int anonymousCount;
@@ -58,15 +62,18 @@ public final class BranchReport {
 
         private final String name;
         private final Map<Hour, SeatMinutes> minutesByHour = new TreeMap<>();
-        private int seatCount;
-        private int lentSeatCount;
+        private final LocalDays days;
+        private final AreaAvailability availability;
+        private final Map<LocalDate, SpareMinutes> spareMinutesByDay = new HashMap<>();
         private final Map<Figure, Long> sums = new EnumMap<>(Figure.class);
         private final Map<Integer, Long> provenCheckIns = new HashMap<>();
         private final SortedMap<Integer, Long> waitHistogram = new TreeMap<>();
         private final ConcurrentSeatCounter reservedSeats;
 
-        private Area(String name, Slot elapsedPeriod) {
+        private Area(String name, LocalDays days, AreaAvailability availability, Slot elapsedPeriod) {
             this.name = name;
+            this.days = days;
+            this.availability = availability;
             this.reservedSeats = new ConcurrentSeatCounter(elapsedPeriod);
         }
 
@@ -74,17 +81,14 @@ public final class BranchReport {
             return name;
         }
 
-        /**
-         * Returns the seat count, excluding seats that are currently closed or have been lent for the entire elapsed
-         * period.
-         */
+        /** See {@link AreaAvailability#seatCount}. */
         public int seats() {
-            return seatCount;
+            return availability.seatCount();
         }
 
         /** Returns the number of seats that are lent during some part of the period. */
         public int lentSeats() {
-            return lentSeatCount;
+            return availability.lentSeatCount();
         }
 
         /** Returns the number of reservations that start in the period, regardless of their outcome. */
@@ -131,11 +135,17 @@ public final class BranchReport {
 
         /** Returns the median time on the waitlist, or empty if nobody was notified of a free seat. */
         public Optional<Duration> medianWait() {
-            return waitHistogram.entrySet().stream()
+            return medianWait(List.of(this));
+        }
+
+        /** Returns the median of several areas together. */
+        static Optional<Duration> medianWait(List<Area> areas) {
+            List<Integer> minutes = areas.stream()
+                    .flatMap(area -> area.waitHistogram.entrySet().stream())
                     .flatMap(wait -> Collections.nCopies(wait.getValue().intValue(), wait.getKey()).stream())
-                    .skip(notifiedCount() / 2)
-                    .findFirst()
-                    .map(Duration::ofMinutes);
+                    .sorted()
+                    .toList();
+            return minutes.stream().skip(minutes.size() / 2).findFirst().map(Duration::ofMinutes);
         }
 
         /** Returns the seat minutes, ordered by weekday and then by hour. */
@@ -154,10 +164,20 @@ public final class BranchReport {
             return sums.getOrDefault(figure, 0L);
         }
 
+        private SpareMinutes spareMinutes(LocalDate day) {
+            return spareMinutesByDay.computeIfAbsent(day, any -> new SpareMinutes());
+        }
+
         private SeatMinutes hourMinutes(LocalDateTime local) {
             return minutesByHour.computeIfAbsent(
                     new Hour(local.getDayOfWeek(), local.getHour()), any -> new SeatMinutes());
         }
+    }
+
+    /** For each hour of one day, the available seat minutes that were not reserved, and not used. */
+    private static final class SpareMinutes {
+        private final int[] unreserved = new int[HOURS_PER_DAY];
+        private final int[] unused = new int[HOURS_PER_DAY];
     }
 
     /** @param hour the local hour, from 0 to 23 */
@@ -169,64 +189,21 @@ public final class BranchReport {
         }
     }
 
-    /** @param calendar returns the opening hours that apply to a seat */
-    BranchReport(Slot period, Instant now, Collection<Seat> branchSeats, Function<Seat, Calendar> calendar) {
+    BranchReport(Slot period, Instant now, Collection<Seat> branchSeats, BranchHistory history) {
         this.period = period;
         this.now = now;
+        this.history = history;
         this.elapsedPeriod = period.intersection(new Slot(period.start(), now));
         this.seatsInUse = new ConcurrentSeatCounter(elapsedPeriod);
-        Map<SeatPeriod, Integer> seatsByPeriod = new HashMap<>(); // Group the seats: hundreds have the same times.
-        Slot referencePeriod = elapsedPeriod.length().isPositive() ? elapsedPeriod : period;
-        for (Seat seat : branchSeats) {
-            seats.put(seat.id(), seat);
-            calendars.computeIfAbsent(seat.area(), any -> calendar.apply(seat));
-            Area area = areas.computeIfAbsent(seat.area(), name -> new Area(name, elapsedPeriod));
-            boolean isAlwaysLent = seat.lentPeriodIn(referencePeriod)
-                    .map(referencePeriod::intersection)
-                    .equals(Optional.of(referencePeriod));
-            area.seatCount += seat.maintenance() || isAlwaysLent ? 0 : 1;
-            area.lentSeatCount += seat.lentPeriodIn(period).isPresent() ? 1 : 0;
-            seatPeriods(seat)
-                    .filter(each -> each.isLent() || !seat.maintenance())
-                    .forEach(each -> seatsByPeriod.merge(each, 1, Integer::sum));
-        }
-        seatsByPeriod.forEach(this::addOpenTime);
+        branchSeats.forEach(seat -> seats.put(seat.id(), seat));
     }
 
-    /** A period in which a seat of the area is either lent or available for reservation. */
-    private record SeatPeriod(String area, Slot slot, boolean isLent) {}
-
-    /** Splits the report's period into the times when the seat is lent and the times in between. */
-    private Stream<SeatPeriod> seatPeriods(Seat seat) {
-        List<Slot> lentPeriods = seat.details().lent().stream()
-                .filter(period::overlaps)
-                .map(period::intersection)
-                .toList();
-        Stream<Slot> reservablePeriods = Stream.of(period);
-        for (Slot slot : lentPeriods) {
-            reservablePeriods = reservablePeriods.flatMap(rest -> rest.without(slot));
-        }
-        return Stream.concat(
-                lentPeriods.stream().map(slot -> new SeatPeriod(seat.area(), slot, true)),
-                reservablePeriods.map(slot -> new SeatPeriod(seat.area(), slot, false)));
-    }
-
-    private void addOpenTime(SeatPeriod time, int count) {
-        Area area = areas.get(time.area());
-        Calendar calendar = calendars.get(area.name);
-        Instant from = time.slot().start();
-        Instant end = time.slot().end();
-        while (from.isBefore(end)) {
-            Instant closesAt = calendar.openUntil(from, end);
-            var open = new Slot(from, closesAt);
-            forEachHour(
-                    area, open, (local, minutes) -> area.hourMinutes(local).addOpen(minutes * count, time.isLent()));
-            forEachHour(area, open.intersection(elapsedPeriod), (local, minutes) -> {
-                area.hourMinutes(local).addElapsed(minutes * count, time.isLent());
-                dayMinutes(local).addElapsed(minutes * count, time.isLent());
-            });
-            from = closesAt.isBefore(end) ? calendar.nextOpening(closesAt).orElse(end) : end;
-        }
+    private Area area(String name) {
+        return areas.computeIfAbsent(name, any -> {
+            Slot countedPeriod = elapsedPeriod.length().isPositive() ? elapsedPeriod : period;
+            var availability = new AreaAvailability(countedPeriod, history.recordedSince());
+            return new Area(name, history.days(name), availability, elapsedPeriod);
+        });
     }
 
     /**
@@ -239,39 +216,40 @@ public final class BranchReport {
             return;
         }
         countedReservationIds.set(reservation.number());
-        if (period.contains(reservation.slot().start())) {
+        Instant countedAt = history.countedAt(reservation);
+        if (period.contains(countedAt)) {
             attendance.add(reservation);
         }
-        new ReservationFigures(calendars.get(seat.area()), now, tallyFor(areas.get(seat.area()))).add(reservation);
+        String name = history.areaAt(seat, countedAt);
+        new ReservationFigures(history.days(name), now, tallyFor(name)).add(reservation, countedAt);
     }
 
-    /**
-     * Adds the totals of a day.
-     *
-     * @param calendar the opening hours to use if the area no longer has seats
-     */
-    void add(DayTotals totals, Calendar calendar) {
+    /** Adds the totals of a day. */
+    void add(DayTotals totals) {
         String name = totals.area().area();
-        calendars.putIfAbsent(name, calendar);
-        Area area = areas.computeIfAbsent(name, any -> new Area(name, elapsedPeriod));
-        int before = area.reservations();
-        totals.addTo(tallyFor(area));
-        anonymousCount += area.reservations() - before;
+        if (includes(name, totals.day())) {
+            int before = area(name).reservations();
+            totals.addTo(tallyFor(name));
+            anonymousCount += area(name).reservations() - before;
+        }
     }
 
     void add(NameRetentionCommand.Wait wait) {
         Seat seat = seats.get(wait.seat());
         if (seat != null) {
-            areas.get(seat.area()).waitHistogram.merge(wait.minutes(), 1L, Long::sum);
+            area(history.areaAt(seat, wait.notifiedAt())).waitHistogram.merge(wait.minutes(), 1L, Long::sum);
         }
     }
 
+    private boolean includes(String area, LocalDate day) {
+        return period.contains(history.days(area).startOfDay(day));
+    }
+
     /** Returns a tally that ignores days outside the report's period. */
-    private DayTotals.Tally tallyFor(Area area) {
-        Calendar calendar = calendars.get(area.name);
+    private DayTotals.Tally tallyFor(String area) {
         return (day, figure, key, amount) -> {
-            if (period.contains(calendar.startOfDay(day))) {
-                add(area, day, figure, key, amount);
+            if (includes(area, day)) {
+                add(area(area), day, figure, key, amount);
             }
         };
     }
@@ -288,37 +266,93 @@ public final class BranchReport {
             case WAITS -> area.waitHistogram.merge(key, amount, Long::sum);
             case LATE_CHECK_INS -> attendance.addLateCheckIns(key, amount);
             case FREED_SECONDS -> attendance.addFreedSeconds(key, amount);
-            case RESERVED_MINUTES -> area.hourMinutes(day.atTime(key, 0)).addReserved(amount);
+            case RESERVED_MINUTES -> {
+                area.hourMinutes(day.atTime(key, 0)).addReserved(amount);
+                area.spareMinutes(day).unreserved[key] -= (int) amount;
+            }
             case USED_MINUTES -> {
                 area.hourMinutes(day.atTime(key, 0)).addUsed(amount);
                 dayMinutes(day.atStartOfDay()).addUsed(amount);
+                area.spareMinutes(day).unused[key] -= (int) amount;
             }
             case RESERVED_CHANGES -> area.reservedSeats.addDelta(instantAt(area, day, key), (int) amount);
             case USED_CHANGES -> seatsInUse.addDelta(instantAt(area, day, key), (int) amount);
             case SEATS -> {
-                Seat seat = seats.get(new SeatId(key));
-                if (seat != null
-                        && seat.maintenance()
-                        && countedClosedSeats.add(seat.id())) { // closed now, but was open
-                    seatPeriods(seat)
-                            .filter(each -> !each.isLent())
-                            .forEach(each -> addOpenTime(new SeatPeriod(area.name, each.slot(), false), 1));
+                if (area.days.startOfDay(day).isBefore(history.recordedSince())) {
+                    seatsReservedBeforeUpgrade.add(new SeatId(key));
                 }
             }
         }
     }
 
-    private Instant instantAt(Area area, LocalDate day, int minute) {
-        return calendars.get(area.name).startOfDay(day).plus(Duration.ofMinutes(minute));
+    private static Instant instantAt(Area area, LocalDate day, int minute) {
+        return area.days.startOfDay(day).plus(Duration.ofMinutes(minute));
+    }
+
+    /** Adds the time in which the seats were available. */
+    BranchReport finish() {
+        for (Seat seat : seats.values()) {
+            history.periods(seat, period).stream()
+                    .collect(Collectors.groupingBy(each -> each.seat().area()))
+                    .forEach((name, periods) ->
+                            area(name).availability.addSeat(periods, seatsReservedBeforeUpgrade.contains(seat.id())));
+        }
+        for (Area area : areas.values()) {
+            area.availability.openTimes().forEach(time -> addOpenTime(area, time));
+            area.spareMinutesByDay.forEach((day, spare) -> {
+                if (area.days.startOfDay(day.plusDays(1)).isAfter(history.recordedSince())) {
+                    reconcile(area, day, spare);
+                }
+            });
+        }
+        return this;
+    }
+
+    private void addOpenTime(Area area, AreaAvailability.OpenTime time) {
+        ReservationFigures.forEachHour(area.days, time.slot(), (local, length) -> {
+            long minutes = length * time.seatCount();
+            area.hourMinutes(local).addOpen(minutes, time.isLent());
+            area.spareMinutes(local.toLocalDate()).unreserved[local.getHour()] += time.isLent() ? 0 : (int) minutes;
+        });
+        ReservationFigures.forEachHour(area.days, time.slot().intersection(elapsedPeriod), (local, length) -> {
+            long minutes = length * time.seatCount();
+            area.hourMinutes(local).addElapsed(minutes, time.isLent());
+            dayMinutes(local).addElapsed(minutes, time.isLent());
+            area.spareMinutes(local.toLocalDate()).unused[local.getHour()] += time.isLent() ? 0 : (int) minutes;
+        });
+    }
+
+    /**
+     * Ensures that no hour has more used or reserved time than was available, which imported reservations could cause
+     * because they ignore the opening hours. A seat in use was evidently available, but a reserved one need not be.
+     */
+    private void reconcile(Area area, LocalDate day, SpareMinutes spare) {
+        for (int hour = 0; hour < HOURS_PER_DAY; hour++) {
+            LocalDateTime local = day.atTime(hour, 0);
+            int excessUse = Math.max(0, -spare.unused[hour]);
+            int excessReserved = -spare.unreserved[hour] - excessUse;
+            if (excessUse > 0) {
+                area.hourMinutes(local).addOpen(excessUse, false);
+                area.hourMinutes(local).addElapsed(excessUse, false);
+                dayMinutes(local).addElapsed(excessUse, false);
+            }
+            if (excessReserved > 0) {
+                area.hourMinutes(local).addReserved(-excessReserved);
+            }
+        }
     }
 
     private SeatMinutes dayMinutes(LocalDateTime local) {
         return minutesByDay.computeIfAbsent(local.toLocalDate(), any -> new SeatMinutes());
     }
 
-    /** Clips the slot to the report's period and splits it at each full local hour. */
-    private void forEachHour(Area area, Slot slot, ObjLongConsumer<LocalDateTime> consumer) {
-        ReservationFigures.forEachHour(calendars.get(area.name), slot.intersection(period), consumer);
+    LocalDate today() {
+        return history.days("").day(now);
+    }
+
+    /** Returns the time of the branch's days from {@code first} to {@code last}, inclusive. */
+    Slot slot(LocalDate first, LocalDate last) {
+        return history.slot(first, last);
     }
 
     /** Returns the number of reservations that are known only from anonymous totals. */

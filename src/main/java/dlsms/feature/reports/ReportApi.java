@@ -5,6 +5,7 @@ import dlsms.core.model.value.Proof;
 import dlsms.feature.imports.ImportApi;
 import dlsms.feature.loans.LoanCounts;
 import dlsms.feature.settings.OpeningHoursProtos;
+import dlsms.integration.language.Language;
 import dlsms.service.Result;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
@@ -56,7 +57,12 @@ public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                 to,
                 incoming -> parseDays(request.getFirstDay(), request.getLastDay())
                         .then(days -> reports.build(incoming.read(), request.getBranch(), days)),
-                report -> ImportApi.file(table.toSpreadsheet(report, isExcel), isExcel));
+                report -> {
+                    Language language = reports.language(request.getLanguage());
+                    return ImportApi.file(
+                            isExcel ? new ReportWorkbook(report, language).write(table) : table.toCsv(report, language),
+                            isExcel);
+                });
     }
 
     private static Result<Reports.Days> parseDays(String first, String last) {

@@ -2,31 +2,35 @@ package dlsms.feature.reports;
 
 import dlsms.core.model.value.Proof;
 import dlsms.feature.reports.Reports.Report;
+import dlsms.integration.language.Language;
 import dlsms.integration.sheet.SheetWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The tables in which a report can be exported as a spreadsheet. */
+/** The tables of a report as CSV files, whose columns programs rely on. {@link ReportWorkbook} has them for people. */
 public enum ReportTable {
     /** A row for each hour of each weekday, by area. */
     HOURS("area", "weekday", "hour", "open_minutes", "reserved_minutes", "used_minutes", "lent_minutes") {
         @Override
-        Stream<List<String>> rows(Report report) {
-            return report.areas().stream().flatMap(this::rows);
+        Stream<List<String>> rows(Report report, Language language) {
+            return report.areas().stream()
+                    .flatMap(area -> report.hoursOf(area).stream()
+                            .map(hour -> hourRow(
+                                    report.areaName(area, language),
+                                    hour,
+                                    area.hours().get(hour))));
         }
 
-        private Stream<List<String>> rows(BranchReport.Area area) {
-            return area.hours().entrySet().stream()
-                    .map(entry -> row(
-                            Stream.of(area.name(), entry.getKey().day().name()),
-                            entry.getKey().hour(),
-                            entry.getValue().open(),
-                            entry.getValue().reserved(),
-                            entry.getValue().used(),
-                            entry.getValue().lent()));
+        private List<String> hourRow(String areaName, BranchReport.Hour hour, SeatMinutes minutes) {
+            return row(
+                    Stream.of(areaName, hour.day().name()),
+                    hour.hour(),
+                    minutes.open(),
+                    minutes.reserved(),
+                    minutes.used(),
+                    minutes.lent());
         }
     },
 
@@ -50,17 +54,17 @@ public enum ReportTable {
             "lent_seats",
             "lent_minutes") {
         @Override
-        Stream<List<String>> rows(Report report) {
-            return report.areas().stream().flatMap(this::rows);
+        Stream<List<String>> rows(Report report, Language language) {
+            return report.areas().stream().map(area -> areaRow(report.areaName(area, language), area));
         }
 
-        private Stream<List<String>> rows(BranchReport.Area area) {
+        private List<String> areaRow(String name, BranchReport.Area area) {
             String medianWaitMinutes = area.medianWait()
                     .map(Duration::toMinutes)
                     .map(Object::toString)
                     .orElse("");
-            return Stream.of(row(
-                    Stream.of(area.name(), medianWaitMinutes),
+            return row(
+                    Stream.of(name, medianWaitMinutes),
                     area.seats(),
                     area.reservations(),
                     area.used(),
@@ -75,7 +79,7 @@ public enum ReportTable {
                     area.provenCheckIns(Proof.DESK),
                     area.provenCheckIns(Proof.GATE),
                     area.lentSeats(),
-                    area.total().lent()));
+                    area.total().lent());
         }
     },
 
@@ -94,7 +98,7 @@ public enum ReportTable {
             "cancelled",
             "lent_minutes") {
         @Override
-        Stream<List<String>> rows(Report report) {
+        Stream<List<String>> rows(Report report, Language language) {
             return Stream.concat(report.months().stream(), Stream.of(report.summary()))
                     .map(each -> row(
                             Stream.of(
@@ -118,7 +122,7 @@ public enum ReportTable {
     /** A row for each kind of loan place, with the current figures. */
     LOANS("kind", "places", "lent", "out_of_order", "overdue_keys") {
         @Override
-        Stream<List<String>> rows(Report report) {
+        Stream<List<String>> rows(Report report, Language language) {
             return report.loans().stream()
                     .map(each -> row(
                             Stream.of(each.kind().name()),
@@ -129,25 +133,22 @@ public enum ReportTable {
         }
     };
 
-    /** The columns that hold text. All others are numeric. */
-    private static final Set<String> TEXT_COLUMNS = Set.of("area", "weekday", "first_day", "last_day", "kind");
-
     private final List<String> header;
 
     ReportTable(String... header) {
         this.header = List.of(header);
     }
 
-    abstract Stream<List<String>> rows(Report report);
+    abstract Stream<List<String>> rows(Report report, Language language);
 
     private static List<String> row(Stream<String> texts, long... numbers) {
         return Stream.concat(texts, LongStream.of(numbers).mapToObj(Long::toString))
                 .toList();
     }
 
-    /** @param isExcel true for an Excel workbook, false for CSV */
-    public byte[] toSpreadsheet(Report report, boolean isExcel) {
-        var rows = Stream.concat(Stream.of(header), rows(report));
-        return SheetWriter.write(rows.toList(), isExcel, column -> !TEXT_COLUMNS.contains(header.get(column)));
+    /** @param language the language of the areas' names */
+    byte[] toCsv(Report report, Language language) {
+        return SheetWriter.writeCsv(
+                Stream.concat(Stream.of(header), rows(report, language)).toList());
     }
 }

@@ -1,13 +1,14 @@
 package dlsms.feature.reports;
 
-import dlsms.core.hours.Calendar;
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.HistoryQuery;
+import dlsms.core.model.PlaceDetails;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
-import dlsms.core.model.state.Calendars;
+import dlsms.core.model.state.BranchHistory;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.PlaceTable;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.Slot;
@@ -15,16 +16,20 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.HistoryReader;
 import dlsms.feature.loans.LoanCounts;
 import dlsms.feature.notices.NoticeList;
+import dlsms.integration.language.Language;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.PastReservations;
 import dlsms.service.Result;
+import dlsms.service.SearchText;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +62,7 @@ public final class Reports {
     private final Gateway gateway;
     private final NoticeList notices;
 
-    /** @param notices the source of the waitlist's waiting times */
+    /** @param notices the source of the waiting times from before the upgrade to release 2.0 */
     public Reports(Gateway gateway, NoticeList notices) {
         this.gateway = gateway;
         this.notices = notices;
@@ -71,7 +76,7 @@ public final class Reports {
      *
      * @param branch the branch's name as it is stored
      * @param loans the current loan figures, regardless of the range
-     * @param calendar the branch's calendar
+     * @param places the current names of the branch and its areas
      * @param isIncomplete whether reservations in the range may have been deleted or were not read
      */
     public record Report(
@@ -81,12 +86,13 @@ public final class Reports {
             BranchReport figures,
             List<Attendance.Group> groups,
             List<LoanCounts> loans,
-            Calendar calendar,
+            PlaceTable<PlaceDetails> places,
+            DayOfWeek firstWeekday,
             boolean isIncomplete) {
 
         /** Returns the key figures for the whole period, as needed for an annual report. */
         public UseSummary summary() {
-            return UseSummary.of(figures, calendar, first, last);
+            return UseSummary.of(figures, first, last);
         }
 
         /** Returns the key figures for each month, up to the last month in which seats were open or used. */
@@ -96,16 +102,46 @@ public final class Reports {
                             day -> !figures.days().tailMap(day).isEmpty() && !day.isAfter(last),
                             day -> day.withDayOfMonth(1).plusMonths(1))
                     .map(day -> UseSummary.of(
-                            figures,
-                            calendar,
-                            day,
-                            Collections.min(List.of(last, day.withDayOfMonth(day.lengthOfMonth())))))
+                            figures, day, Collections.min(List.of(last, day.withDayOfMonth(day.lengthOfMonth())))))
                     .toList();
         }
 
         public List<BranchReport.Area> areas() {
             return figures.areas();
         }
+
+        /** Returns the areas in the order of their current names. */
+        List<BranchReport.Area> areasByName(Language language) {
+            return areas().stream()
+                    .sorted(Comparator.comparing(area -> areaName(area, language), SearchText.NATURAL_ORDER))
+                    .toList();
+        }
+
+        /** Returns the hours for which an area has figures, from the start of the library's week. */
+        List<BranchReport.Hour> hoursOf(BranchReport.Area area) {
+            return area.hours().keySet().stream()
+                    .sorted(Comparator.comparing(hour -> hour.day().minus(firstWeekday.ordinal())))
+                    .toList();
+        }
+
+        String branchName(Language language) {
+            return name(new Scope(branch, ""), language).orElse(branch);
+        }
+
+        String areaName(BranchReport.Area area, Language language) {
+            return area.name().isEmpty()
+                    ? ""
+                    : name(new Scope(branch, area.name()), language).orElse(area.name());
+        }
+
+        private Optional<String> name(Scope place, Language language) {
+            return places.get(place).map(details -> details.displayName(language.tag()));
+        }
+    }
+
+    /** Returns the available language that is closest to a tag, or else the library's default language. */
+    public Language language(String tag) {
+        return gateway.translations().choose(tag);
     }
 
     public CompletableFuture<Result<Report>> build(Call call, String branch, Days days) {
@@ -116,13 +152,10 @@ public final class Reports {
         Instant now = gateway.now();
         HistoryReader history = gateway.machine().history();
         return gateway.readBranch(call, branch, (state, name) -> ReportInput.of(state, name, history.version(), now))
-                .thenCompose(result -> result.flatMap(input -> input.resolvePeriod(days, now))
-                        .then(period -> gateway.runAsync(() -> computeReport(period, now))
-                                .thenCompose(report -> retriesLeft > 0
-                                                && history.version()
-                                                        != period.input().version()
-                                        ? build(call, branch, days, retriesLeft - 1)
-                                        : CompletableFuture.completedFuture(new Result.Ok<>(report, result.basis())))));
+                .thenCompose(result -> result.then(input -> gateway.runAsync(() -> computeReport(input, days, now))
+                        .thenCompose(report -> retriesLeft > 0 && history.version() != input.version()
+                                ? build(call, branch, days, retriesLeft - 1)
+                                : CompletableFuture.completedFuture(result.flatMap(any -> report)))));
     }
 
     /**
@@ -135,7 +168,9 @@ public final class Reports {
     private record ReportInput(
             String branch,
             Timetable seats,
-            Calendars calendars,
+            BranchHistory.Present present,
+            PlaceTable<PlaceDetails> places,
+            DayOfWeek firstWeekday,
             int lastReservationId,
             List<User> users,
             List<LoanCounts> loans,
@@ -146,34 +181,38 @@ public final class Reports {
             return new ReportInput(
                     branch,
                     state.timetable(),
-                    state.calendars(),
+                    BranchHistory.Present.of(state, branch),
+                    state.places().details(),
+                    state.rules().resolve(new Scope(branch, ""), now).firstWeekday(),
                     state.lastIds().reservation(),
                     List.copyOf(state.users()),
                     LoanCounts.of(state.loans(), branch, now),
                     state.retention().days(),
                     version);
         }
+    }
 
-        Result<Period> resolvePeriod(Days days, Instant now) {
+    private record Period(ReportInput input, BranchHistory branchHistory, LocalDate first, LocalDate last) {
 
-            Calendar calendar = calendars.at(new Scope(branch, ""));
-            LocalDate last = days.last().orElseGet(() -> calendar.day(now));
-            LocalDate first = days.first().orElseGet(() -> last.minusDays(DAYS_DEFAULT - 1L));
-            return first.isAfter(last) || first.plusDays(DAYS_MAX).isBefore(last)
-                    ? Result.failed(Failure.Invalid.of(
-                            Failure.InvalidReason.BAD_VALUE,
-                            "first_day",
-                            "first_day is not after last_day, and at most " + DAYS_MAX + " days before it"))
-                    : Result.ok(new Period(this, branch, first, last));
+        String branch() {
+            return input.branch();
+        }
+
+        Slot slot() {
+            return branchHistory.slot(first, last);
         }
     }
 
-    private record Period(ReportInput input, String branch, LocalDate first, LocalDate last) {
-
-        Slot slot() {
-            Calendar calendar = input.calendars().at(new Scope(branch, ""));
-            return new Slot(calendar.startOfDay(first), calendar.startOfDay(last.plusDays(1)));
-        }
+    private Result<Report> computeReport(ReportInput input, Days days, Instant now) {
+        var branchHistory = new BranchHistory(input.present(), gateway.machine().history()::availabilityChanges);
+        LocalDate last = days.last().orElseGet(() -> branchHistory.days("").day(now));
+        LocalDate first = days.first().orElseGet(() -> last.minusDays(DAYS_DEFAULT - 1L));
+        return first.isAfter(last) || first.plusDays(DAYS_MAX).isBefore(last)
+                ? Result.failed(Failure.Invalid.of(
+                        Failure.InvalidReason.BAD_VALUE,
+                        "first_day",
+                        "first_day is not after last_day, and at most " + DAYS_MAX + " days before it"))
+                : Result.ok(computeReport(new Period(input, branchHistory, first, last), now));
     }
 
     private Report computeReport(Period period, Instant now) {
@@ -182,7 +221,7 @@ public final class Reports {
                 .filter(each -> each.seat().branch().equals(period.branch()))
                 .toList();
         List<Seat> seats = schedules.stream().map(SeatSchedule::seat).toList();
-        var report = new BranchReport(timeRange, now, seats, period.input().calendars()::at);
+        var report = new BranchReport(timeRange, now, seats, period.branchHistory());
         schedules.forEach(each -> each.reservationsDuring(timeRange).forEach(report::add));
         HistoryReader history = gateway.machine().history();
         HistoryQuery past = PastReservations.query(
@@ -192,26 +231,22 @@ public final class Reports {
                 period.input().lastReservationId(),
                 HISTORY_SEARCH_MAX);
         boolean isTruncated = !history.search(past, report::add);
-        notices.waitingTimes(gateway.appliedIndex(), timeRange).forEach(report::add);
-        Calendars calendars = period.input().calendars();
+        notices.unrecordedWaitingTimes(gateway.appliedIndex(), timeRange).forEach(report::add);
         // Read one more day at each end, because an area may be in a different time zone than its branch.
         history.forEachTotal(
-                period.branch(),
-                period.first().minusDays(1),
-                period.last().plusDays(1),
-                totals -> report.add(totals, calendars.at(totals.area())));
+                period.branch(), period.first().minusDays(1), period.last().plusDays(1), report::add);
         boolean isIncomplete = isTruncated
                 || mayHaveUncountedDeletions(period, now)
                 || history.version() != period.input().version();
-        Calendar calendar = calendars.at(new Scope(period.branch(), ""));
         return new Report(
                 period.branch(),
                 period.first(),
                 period.last(),
-                report,
+                report.finish(),
                 groups(period, report),
                 period.input().loans(),
-                calendar,
+                period.input().places(),
+                period.input().firstWeekday(),
                 isIncomplete);
     }
 

@@ -1,8 +1,6 @@
 package dlsms.feature.reports;
 
-import dlsms.core.hours.Calendar;
 import dlsms.core.model.value.Figure;
-import dlsms.core.model.value.Slot;
 import java.time.LocalDate;
 import java.util.Collection;
 import java.util.Optional;
@@ -27,10 +25,10 @@ public record UseSummary(
         int noShows,
         int cancelled) {
 
-    static UseSummary of(BranchReport report, Calendar calendar, LocalDate first, LocalDate last) {
+    static UseSummary of(BranchReport report, LocalDate first, LocalDate last) {
         Collection<SeatMinutes> days =
                 report.days().subMap(first, last.plusDays(1)).values();
-        var period = new Slot(calendar.startOfDay(first), calendar.startOfDay(last.plusDays(1)));
+        var period = report.slot(first, last);
         return new UseSummary(
                 first,
                 last,
@@ -52,11 +50,12 @@ public record UseSummary(
 
     /**
      * Returns the seats in use as a percentage of the seats provided, to one decimal, or empty if no seat was open. ISO
-     * 11620 measures this rate by sampling, whereas this method averages it over all open minutes.
+     * 11620 measures this rate by sampling, whereas this method averages it over all open minutes. Only days before
+     * the upgrade to release 2.0 can have more used than open minutes.
      */
     public Optional<Double> occupancyPercent() {
         return openMinutes == 0
                 ? Optional.empty()
-                : Optional.of(Math.round(1_000.0 * usedMinutes / openMinutes) / 10.0);
+                : Optional.of(Math.round(1_000.0 * Math.min(usedMinutes, openMinutes) / openMinutes) / 10.0);
     }
 }

@@ -32,6 +32,12 @@ public record TimeFormatter(Language language, ZoneId zone) {
                 .format(date);
     }
 
+    /** Formats the month and the year of a date. */
+    public String month(LocalDate date) {
+        return DateFormat.getInstanceForSkeleton(DateFormat.YEAR_MONTH, language.formatLocale())
+                .format(date);
+    }
+
     public String time(Instant moment) {
         // Pass ICU the already converted local time, labelled as UTC, so that ICU does no time zone conversion. Its
         // time zone data may differ from the JDK's.

@@ -6,10 +6,8 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.function.IntPredicate;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 import org.dhatim.fastexcel.Workbook;
@@ -28,12 +26,7 @@ public final class SheetWriter {
 
     /** @param isExcel true for an Excel file, false for CSV */
     public static byte[] write(Iterable<List<String>> rows, boolean isExcel) {
-        return write(rows, isExcel, column -> false);
-    }
-
-    /** @param isNumericColumn selects the columns, counted from 0, whose cells below the title are numbers or empty */
-    public static byte[] write(Iterable<List<String>> rows, boolean isExcel, IntPredicate isNumericColumn) {
-        return isExcel ? writeXlsx("DL-SMS", rows, isNumericColumn) : writeCsv(rows);
+        return isExcel ? writeXlsx("DL-SMS", rows) : writeCsv(rows);
     }
 
     /** Writes the rows as CSV. */
@@ -54,24 +47,15 @@ public final class SheetWriter {
 
     /** Writes the rows as an Excel file in which every cell is text. */
     public static byte[] writeXlsx(String name, Iterable<List<String>> rows) {
-        return writeXlsx(name, rows, column -> false);
-    }
-
-    private static byte[] writeXlsx(String name, Iterable<List<String>> rows, IntPredicate isNumericColumn) {
         var file = new ByteArrayOutputStream();
         try (var workbook = new Workbook(file, "DL-SMS", "1.0")) {
             Worksheet sheet = workbook.newWorksheet(name);
             int row = 0;
             for (List<String> cells : rows) {
                 for (int column = 0; column < cells.size(); column++) {
-                    String cell = cells.get(column);
-                    if (row == 0 || !isNumericColumn.test(column)) {
-                        // Write the string inline, because shared strings would stay in memory until the workbook is
-                        // closed.
-                        sheet.inlineString(row, column, cell);
-                    } else if (!cell.isEmpty()) {
-                        sheet.value(row, column, new BigDecimal(cell));
-                    }
+                    // Write the string inline, because shared strings would stay in memory until the workbook is
+                    // closed.
+                    sheet.inlineString(row, column, cells.get(column));
                 }
                 row += 1;
                 if (row % BATCH_ROWS == 0) {

@@ -49,7 +49,7 @@ SELECT c.cluster_id, a.log_index, a.ordinal, a.term, a.at, a.actor_user_id, a.ac
 FROM projection.audit_log a JOIN projection.clusters c ON c.number = a.cluster CROSS JOIN projection.position p
 WHERE a.cluster <> p.cluster OR a.log_index <= p.applied_index;
 
--- Retired seats are not counted.
+-- Retired seats are not counted. The copy knows only the current seats, so past hours have no `seats` and `percent`.
 CREATE OR REPLACE VIEW public.report_occupancy AS
 WITH areas AS (
     SELECT branch, area, count(*) FILTER (WHERE NOT retired) AS seats FROM public.seats GROUP BY branch, area
@@ -66,8 +66,9 @@ WITH areas AS (
 SELECT p.branch, p.area, p.hour, a.seats,
        round(sum(p.hours), 2) AS reserved_hours,
        round(coalesce(sum(p.hours) FILTER (WHERE p.status IN ('CHECKED_IN', 'COMPLETED')), 0), 2) AS used_hours,
-       round(100 * sum(p.hours) / nullif(a.seats, 0), 1) AS percent
-FROM parts p JOIN areas a USING (branch, area)
+       CASE WHEN a.seats > 0 THEN round(100 * least(sum(p.hours), a.seats) / a.seats, 1) END AS percent
+FROM parts p LEFT JOIN areas a ON a.branch = p.branch AND a.area = p.area
+    AND p.hour + interval '1 hour' > (SELECT applied_at FROM projection.position)
 GROUP BY p.branch, p.area, p.hour, a.seats;
 
 -- A reservation that was cancelled after its check-in counts as kept.

@@ -227,8 +227,8 @@ class BackupTest {
                 before.outageEnd(),
                 0);
         Map<Long, Optional<Instant>> times = Map.of(7L, Optional.of(NOON));
-        source.records.write(
-                new StateChange(applied, List.of(), List.of(), List.of(), List.of(), Map.of(), times, List.of(), 1));
+        source.records.write(new StateChange(
+                applied, List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), times, List.of(), 1));
         Instant start = Instant.now().truncatedTo(ChronoUnit.MICROS);
 
         Restore.into(target(false), file(backup()));

@@ -3,6 +3,7 @@ package dlsms.core.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.Picture;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation;
@@ -133,6 +134,11 @@ class ChangeListenerTest {
         @Override
         public List<Reservation> pastReservationsUpTo(ReservationId last, int max) {
             return held.pastReservationsUpTo(last, max);
+        }
+
+        @Override
+        public List<AvailabilityChange> availabilityChanges(int subject) {
+            return held.availabilityChanges(subject);
         }
 
         @Override

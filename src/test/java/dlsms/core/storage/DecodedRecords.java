@@ -102,6 +102,8 @@ public final class DecodedRecords {
                     case PastRecords.ID_INDEX_PREFIX ->
                         "user_id: " + PastRecords.userOf(key, record).value();
                     case PastRecords.ROOM_ANSWER_INDEX_PREFIX -> "has a room answer";
+                    case AvailabilityRecords.KEY_PREFIX ->
+                        AvailabilityRecords.decode(key, record).toString();
                     default -> TotalsRecords.decode(key, record).toString();
                 };
             case META ->

@@ -4,20 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.ChangeCodec;
 import dlsms.core.codec.EventCodec;
+import dlsms.core.hours.Hours;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.Actor;
 import dlsms.core.model.Announcement;
+import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Cluster;
 import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.MessageProgress;
+import dlsms.core.model.OpeningHours;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Policy;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.SeatAvailability;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
@@ -39,6 +44,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -60,6 +66,36 @@ public interface LibraryRecordsContract {
 
     /** Returns the store as it is after a restart. */
     LibraryRecords reopened();
+
+    @Test
+    default void changesOfAvailabilityAreFoundBySubjectInOrder() {
+        var day = new Slot(Instant.EPOCH, Instant.EPOCH.plusSeconds(86_400));
+        var hours = new OpeningHours(1, new Scope("Main", "Hall"), Optional.empty(), Hours.NONE);
+        var seat = new SeatAvailability("Hall", true, List.of(day), List.of(day, day));
+        List<AvailabilityChange> changes = List.of(
+                new AvailabilityChange(0, 1, 0, day.start(), new AvailabilityChange.RecordingStarted()),
+                new AvailabilityChange(0, 2, 0, day.end(), new AvailabilityChange.HoursChanged(hours)),
+                new AvailabilityChange(0, 2, 1, day.end(), new AvailabilityChange.DaysImported("Main", List.of(day))),
+                new AvailabilityChange(1, 3, 0, day.end(), new AvailabilityChange.SeatAdded()),
+                new AvailabilityChange(1, 256, 0, day.end(), new AvailabilityChange.SeatChanged(seat)));
+
+        records()
+                .write(new StateChange(
+                        applied(256),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        changes,
+                        Map.of(),
+                        Map.of(),
+                        List.of(),
+                        1));
+
+        assertThat(records().availabilityChanges(0)).isEqualTo(changes.subList(0, 3));
+        assertThat(records().availabilityChanges(1)).isEqualTo(changes.subList(3, 5));
+        assertThat(records().availabilityChanges(2)).isEmpty();
+    }
 
     @Test
     default void freshRecordsAreEmpty() {

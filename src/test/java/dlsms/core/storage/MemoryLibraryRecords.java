@@ -1,5 +1,6 @@
 package dlsms.core.storage;
 
+import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.Cluster;
 import dlsms.core.model.CustomTexts;
 import dlsms.core.model.DailyDrawRecord;
@@ -49,6 +50,7 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
     private final SortedMap<Long, Instant> calendarChanges = new TreeMap<>();
     private final MessageQueue messages = new MessageQueue();
     private final DayTotals.Accumulator totals = new DayTotals.Accumulator();
+    private final List<AvailabilityChange> availabilityChanges = new ArrayList<>();
     private AppliedState applied = AppliedState.NONE;
 
     /** Returns the position of the last applied entry. */
@@ -93,12 +95,20 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
         change.events().forEach(entry -> entry.events().forEach(this::put));
         change.messages().forEach(messages::apply);
         change.totals().forEach(totals::add);
+        availabilityChanges.addAll(change.availabilityChanges());
         change.evictedReservations().forEach(this::end);
         change.pictures().forEach((hash, content) -> pictures.compute(hash, (key, old) -> content.orElse(null)));
         change.calendarChanges().forEach((key, time) -> calendarChanges.compute(key, (same, old) -> time.orElse(null)));
         change.requests().forEach(each -> requests.put(each.position().index(), each));
         requests.headMap(change.requestsKeptFrom()).clear();
         applied = change.applied();
+    }
+
+    @Override
+    public List<AvailabilityChange> availabilityChanges(int subject) {
+        return availabilityChanges.stream()
+                .filter(each -> each.subject() == subject)
+                .toList();
     }
 
     @Override

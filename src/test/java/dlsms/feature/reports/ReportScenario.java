@@ -37,7 +37,7 @@ public final class ReportScenario {
         this.node = node;
         lane = new LaneLibrary(node);
         monday = LocalDate.ofInstant(node.testNode.clock.now(), ZONE)
-                .plusDays(8)
+                .plusDays(15)
                 .with(TemporalAdjusters.next(DayOfWeek.MONDAY));
         IntStream.range(0, 6).forEach(at -> seats.add(lane.addSeat("'area':'%s'".formatted(at < 4 ? HALL : ATTIC))));
         lane.postAsStaff("/v1/openingHours:set", """

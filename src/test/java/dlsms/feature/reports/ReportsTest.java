@@ -3,11 +3,12 @@ package dlsms.feature.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.codec.NameRetentionCodec;
-import dlsms.core.hours.Calendar;
 import dlsms.core.hours.Hours;
+import dlsms.core.hours.LocalDays;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.DayTotals;
+import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.ReservationDetails;
@@ -16,13 +17,12 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.state.BranchHistory;
+import dlsms.core.model.state.Calendars;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,9 +33,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.dhatim.fastexcel.reader.CellType;
-import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.dhatim.fastexcel.reader.Row;
 import org.junit.jupiter.api.Test;
 
 class ReportsTest {
@@ -43,22 +40,27 @@ class ReportsTest {
     /** The start of a Monday at UTC+2. The branch opens from 8:00 to 12:00. */
     private static final Instant MIDNIGHT = Instant.parse("2026-06-28T22:00:00Z");
 
-    private static final Calendar CALENDAR = new Calendar(
-            new ZoneOffsets("Here", "", List.of(new ZoneOffsets.Change(Instant.EPOCH, 7_200)), Instant.MAX),
-            List.of(new Hours(
-                    Arrays.stream(DayOfWeek.values())
-                            .collect(Collectors.toMap(
-                                    Function.identity(),
-                                    day -> List.of(new OpenSpan(480, 720)),
-                                    (one, other) -> one,
-                                    TreeMap::new)),
-                    new TreeMap<>())));
+    private static final ZoneOffsets ZONE =
+            new ZoneOffsets("Here", "", List.of(new ZoneOffsets.Change(Instant.EPOCH, 7_200)), Instant.MAX);
 
-    private final BranchReport report = new BranchReport(
-            new Slot(MIDNIGHT, MIDNIGHT.plus(Duration.ofDays(1))),
-            hour(24),
-            List.of(seat(1, false), seat(2, false), seat(3, true)),
-            seat -> CALENDAR);
+    private static final Hours HOURS = new Hours(
+            Arrays.stream(DayOfWeek.values())
+                    .collect(Collectors.toMap(
+                            Function.identity(),
+                            day -> List.of(new OpenSpan(480, 720)),
+                            (one, other) -> one,
+                            TreeMap::new)),
+            new TreeMap<>());
+
+    private final BranchReport report =
+            report(new Slot(MIDNIGHT, hour(24)), hour(24), List.of(seat(1, false), seat(2, false), seat(3, true)));
+
+    /** Starts a report on a branch whose seats and hours have never changed. */
+    private static BranchReport report(Slot period, Instant now, List<Seat> seats) {
+        Calendars calendars = Calendars.NONE.with(new OpeningHours(1, Scope.ALL, Optional.of(ZONE), HOURS));
+        var history = new BranchHistory(new BranchHistory.Present("Main", 1, calendars, true), subject -> List.of());
+        return new BranchReport(period, now, seats, history);
+    }
 
     private static Seat seat(int id, boolean closed) {
         return new Seat(new SeatId(id), "Main", "Silent", false, false, closed, "", SeatDetails.DEFAULT);
@@ -89,38 +91,10 @@ class ReportsTest {
 
     @Test
     void openMinutesCountOpenSeatsByLocalHour() {
+        report.finish();
         assertThat(at(8).open()).isEqualTo(120);
         assertThat(report.areas().getFirst().total().open()).isEqualTo(2 * 4 * 60);
         assertThat(report.areas().getFirst().hours()).hasSize(4);
-    }
-
-    @Test
-    void exportHasOneRowPerHourOrPerArea() {
-        var day = LocalDate.of(2026, 12, 7);
-        var all =
-                new Reports.Report("Main Library", day, day, report, List.of(), List.of(), Calendar.ALWAYS_OPEN, false);
-        assertThat(lines(ReportTable.HOURS.toSpreadsheet(all, false)))
-                .hasSize(5)
-                .startsWith("area,weekday,hour,open_minutes,reserved_minutes,used_minutes,lent_minutes");
-        assertThat(lines(ReportTable.AREAS.toSpreadsheet(all, false)))
-                .hasSize(2)
-                .last()
-                .asString()
-                .contains(",480,");
-    }
-
-    @Test
-    void figuresInAWorkbookAreNumbers() throws IOException {
-        var day = LocalDate.of(2026, 12, 7);
-        var all =
-                new Reports.Report("Main Library", day, day, report, List.of(), List.of(), Calendar.ALWAYS_OPEN, false);
-        try (var workbook =
-                new ReadableWorkbook(new ByteArrayInputStream(ReportTable.AREAS.toSpreadsheet(all, true)))) {
-            Row area = workbook.getFirstSheet().read().getLast();
-            assertThat(area.getCell(0).getType()).isEqualTo(CellType.STRING);
-            assertThat(area.getCell(7).asNumber()).isEqualByComparingTo("480");
-        }
-        assertThat(ReportTable.values()).allMatch(table -> table.toSpreadsheet(all, true).length > 0);
     }
 
     @Test
@@ -131,24 +105,19 @@ class ReportsTest {
                 seat(2, false).withLentPeriods(List.of(new Slot(hour(-5), hour(500)))),
                 seat(3, true).withLentPeriods(twice),
                 seat(4, false).withLentPeriods(List.of(new Slot(hour(-50), hour(0)))));
-        var days = new BranchReport(new Slot(MIDNIGHT, hour(48)), hour(24), seats, seat -> CALENDAR);
-        var area = days.areas().getFirst();
+        var days = report(new Slot(MIDNIGHT, hour(48)), hour(24), seats);
+        var area = days.finish().areas().getFirst();
         assertThat(List.of(area.seats(), area.lentSeats())).containsExactly(2, 3);
         SeatMinutes all = area.total();
         assertThat(List.of(all.open(), all.pastOpen(), all.lent(), all.pastLent()))
                 .containsExactly((5 + 8) * 60L, (2 + 4) * 60L, (3 + 8 + 3) * 60L, (2 + 4 + 2) * 60L);
         var day = LocalDate.of(2026, 6, 29);
-        assertThat(UseSummary.of(days, CALENDAR, day, day).lentMinutes()).isEqualTo(all.pastLent());
-    }
-
-    private static List<String> lines(byte[] csv) {
-        String text = new String(csv, StandardCharsets.UTF_8).replace("\ufeff", ""); // the byte order mark for Excel
-        return text.lines().toList();
+        assertThat(UseSummary.of(days, day, day).lentMinutes()).isEqualTo(all.pastLent());
     }
 
     @Test
     void reportShowsTheMedianWaitingTime() {
-        assertThat(report.areas().getFirst().medianWait()).isEmpty();
+        assertThat(report.finish().areas().getFirst().medianWait()).isEmpty();
         for (int minutes : new int[] {90, 5, 20}) {
             report.add(new NameRetentionCommand.Wait(new SeatId(1), hour(10), minutes));
         }
@@ -158,11 +127,10 @@ class ReportsTest {
 
     @Test
     void usageCountsOnlyPastOpeningHours() {
-        var morning = new BranchReport(
-                new Slot(MIDNIGHT, hour(48)), hour(9).plusSeconds(1_800), List.of(seat(1, false)), seat -> CALENDAR);
+        var morning = report(new Slot(MIDNIGHT, hour(48)), hour(9).plusSeconds(1_800), List.of(seat(1, false)));
         morning.add(reservation(1, 8, 11, Status.CHECKED_IN, 0));
         morning.add(reservation(2, 32, 33, Status.CONFIRMED, 0));
-        var area = morning.areas().getFirst();
+        var area = morning.finish().areas().getFirst();
         assertThat(List.of(
                         area.total().open(),
                         area.total().pastOpen(),
@@ -206,15 +174,18 @@ class ReportsTest {
     void overnightReservationGivesTheSameReportFromDailyTotals() {
         Reservation night = reservation(1, 22, 27, Status.COMPLETED, 12);
         var sums = new DayTotals.Accumulator();
-        new ReservationFigures(CALENDAR, hour(99), sums.tallyFor(new Scope("Main", "Silent"))).add(night);
+        new ReservationFigures(LocalDays.of(ZONE), hour(99), sums.tallyFor(new Scope("Main", "Silent")))
+                .add(night, hour(22));
         for (Slot period :
                 List.of(new Slot(hour(0), hour(24)), new Slot(hour(24), hour(48)), new Slot(hour(0), hour(48)))) {
-            var named = new BranchReport(period, hour(99), List.of(seat(1, true)), seat -> CALENDAR);
-            var nameless = new BranchReport(period, hour(99), List.of(seat(1, true)), seat -> CALENDAR);
+            var named = report(period, hour(99), List.of(seat(1, true)));
+            var nameless = report(period, hour(99), List.of(seat(1, true)));
             named.add(night);
-            sums.toList()
-                    .forEach(day -> nameless.add(NameRetentionCodec.decode(NameRetentionCodec.encode(day)), CALENDAR));
-            assertThat(nameless.areas()).usingRecursiveComparison().isEqualTo(named.areas());
+            sums.toList().forEach(day -> nameless.add(NameRetentionCodec.decode(NameRetentionCodec.encode(day))));
+            assertThat(nameless.finish().areas())
+                    .usingRecursiveComparison()
+                    .ignoringFields("availability")
+                    .isEqualTo(named.finish().areas());
             assertThat(nameless.inUse().peak())
                     .isPresent()
                     .isEqualTo(named.inUse().peak());

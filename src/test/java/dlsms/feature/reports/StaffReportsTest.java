@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -203,6 +204,20 @@ class StaffReportsTest {
         browser.find(".report .chip:last-of-type").sendKeys(Keys.ENTER);
         browser.await("[data-question=none]", "No seats were used in this period");
         checkLayout("none");
+    }
+
+    @Test
+    void lastMonthCanBeChosenAndDownloadedInThePagesLanguage() {
+        openTab("/figures");
+        browser.pressText("This year");
+        browser.await(".chip[aria-pressed=true]", "This year");
+        Object today = browser.ask("return document.querySelector('input[name=last]').value");
+        YearMonth lastMonth = YearMonth.from(LocalDate.parse(today.toString())).minusMonths(1);
+
+        browser.pressText("Last month");
+
+        browser.find("a[href*='first_day=%s&last_day=%s&format=XLSX&table=AREAS&language=en']"
+                .formatted(lastMonth.atDay(1), lastMonth.atEndOfMonth()));
     }
 
     @Test

@@ -33,7 +33,8 @@ public final class Calendars {
                 calendars.keySet().stream().allMatch(Scope.ALL::equals) ? Optional.of(at(Scope.ALL)) : Optional.empty();
     }
 
-    private Calendar buildCalendar(List<OpeningHours> narrowestFirst) {
+    /** Returns the calendar of a place with these settings: its own, followed by those of the enclosing places. */
+    Calendar buildCalendar(List<OpeningHours> narrowestFirst) {
         return new Calendar(
                 narrowestFirst.stream()
                         .flatMap(each -> each.zone().stream())

@@ -22,6 +22,8 @@ public enum Behaviour {
     OPEN_ENDED_CLOSURES(Level.SEVEN),
     /** Completed reservations stay in memory until the longest day is over, so that its quota counts them. */
     QUOTA_ON_LONG_DAYS(Level.SEVEN),
+    /** Changes of seats and opening hours, and waiting times, are recorded for reports. */
+    RECORDED_AVAILABILITY(Level.SEVEN),
     /** An account records why an import blocked it, and imports lift only such blocks. */
     IMPORTED_BLOCKS(Level.SEVEN),
     /** No account gets a card that another one has, however its number is written. */

@@ -35,8 +35,8 @@ public enum Figure {
     /** The change in the number of used seats, for each minute of the day. */
     USED_CHANGES(13),
     /**
-     * Counts each seat's reservations, excluding cancelled ones. The key is the seat's number. Reports use this figure
-     * to tell that a seat that is closed now was open on that day.
+     * Counts each seat's reservations, excluding cancelled ones. The key is the seat's number. For days before the
+     * upgrade to release 2.0, this shows that a seat that was closed at the upgrade was open on that day.
      */
     SEATS(14),
     /** Counts the waitlist users who were notified of a free seat. The key is their waiting time in minutes. */

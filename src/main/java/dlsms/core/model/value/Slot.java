@@ -43,6 +43,11 @@ public record Slot(Instant start, Instant end) {
         return new Slot(start.isAfter(other.start) ? start : other.start, end.isBefore(other.end) ? end : other.end);
     }
 
+    /** Returns the parts of the others that lie within this slot. */
+    public List<Slot> intersections(List<Slot> others) {
+        return others.stream().filter(this::overlaps).map(this::intersection).toList();
+    }
+
     /** Returns the part that is not before {@code moment}, which is empty if the slot has ended by then. */
     public Slot from(Instant moment) {
         return moment.isAfter(start) ? new Slot(moment.isBefore(end) ? moment : end, end) : this;

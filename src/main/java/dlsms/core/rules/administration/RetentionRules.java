@@ -1,6 +1,7 @@
 package dlsms.core.rules.administration;
 
 import dlsms.core.model.Announcement;
+import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.Cause;
 import dlsms.core.model.DayTotals;
 import dlsms.core.model.LibraryEvent;
@@ -12,7 +13,9 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationFigures;
 import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
 import dlsms.core.model.command.NameRetentionCommand;
+import dlsms.core.model.state.BranchHistory;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Figure;
@@ -25,7 +28,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -34,10 +39,15 @@ public final class RetentionRules {
 
     private final Policy policy;
     private final Function<ReservationId, Optional<Reservation>> pastReservations;
+    private final AvailabilityChange.Source availabilityChanges;
 
-    public RetentionRules(Policy policy, Function<ReservationId, Optional<Reservation>> pastReservations) {
+    public RetentionRules(
+            Policy policy,
+            Function<ReservationId, Optional<Reservation>> pastReservations,
+            AvailabilityChange.Source availabilityChanges) {
         this.policy = policy;
         this.pastReservations = pastReservations;
+        this.availabilityChanges = availabilityChanges;
     }
 
     public Decision decide(RuleContext context, NameRetentionCommand command) {
@@ -100,21 +110,28 @@ public final class RetentionRules {
     }
 
     /** Returns the event that adds reservations and waitlist entries to the totals, or empty if there are none. */
-    static Optional<LibraryEvent> totalsEvent(
+    Optional<LibraryEvent> totalsEvent(
             RuleContext context, List<Reservation> reservations, List<NameRetentionCommand.Wait> waits) {
         var totals = new DayTotals.Accumulator();
+        Map<String, BranchHistory> histories = new TreeMap<>();
+        Function<Seat, BranchHistory> historyOf = seat -> histories.computeIfAbsent(
+                seat.branch(), branch -> BranchHistory.of(context.state(), branch, availabilityChanges));
         for (Reservation reservation : reservations) {
-            context.state()
-                    .seat(reservation.seat())
-                    .ifPresent(seat -> new ReservationFigures(
-                                    context.calendar(seat), context.now(), totals.tallyFor(Scope.of(seat)))
-                            .add(reservation));
+            context.state().seat(reservation.seat()).ifPresent(seat -> {
+                BranchHistory history = historyOf.apply(seat);
+                Instant countedAt = history.countedAt(reservation);
+                var area = new Scope(seat.branch(), history.areaAt(seat, countedAt));
+                new ReservationFigures(history.days(area.area()), context.now(), totals.tallyFor(area))
+                        .add(reservation, countedAt);
+            });
         }
         for (NameRetentionCommand.Wait wait : waits) {
-            context.state()
-                    .seat(wait.seat())
-                    .ifPresent(seat -> totals.tallyFor(Scope.of(seat))
-                            .add(context.calendar(seat).day(wait.notifiedAt()), Figure.WAITS, wait.minutes(), 1));
+            context.state().seat(wait.seat()).ifPresent(seat -> {
+                BranchHistory history = historyOf.apply(seat);
+                var area = new Scope(seat.branch(), history.areaAt(seat, wait.notifiedAt()));
+                totals.tallyFor(area)
+                        .add(history.days(area.area()).day(wait.notifiedAt()), Figure.WAITS, wait.minutes(), 1);
+            });
         }
         return Optional.of(totals.toList()).filter(all -> !all.isEmpty()).map(NameRetentionEvent.TotalsAdded::new);
     }

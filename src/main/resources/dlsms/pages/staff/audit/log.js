@@ -26,6 +26,9 @@ import { serverLogPage } from './server-log.js';
 
 const pageSize = 200;
 
+/** The largest page that the server returns. */
+const downloadPageSize = 1_000;
+
 /** The maximum number of entries shown. More would slow the page down; staff can narrow the search instead. */
 const entriesMax = 5_000;
 
@@ -103,20 +106,30 @@ const isSameMove = (one, other) =>
   && one.previous_seat?.id === other?.previous_seat?.id
   && one.person?.id === other?.person?.id;
 
+/**
+ * Reads one page of results.
+ * @param {URLSearchParams} search
+ * @param {{size: number, token: string, previous?: Line}} position `previous` is the last line of the previous page
+ * @returns {Promise<{lines: Line[], next: string, keptSince: string}>}
+ */
+async function readPage(search, { size, token, previous }) {
+  const page = await ask(`/v1/auditEntries?${search}&page_size=${size}&page_token=${token}`, { millisMax: 60_000 });
+  /** @type {Entry[]} */
+  const entries = page.entries;
+  await loadAreas(entries);
+  const lines = entries
+    .filter((each, at) => !isSameMove(each, entries[at - 1] ?? previous?.entry))
+    .map((entry) => ({ entry, ...describeEntry(entry, placeName) }));
+  return { lines, next: page.next_page_token, keptSince: page.kept_since ?? '' };
+}
+
 /** @param {Line[]} visibleLines the lines already shown, to which the next page is appended */
 async function read(visibleLines) {
   const { search } = state;
   const token = visibleLines.length ? state.next : '';
-  const page = await ask(`/v1/auditEntries?${search}&page_token=${token}`, { millisMax: 60_000 });
-  /** @type {Entry[]} */
-  const entries = page.entries;
-  await loadAreas(entries);
+  const page = await readPage(search, { size: pageSize, token, previous: visibleLines[visibleLines.length - 1] });
   if (search === state.search) {
-    const newEntries = entries.filter(
-      (each, at) => !isSameMove(each, entries[at - 1] ?? visibleLines[visibleLines.length - 1]?.entry),
-    );
-    state.lines = [...visibleLines, ...newEntries.map((entry) => ({ entry, ...describeEntry(entry, placeName) }))];
-    Object.assign(state, { next: page.next_page_token, keptSince: page.kept_since ?? '' });
+    Object.assign(state, page, { lines: [...visibleLines, ...page.lines] });
   }
 }
 
@@ -172,7 +185,6 @@ async function search() {
     return;
   }
   state.search = new URLSearchParams({
-    page_size: String(pageSize),
     query: formValues.query ?? '',
     user: String(chosenFilters.user?.id ?? ''),
     seat_id: String(chosenFilters.seat_id?.id ?? 0),
@@ -273,17 +285,22 @@ function daySections(lines) {
 /** Caches the rendered lines, so that live seat updates don't rebuild them. */
 let renderCache = { lines: /** @type {Line[]} */ ([]), days: daySections([]) };
 
+/**
+ * Returns a note if the search reaches back further than the server's events, or else an empty string.
+ * @param {URLSearchParams} search
+ * @param {string} keptSince
+ */
+const truncationNote = (search, keptSince) =>
+  keptSince && parseTime(keptSince) > parseTime(search.get('start_time') ?? '')
+    ? say('log.kept-since', { day: formatDay(parseTime(keptSince)) })
+    : '';
+
 /** @param {Line[]} lines */
 function list(lines) {
   renderCache = renderCache.lines === lines ? renderCache : { lines, days: daySections(lines) };
-  const isTruncated =
-    state.keptSince && !state.next && parseTime(state.keptSince) > parseTime(state.search.get('start_time') ?? '');
+  const note = state.next ? '' : truncationNote(state.search, state.keptSince);
   return html`${renderCache.days}
-    ${
-      isTruncated
-        ? html`<p class="lead">${say('log.kept-since', { day: formatDay(parseTime(state.keptSince)) })}</p>`
-        : nothing
-    }
+    ${note ? html`<p class="lead">${note}</p>` : nothing}
     ${
       !state.next
         ? nothing
@@ -293,16 +310,29 @@ function list(lines) {
     }`;
 }
 
-const exportRows = () => [
-  [say('staff.day'), say('staff.time'), say('staff.what'), say('log.details'), say('staff.entry')],
-  ...(state.lines ?? []).map(({ entry, parts, where, details }) => [
-    isoDate(parseTime(entry.create_time)),
-    isoTime(parseTime(entry.create_time)),
-    parts.map((each) => each.text).join(''),
-    [where, ...details].filter(Boolean).join(' · '),
-    entry.index ?? '',
-  ]),
+/** @param {Line} line */
+const exportRow = ({ entry, parts, where, details }) => [
+  isoDate(parseTime(entry.create_time)),
+  isoTime(parseTime(entry.create_time)),
+  parts.map((each) => each.text).join(''),
+  [where, ...details].filter(Boolean).join(' · '),
+  entry.index ?? '',
 ];
+
+/** Saves all results of the current search, including those that are not shown yet. */
+async function download() {
+  const { search, lines = [] } = state;
+  const header = [say('staff.day'), say('staff.time'), say('staff.what'), say('log.details'), say('staff.entry')];
+  const rows = [header, ...lines.map(exportRow)];
+  let page = { lines, next: state.next, keptSince: state.keptSince };
+  while (page.next) {
+    const previous = page.lines[page.lines.length - 1];
+    page = await readPage(search, { size: downloadPageSize, token: page.next, previous });
+    rows.push(...page.lines.map(exportRow));
+  }
+  const note = truncationNote(search, page.keptSince);
+  saveTable('log.csv', note ? [...rows, ['', '', note, '', '']] : rows);
+}
 
 /** @type {import('../common/desk.js').Page} */
 export const auditLogPage = {
@@ -321,7 +351,8 @@ export const auditLogPage = {
       ? serverLogPage.view()
       : html`
     <div class="title"><h1>${say('staff.log')}</h1>
-      <button @click=${() => saveTable('log.csv', exportRows())}>${say('staff.save-codes')}</button>
+      <button ?disabled=${!isLoaded() || !state.lines} @click=${() => attempt(download)}
+        >${say('staff.save-codes')}</button>
       <button @click=${() => loadPageData(search)}>${say('staff.look-again')}</button></div>
     ${searchForm()}
     <p id="log-summary" role="status" tabindex="-1">${isLoaded() ? summary() : nothing}</p>

@@ -5,7 +5,7 @@ import { ask } from '../../shared/api/api.js';
 import { formatDayAndTime, parseTime } from '../../shared/base/times.js';
 import { toSearchText, say } from '../../shared/base/words.js';
 import { saveTable, inputValue } from '../common/components.js';
-import { refreshInBackground, show } from '../common/desk.js';
+import { attempt, refreshInBackground, show } from '../common/desk.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 
 const [smallPageSize, largePageSize] = [200, 1000];
@@ -31,22 +31,29 @@ async function read(size) {
 const refresh = (size = state.size) => refreshInBackground(() => read(size));
 
 /** @param {Entry[]} entries */
-const exportRows = (entries) => [
-  ['index', 'time', 'text'],
-  ...entries.map((each) => [each.index ?? '', each.create_time ?? '', each.text ?? '']),
-];
+function matching(entries) {
+  const words = toSearchText(state.words).split(' ');
+  return entries.filter((each) => words.every((word) => toSearchText(each.text ?? '').includes(word)));
+}
+
+/** Saves the matches among as many entries as the server returns, with a note if there are older ones. */
+async function download() {
+  await read(largePageSize);
+  const { entries } = state;
+  saveTable('log.csv', [
+    ['index', 'time', 'text'],
+    ...matching(entries).map((each) => [each.index ?? '', each.create_time ?? '', each.text ?? '']),
+    ...(entries.length === largePageSize ? [['', '', say('log.newest', { count: largePageSize })]] : []),
+  ]);
+}
 
 /** @type {import('../common/desk.js').Page} */
 export const serverLogPage = {
   enter: () => loadPageData(() => read(smallPageSize)),
   view() {
-    const words = toSearchText(state.words).split(' ');
-    const matchingEntries = state.entries.filter((each) =>
-      words.every((word) => toSearchText(each.text ?? '').includes(word)),
-    );
     return html`
       <div class="title"><h1>${say('staff.log')}</h1>
-        <button @click=${() => saveTable('log.csv', exportRows(matchingEntries))}>${say('staff.save-codes')}</button>
+        <button @click=${() => attempt(download)}>${say('staff.save-codes')}</button>
         <button @click=${() => refresh()}>${say('staff.look-again')}</button></div>
       <p class="lead">${say('staff.log-how')}</p>
       <p><input type="search" class="search" aria-label=${say('staff.log-find')} placeholder=${say('staff.log-find')}
@@ -59,7 +66,7 @@ export const serverLogPage = {
         <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.log')}><table class="table log">
           <thead><tr><th scope="col">${say('staff.time')}</th><th scope="col">${say('staff.what')}</th>
             <th scope="col" class="number">${say('staff.entry')}</th></tr></thead>
-          <tbody>${matchingEntries.map(
+          <tbody>${matching(state.entries).map(
             (each) => html`<tr>
             <td>${formatDayAndTime(parseTime(each.create_time))}</td>
             <td lang="en">${each.text}</td><td class="number">${each.index}</td></tr>`,

@@ -46,7 +46,7 @@ export function mainFigures(report) {
 
 /** @param {Report} report */
 export function peakText(report) {
-  const seats = Math.max(totals(report).seats, report.peak_seats); // some seats may have been closed since
+  const seats = Math.max(totals(report).seats, report.peak_seats);
   return report.peak_time
     ? say('report.peak', {
         day: formatDay(parseTime(report.peak_time)),
@@ -102,7 +102,7 @@ export function occupancySection(report, previousReport) {
         ];
       }),
     )}
-    <p class="small">${say('report.full-method')} ${missingDataWarning(report, 'report.gaps')}
+    <p class="small">${say('report.use-method')} ${missingDataWarning(report, 'report.gaps')}
       ${
         baselineReport
           ? missingDataWarning(baselineReport, 'report.gaps-before')

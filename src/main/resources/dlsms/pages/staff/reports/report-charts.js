@@ -1,6 +1,7 @@
 /** The report charts. Each chart is a table or comes with a table, for screen readers. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
+import { daysIntoWeek, mapWeek } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { weekdayName } from '../common/weekdays.js';
 import {
@@ -61,7 +62,8 @@ export function weekGrid(week) {
     (_, at) => firstHour + at,
   );
   const occupancyMax = Math.max(...week.map(occupancyOf)) || 1;
-  const rows = [...new Set(week.map((each) => each.weekday))].map((weekday) => ({
+  const openDays = mapWeek((_, at) => at + 1).filter((weekday) => week.some((each) => each.weekday === weekday));
+  const rows = openDays.map((weekday) => ({
     weekday,
     cells: columns
       .map((hour) => week.find((each) => each.weekday === weekday && each.hour === hour))
@@ -101,8 +103,10 @@ export function heatMap(title, week) {
  */
 export function dayScale(days) {
   const step = days.length <= 7 ? 2 : 7 * Math.ceil(days.length / 35);
+  const firstLabelled = days.length <= 7 ? 0 : (7 - daysIntoWeek(days[0].day)) % 7; // the start of a week
+  // For a year, label every other month.
   const isLabelled = (/** @type {number} */ at) =>
-    days.length > 150 ? /[13579]-01$/.test(days[at].day) : at % step === 0; // For a year, label every other month.
+    days.length > 150 ? /[13579]-01$/.test(days[at].day) : at % step === firstLabelled;
   return {
     top: Math.max(Math.ceil(Math.max(...days.map(occupancyOf)) * 10), 1) / 10,
     labelled: days.map((_, at) => at).filter((at) => isLabelled(at) && at < days.length * 0.9),

@@ -12,8 +12,13 @@ import { sayCount, locale } from '../../shared/base/words.js';
 /** @template T @param {T[]} list @param {(each: T) => Figure} figure */
 export const sum = (list, figure) => list.reduce((total, each) => total + Number(figure(each) ?? 0), 0);
 
-/** @param {Figure} part @param {Figure} whole */
-export const fraction = (part, whole) => (Number(whole) ? Number(part ?? 0) / Number(whole) : 0);
+/**
+ * Returns a part as a fraction of the whole. It is at most 1, which the minutes of days before the upgrade to release
+ * 2.0 can exceed.
+ * @param {Figure} part
+ * @param {Figure} whole
+ */
+export const fraction = (part, whole) => (Number(whole) ? Math.min(Number(part ?? 0) / Number(whole), 1) : 0);
 
 /**
  * Returns the occupancy: the fraction of the elapsed opening time in which the seats were used.

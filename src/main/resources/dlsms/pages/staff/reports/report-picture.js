@@ -214,7 +214,7 @@ function buildSvg(report, library) {
     ...dailyChart(report, colour),
     ...weekHeatMap(report, colour),
     ...areaChart(report, colour),
-    text(say('report.full-method'), margin, 798, { size: 12, room: width - 2 * margin }),
+    text(say('report.use-method'), margin, 798, { size: 12, room: width - 2 * margin }),
     text(note, margin, 815, { size: 12, room: width - 2 * margin }),
     '</svg>',
   ].join('\n');

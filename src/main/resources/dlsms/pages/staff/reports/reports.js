@@ -2,10 +2,10 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { formatTimesOfDay, isoDate, libraryNow } from '../../shared/base/times.js';
-import { byName, sayCount, say } from '../../shared/base/words.js';
+import { daysIntoWeek, formatTimesOfDay, isoDate, libraryNow } from '../../shared/base/times.js';
+import { byName, language, sayCount, say } from '../../shared/base/words.js';
 import { tabs, inputValue } from '../common/components.js';
-import { areaName, desk, refreshInBackground, branchPath, show } from '../common/desk.js';
+import { areaName, branchName, desk, refreshInBackground, branchPath, show } from '../common/desk.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
 import { weekdayName } from '../common/weekdays.js';
 import { proofMethods } from '../reservations/reservation.js';
@@ -106,9 +106,17 @@ const hasHistory = (report) => report.areas.some((each) => each.used || each.no_
 function presetPeriods() {
   const today = isoDate(libraryNow());
   const year = Number(today.slice(0, 4));
+  const endOfLastMonth = addDays(`${today.slice(0, 7)}-01`, -1);
+  /** @param {number} count the number of weeks, including the current one */
+  const weeks = (count) => ({
+    text: say('report.weeks', { count }),
+    first: addDays(today, -daysIntoWeek(today) - 7 * (count - 1)),
+    last: today,
+  });
   return [
-    { text: say('report.weeks', { count: 4 }), first: addDays(today, -27), last: today },
-    { text: say('report.weeks', { count: 12 }), first: addDays(today, -83), last: today },
+    weeks(4),
+    weeks(12),
+    { text: say('report.last-month'), first: `${endOfLastMonth.slice(0, 7)}-01`, last: endOfLastMonth },
     { text: say('report.this-year'), first: `${year}-01-01`, last: today },
     { text: say('report.last-year'), first: `${year - 1}-01-01`, last: `${year - 1}-12-31` },
   ];
@@ -193,8 +201,9 @@ const figures = (report) => html`
 const downloadLinks = (table) =>
   ['CSV', 'XLSX'].map(
     (format) => html`
-  <a class="button" href="${branchPath(desk.branch)}/report:export?${query()}&format=${format}&table=${table}"
-    download="${desk.branch} ${state.first} ${state.last} ${table.toLowerCase()}.${format.toLowerCase()}"
+  <a class="button"
+    href="${branchPath(desk.branch)}/report:export?${query()}&format=${format}&table=${table}&language=${language}"
+    download="${branchName()} ${state.first} ${state.last} ${table.toLowerCase()}.${format.toLowerCase()}"
     >${say(`staff.report-${table}`, { format })}</a>`,
   );
 

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.core.codec.OutboxEntry;
-import dlsms.core.hours.Calendar;
+import dlsms.core.hours.LocalDays;
+import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.PersonalNotice;
@@ -94,10 +95,10 @@ class StayProperties {
         }
         var counted = new AtomicLong();
         var figures = new ReservationFigures(
-                Calendar.ALWAYS_OPEN,
+                LocalDays.of(ZoneOffsets.UTC),
                 library.now(),
                 (day, figure, key, amount) -> counted.addAndGet(figure == Figure.RESERVATIONS ? amount : 0));
-        all.values().forEach(figures::add);
+        all.values().forEach(each -> figures.add(each, each.slot().start()));
         assertThat(counted)
                 .hasValue(all.values().stream()
                         .map(Reservation::stayId)

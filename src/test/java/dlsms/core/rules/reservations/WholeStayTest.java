@@ -8,7 +8,8 @@ import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.hours.Calendar;
+import dlsms.core.hours.LocalDays;
+import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
@@ -40,10 +41,10 @@ class WholeStayTest {
     private List<Long> report() {
         var sums = new TreeMap<Figure, Long>();
         var figures = new ReservationFigures(
-                Calendar.ALWAYS_OPEN,
+                LocalDays.of(ZoneOffsets.UTC),
                 library.now(),
                 (day, figure, key, amount) -> sums.merge(figure, amount, Long::sum));
-        library.reservations().forEach(figures::add);
+        library.reservations().forEach(each -> figures.add(each, each.slot().start()));
         return Stream.of(Figure.RESERVATIONS, Figure.USED, Figure.CANCELLED)
                 .map(figure -> sums.getOrDefault(figure, 0L))
                 .toList();

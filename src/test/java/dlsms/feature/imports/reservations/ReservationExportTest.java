@@ -2,6 +2,7 @@ package dlsms.feature.imports.reservations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.hours.LocalDays;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Guest;
 import dlsms.core.model.PartyRequest;
@@ -193,10 +194,10 @@ class ReservationExportTest extends ReservationImportFixture {
                 .join());
         List<String> amounts = new ArrayList<>();
         var figures = new ReservationFigures(
-                calendar,
+                LocalDays.of(calendar.zone()),
                 ago(-60),
                 (day, figure, key, amount) -> amounts.add(day + " " + figure + " " + key + " " + amount));
-        stored().forEach(figures::add);
+        stored().forEach(each -> figures.add(each, each.slot().start()));
         return amounts.stream().sorted().toList();
     }
 

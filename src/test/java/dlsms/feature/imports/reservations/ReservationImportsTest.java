@@ -41,6 +41,7 @@ class ReservationImportsTest extends ReservationImportFixture {
 
     @Test
     void reservationIsRecognizedInEveryFileFormatAndAddedOnce() {
+        ok(propose(STAFF, new NameRetentionCommand.KeepNames(0))); // or a sweep may delete the old row meanwhile
         String plain = """
                 student_id,branch,label,start,end,status,created,checked_in
                 S2021001,Main Library,A5,2023-07-13 22:00,2023-07-14 01:30,completed,2023-07-12 18:20,22:04
