@@ -165,6 +165,7 @@ class LibraryProperties {
         causes.addAll(ReimportProperties.CAUSES);
         causes.addAll(ReportErasureProperties.CAUSES);
         causes.addAll(EnumSet.range(Cause.SEAT_REPORTED, Cause.PICTURE_SET)); // TermTest covers these
+        causes.add(Cause.ACCESS_KEYS_ADOPTED); // and this one
         // Sample until all are seen: some are so rare that a fixed number of samples would sometimes miss one.
         steps().sampleStream()
                 .limit(SAMPLES_MAX)
