@@ -102,7 +102,8 @@ final class FailureReport {
 
     private static String hint(ClusterError error) {
         return switch (error.reason()) {
-            case "CLOSING_HITS_RESERVATIONS", "SEAT_HAS_RESERVATIONS" -> " (--cancel-reservations does that)";
+            case "CLOSING_HITS_RESERVATIONS" -> " (--cancel-reservations does that, and moves the others)";
+            case "SEAT_HAS_RESERVATIONS" -> " (--move-reservations does that, and moves the others)";
             case "NOT_LEADER" -> " (name all nodes with --nodes, or run it on the leader's machine)";
             default -> error.code().equals("UNAUTHENTICATED") ? TOKEN_HINT : "";
         };

@@ -39,7 +39,7 @@ final class HolidaysCommand implements Callable<Integer> {
 
     @Option(
             names = "--cancel-reservations",
-            description = "cancel the reservations on these days; without this option, such reservations"
+            description = "cancel the reservations that can't move to a similar seat; without this option, they"
                     + " prevent the change")
     private boolean cancelReservations;
 

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 final class HoursCommand {
 
     private static final String CANCEL_HELP =
-            "shorten or cancel the reservations that fall into closed times; without this option, they prevent"
+            "shorten or cancel the reservations that can't move to a similar seat; without this option, they prevent"
                     + " the change";
     private static final List<String> HEADER = List.of("BRANCH", "AREA", "TIME ZONE", "WEEK", "SPECIAL DAYS");
     private static final List<String> DAYS_HEADER = List.of("DATE", "OPEN", "REASON");

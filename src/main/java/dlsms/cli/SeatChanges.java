@@ -82,14 +82,12 @@ final class SeatChanges {
 
     @Option(
             names = "--cancel-reservations",
-            description =
-                    "shorten or cancel the reservations during the closure; without this option, a seat that has any"
-                            + " stays open")
+            description = "move nobody, and shorten or cancel all reservations during the closure")
     private boolean cancelReservations;
 
     @Option(
             names = "--move-reservations",
-            description = "move the reservations to similar seats, and cancel those that can't be moved")
+            description = "close even if some reservations can't move to a similar seat, and shorten or cancel those")
     private boolean moveReservations;
 
     UpdateSeatRequest toRequest(int seat) {

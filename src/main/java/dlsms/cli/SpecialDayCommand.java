@@ -34,8 +34,11 @@ final class SpecialDayCommand implements Callable<Integer> {
     @Option(names = "--branch", paramLabel = "BRANCH", defaultValue = "", description = "only for this branch")
     private String branch;
 
-    @Option(names = "--area", paramLabel = "AREA", defaultValue = "", description = "only for this area of the branch")
-    private String area;
+    @Option(
+            names = "--area",
+            paramLabel = "AREA",
+            description = "only for this area of the branch; repeat it to close several")
+    private List<String> areas = List.of();
 
     @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "the reason shown to users")
     private String reason;
@@ -45,7 +48,7 @@ final class SpecialDayCommand implements Callable<Integer> {
 
     @Option(
             names = "--cancel-reservations",
-            description = "shorten or cancel the reservations that fall into closed times; without this option,"
+            description = "shorten or cancel the reservations that can't move to a similar seat; without this option,"
                     + " they prevent the change")
     private boolean cancelReservations;
 
@@ -63,7 +66,8 @@ final class SpecialDayCommand implements Callable<Integer> {
     public Integer call() {
         var request = SetSpecialDaysRequest.newBuilder()
                 .setBranch(branch)
-                .setArea(area)
+                .setArea(areas.isEmpty() ? "" : areas.getFirst())
+                .addAllFurtherAreas(areas.stream().skip(1).toList())
                 .setCancelReservations(cancelReservations);
         if (restoreWeeklyHours) {
             request.addUsualDates(date);
@@ -76,7 +80,8 @@ final class SpecialDayCommand implements Callable<Integer> {
         }
         try (LibraryClient client = cluster.open()) {
             var places = new PlaceLookup(client);
-            places.check(output, branch, area);
+            places.check(output, branch, request.getArea());
+            request.getFurtherAreasList().forEach(area -> places.check(output, branch, area));
             OpeningHours hours = client.call(OpeningHoursServiceGrpc.getSetSpecialDaysMethod(), request.build());
             HoursCommand.print(output, places, hours);
             return ExitCode.OK.number();

@@ -344,9 +344,14 @@ final class TableFiles {
                 ? ""
                 : report.getMissingOutsidePeriod()
                         + " missing ones are outside the file's period: only --remove-all-missing deletes them\n";
+        String reservations = report.getMovedCount() + report.getDisplacedReservationCount() == 0
+                ? ""
+                : "reservations: %d moved, %d shortened or cancelled\n"
+                        .formatted(report.getMovedCount(), report.getDisplacedReservationCount());
         return report.getDrawEntryCount() + report.getWaitlistEntryCount() + report.getOfferCount() == 0
-                ? outside
+                ? outside + reservations
                 : outside
+                        + reservations
                         + "affected: %d draw entries, %d waitlist entries, %d offers\n"
                                 .formatted(
                                         report.getDrawEntryCount(),

@@ -49,6 +49,50 @@ class StaffWarningsTest {
     }
 
     @Test
+    void closingAreasMovesPeopleAndListsThem() {
+        Instant noon = node.testNode.clock.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(5 * 24 + 12));
+        JsonCalls staff = JsonCalls.staff(node);
+        staff.ok("PATCH /v1/users/6", "{'name':'=Frank','email':'frank@uni.example'}");
+        int[] seats = Stream.of("Attic", "Cellar", "Garden")
+                .mapToInt(area -> staff.ok(
+                                "POST /v1/branches/Main%20Library/seats",
+                                "{'area':'%s','label':'%1$.1s1','features':['standing']}".formatted(area))
+                        .get("id")
+                        .getAsInt())
+                .toArray();
+        reserve(6, seats[0], noon);
+        String lost = reserve(7, seats[1], noon);
+        open("hours");
+        browser.pressText("Close areas");
+        browser.pressText("Attic");
+        browser.pressText("Cellar");
+        String day = LocalDate.ofInstant(noon, ZoneOffset.UTC).toString();
+        Stream.of("first", "last").forEach(field -> browser.set("dialog [name=" + field + "]", day));
+        browser.fill("dialog [name=reason]", "Water damage");
+        browser.await("dialog .closing-effects", "Move 1 to similar seats in other areas, and cancel 1");
+        browser.await("dialog .sample-message", "You now have seat G1 (Garden)");
+        browser.await("dialog .sample-message", "Water damage. If that doesn’t suit you");
+        check("close-areas");
+
+        browser.ask("window.saved = []; const make = URL.createObjectURL;"
+                + "URL.createObjectURL = blob => { blob.text().then(text => saved.push(text)); return make(blob); }");
+        browser.press("dialog .effects summary");
+        browser.pressText("Download list");
+        browser.awaitThat("return saved.length === 1");
+        assertThat(browser.ask("return saved[0]").toString())
+                .hasLineCount(3)
+                .contains("\"'=Frank\",\"frank@uni.example\",\"Attic\"", "moved to seat G1 (Garden)");
+
+        browser.press("dialog [value=cancel]");
+        browser.await("dialog footer .main", "Close and cancel 2 reservations");
+        browser.press("dialog [value=move]");
+        Librarian.confirmEffect(browser, "Close, move 1 and cancel 1");
+        browser.awaitNo("dialog");
+        assertThat(staff.get("/v1/seats/" + seats[2]).getAsJsonArray("taken")).hasSize(1);
+        assertThat(statusOf(lost)).isEqualTo("CANCELLED");
+    }
+
+    @Test
     void todaysPlanMarksASeatThatIsReservedSoonAndOffersToCloseIt() {
         String reservation = reserve(3, 1, node.testNode.clock.now().plus(Duration.ofMinutes(10)));
         open("today");

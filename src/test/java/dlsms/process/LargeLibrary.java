@@ -9,12 +9,17 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,6 +27,8 @@ import java.util.stream.Stream;
 
 /** Fills a real node through the JSON API. An area has 200 seats, and a branch 2,000. */
 record LargeLibrary(RealNode node, String token) {
+
+    static final Duration PROBE_INTERVAL = Duration.ofMillis(10);
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -69,6 +76,23 @@ record LargeLibrary(RealNode node, String token) {
                         .formatted(n, seat(n % seats), n % accounts, first.plusDays(n / seats)));
     }
 
+    /** Reserves the morning of {@code seats} seats from the seat with the index {@code firstSeat} on. */
+    HttpResponse<String> importReservations(int firstSeat, int seats, LocalDate firstDay, int days) {
+        return importRows(
+                "reservations",
+                "branch,area,label,student_id,start,end",
+                0,
+                seats * days,
+                n -> "%s,U%07d,%s %02d:%02d+00:00,%3$s %6$02d:00+00:00"
+                        .formatted(
+                                seat(firstSeat + n % seats),
+                                n,
+                                firstDay.plusDays(n / seats),
+                                8 + n % 3,
+                                n % 4 * 15,
+                                12 + n % 5));
+    }
+
     /** Spreads completed reservations over the past 360 days. */
     HttpResponse<String> importHistory(int count, int seats, int accounts) {
         LocalDate last = LocalDate.now(ZoneOffset.UTC).minusDays(3);
@@ -91,6 +115,36 @@ record LargeLibrary(RealNode node, String token) {
                                 "--token-file",
                                 node.operatorTokenFile().toString()))
                 .toList();
+    }
+
+    /** Another caller keeps reading one seat. Its longest wait includes the main loop's turns and GC pauses. */
+    void measure(String name, int repetitions, IntConsumer operation) {
+        Runnable read = () -> call("GET /v1/seats/1", "");
+        read.run();
+        var isOver = new AtomicBoolean();
+        var longestWait = CompletableFuture.supplyAsync(
+                () -> {
+                    long longest = 0;
+                    while (!isOver.get()) {
+                        longest = Math.max(longest, millis(read));
+                        LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
+                    }
+                    return longest;
+                },
+                Thread::startVirtualThread);
+        List<Long> times = IntStream.range(0, repetitions)
+                .mapToObj(i -> millis(() -> operation.accept(i)))
+                .toList();
+        isOver.set(true);
+        System.out.printf(
+                "%s: %d, %d, %d%n",
+                name, times.getFirst(), times.stream().sorted().toList().get(repetitions / 2), longestWait.join());
+    }
+
+    static long millis(Runnable work) {
+        long start = System.nanoTime();
+        work.run();
+        return Duration.ofNanos(System.nanoTime() - start).toMillis();
     }
 
     static void assertImported(HttpResponse<String> response) {

@@ -15,9 +15,6 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -46,7 +43,6 @@ class ScaleBenchmark {
     private static final String DRAW_RULES =
             "{'daily_draw':true,'ahead_days_max':1,'seats_at_a_time_max':1,'away_minutes':%d}";
     private static final int REPETITIONS = 9;
-    private static final Duration PROBE_INTERVAL = Duration.ofMillis(10);
 
     private final LocalDate today = LocalDate.now(ZoneOffset.UTC);
     private final LocalDate drawnDay = today.plusDays(4);
@@ -64,7 +60,7 @@ class ScaleBenchmark {
             System.out.println("scale " + scale + ", in ms: first, median, longest wait of another reader");
             node.terminate();
             System.out.println("start: "
-                    + millis(() -> {
+                    + LargeLibrary.millis(() -> {
                         node.launch();
                         node.awaitReady();
                     }));
@@ -177,11 +173,11 @@ class ScaleBenchmark {
                                         ChronoUnit.DAYS.between(release.toLocalDate(), drawnDay),
                                         release.toLocalTime())));
         await().atMost(Duration.ofMinutes(2))
-                .pollInterval(PROBE_INTERVAL)
+                .pollInterval(LargeLibrary.PROBE_INTERVAL)
                 .until(() -> LocalDateTime.now(ZoneOffset.UTC).isAfter(release));
         measure("daily draw", 1, _ -> {
             await().atMost(Duration.ofMinutes(1))
-                    .pollInterval(PROBE_INTERVAL)
+                    .pollInterval(LargeLibrary.PROBE_INTERVAL)
                     .until(() -> staff.call("GET " + BRANCH + "/draws/" + drawnDay, "")
                             .toString()
                             .contains("DONE"));
@@ -218,34 +214,8 @@ class ScaleBenchmark {
                         "{'special_days':[{'date':'%s'}]}".formatted(today.plusDays(100 + i))));
     }
 
-    /** Another caller keeps reading one seat. Its longest wait includes the main loop's turns and GC pauses. */
     private void measure(String name, int repetitions, IntConsumer operation) {
-        Runnable read = () -> staff.call("GET /v1/seats/1", "");
-        read.run();
-        var isOver = new AtomicBoolean();
-        var longestWait = CompletableFuture.supplyAsync(
-                () -> {
-                    long longest = 0;
-                    while (!isOver.get()) {
-                        longest = Math.max(longest, millis(read));
-                        LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
-                    }
-                    return longest;
-                },
-                Thread::startVirtualThread);
-        List<Long> times = IntStream.range(0, repetitions)
-                .mapToObj(i -> millis(() -> operation.accept(i)))
-                .toList();
-        isOver.set(true);
-        System.out.printf(
-                "%s: %d, %d, %d%n",
-                name, times.getFirst(), times.stream().sorted().toList().get(repetitions / 2), longestWait.join());
-    }
-
-    private static long millis(Runnable work) {
-        long start = System.nanoTime();
-        work.run();
-        return Duration.ofNanos(System.nanoTime() - start).toMillis();
+        staff.measure(name, repetitions, operation);
     }
 
     private static String afternoon(LocalDate day) {

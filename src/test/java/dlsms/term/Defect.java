@@ -26,9 +26,11 @@ import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.presence.CarriedBreaks;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.integration.auth.ActionLink;
+import dlsms.service.ReservationChange;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -70,7 +72,9 @@ public enum Defect {
     /** A weekly quota refuses every request. */
     STRICT_QUOTAS,
     /** Confirmations and the page of an accepted offer don't mention the check-in. */
-    OMITTED_STEPS;
+    OMITTED_STEPS,
+    /** A closure of seats moves nobody if that takes a seat in another area. */
+    NO_MOVES_TO_OTHER_AREAS;
 
     Library.Rules injectInto(LibraryRules rules) {
         return (state, actor, now, command) -> {
@@ -171,6 +175,18 @@ public enum Defect {
                                             .has(BookingRule.WEEK_MINUTES_MAX)
                             ? Decision.of(Refusal.WEEK_TOO_LONG.rejected(60))
                             : right;
+                case NO_MOVES_TO_OTHER_AREAS ->
+                    command instanceof LibraryCommand.ChangeSeat change && movesToOtherArea(state, right)
+                            ? rules.decide(
+                                    state,
+                                    actor,
+                                    now,
+                                    new LibraryCommand.ChangeSeat(
+                                            change.seat(),
+                                            change.change(),
+                                            LibraryCommand.WhenReserved.CANCEL,
+                                            change.furtherSeats()))
+                            : right;
                 case SILENT_CANCELLATIONS ->
                     mapChanges(
                             right,
@@ -206,6 +222,15 @@ public enum Defect {
                 message.furtherDates().stream().map(Defect::withoutStep).toList(),
                 NextStep.NOTHING,
                 message.possibleActions());
+    }
+
+    private static boolean movesToOtherArea(LibraryState state, Decision decision) {
+        Function<Reservation, String> areaOf =
+                each -> state.seat(each.seat()).orElseThrow().area();
+        return ReservationChange.allIn(decision.events()).stream()
+                .anyMatch(change -> change.isMove()
+                        && !areaOf.apply(change.before())
+                                .equals(areaOf.apply(change.after().orElseThrow())));
     }
 
     private static Reservation asRelinquished(Reservation one) {

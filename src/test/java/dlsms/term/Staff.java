@@ -72,6 +72,7 @@ final class Staff {
                                 pages.anySeat(dice),
                                 SeatChange.builder()
                                         .maintenance(false)
+                                        .retired(false)
                                         .closing(SeatDetails.Closure.NONE)
                                         .build(),
                                 dice)),
@@ -85,6 +86,7 @@ final class Staff {
                 new RandomEvent("pictures", 3, this::setPicture),
                 new RandomEvent("own features", 7, this::changeOwnFeature),
                 new RandomEvent("special days", 0.8, this::setSpecialDay),
+                new RandomEvent("closed areas", 1, this::closeAreas),
                 new RandomEvent(
                         "new hours",
                         0.15,
@@ -162,7 +164,7 @@ final class Staff {
                 : pages.futureSlot(dice, 2);
         Optional<Reservation> reserved = pages.anyReservation(dice);
         SeatId seat = reserved.isPresent() && dice.chance(50) ? reserved.get().seat() : pages.anySeat(dice);
-        SeatChange closure = dice.chance(15) ? Library.maintenance(true) : SeatChanges.closed(slot, "Repairs");
+        SeatChange closure = dice.chance(15) ? indefiniteClosure(slot, dice) : SeatChanges.closed(slot, "Repairs");
         if (dice.chance(25)) {
             List<SeatId> neighbour = state.seat(new SeatId(seat.value() + 1)).map(Seat::id).stream()
                     .toList();
@@ -170,6 +172,28 @@ final class Staff {
         } else {
             changeSeat(seat, closure, dice);
         }
+    }
+
+    private static SeatChange indefiniteClosure(Slot slot, SeededRandom dice) {
+        return dice.oneOf(List.of(
+                Library.maintenance(true),
+                SeatChange.builder().retired(true).build(),
+                SeatChange.builder()
+                        .closing(SeatDetails.Closure.openEnded(slot.start(), "Building works"))
+                        .build()));
+    }
+
+    private void closeAreas(SeededRandom dice) {
+        var days = new TreeMap<>(Map.of(pages.today().plusDays(dice.between(0, 2)), new SpecialDay(List.of(), "Leak")));
+        boolean isConfirmed = dice.chance(80);
+        List<LibraryCommand.SetOpeningHours> closures = Stream.generate(() -> pages.anySeat(dice))
+                .limit(dice.between(1, 2))
+                .map(seat -> new SpecialDays(Scope.of(state.seat(seat).orElseThrow()), days, new TreeSet<>())
+                        .toCommand(isConfirmed))
+                .toList();
+        saveFromOpenPage(closures.getFirst()
+                .withFurther(closures.subList(1, closures.size()))
+                .withCancelAll(dice.chance(15)));
     }
 
     /** Moves the equipment of an accessible desk to another desk of its branch. */

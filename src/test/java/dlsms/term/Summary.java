@@ -144,7 +144,7 @@ final class Summary {
                 exemption.promise().number(),
                 exemption.reason())));
         text.append("\nWhat went wrong\n")
-                .append(seedsByFinding.isEmpty() ? "  nothing: all eight promises held\n" : "");
+                .append(seedsByFinding.isEmpty() ? "  nothing: all nine promises held\n" : "");
         seedsByFinding.forEach((kind, seeds) ->
                 text.append("  %s (terms: %d, first seed: %d)%n".formatted(kind, seeds.size(), seeds.first())));
         return text.toString();

@@ -102,7 +102,8 @@ class TermTest {
         "IGNORED_NEEDS, GIVEN_SEATS_ARE_USABLE, 1, 7",
         "NEEDLESS_WAITING, NO_SEAT_IS_WASTED, 2, 3",
         "VANISHING_ENTRIES, REQUESTS_ARE_ANSWERED, 1, 7",
-        "SILENT_CANCELLATIONS, MESSAGES_ARE_TRUE, 1, 7"
+        "SILENT_CANCELLATIONS, MESSAGES_ARE_TRUE, 1, 7",
+        "NO_MOVES_TO_OTHER_AREAS, TAKEN_SEATS_ARE_REPLACED, 1, 7"
     })
     void judgeFindsAPlantedDefect(Defect defect, Promise promise, long firstSeed, int days) {
         assertFound(defect, promise, firstSeed, days);

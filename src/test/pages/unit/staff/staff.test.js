@@ -7,6 +7,7 @@ import { changedFields, draft, editRule, editedRulesOf, layersOn, unsavedEdits }
 import { formatClock, formatTimesOfDay, toInstant } from '/shared/base/times.js';
 
 test('CSV cells are quoted, and none is a formula', () => {
+  assert.equal(toCsv([['Ada;=1+1']]), '"Ada;\u2060=1+1"\n');
   assert.equal(toCsv([['=1+1', "'-2", 'Ada']]), '"\'=1+1","\'\'-2","Ada"\n');
   assert.equal(
     toCsv(

@@ -196,7 +196,8 @@ final class CommandDescriptions {
                         + describeTerms(rules.terms());
             case LibraryCommand.ChangeUser change ->
                 "change user " + change.user() + ": " + toOneLine(ChangeDescriptions.of(change.change()));
-            case LibraryCommand.SetOpeningHours hours -> describe(hours);
+            case LibraryCommand.SetOpeningHours hours ->
+                hours.parts().stream().map(CommandDescriptions::describe).collect(Collectors.joining("; "));
             case LibraryCommand.RenewTimeZone(ZoneOffsets zone) -> "renew the time zone " + toOneLine(zone.zone());
         };
     }

@@ -109,6 +109,9 @@ final class HoursCodec {
     static SetOpeningHours encode(LibraryCommand.SetOpeningHours command) {
         return encode(command.specialDays(), command.usual()).toBuilder()
                 .setCancelReservations(command.cancelReservations())
+                .setCancelAll(command.cancelAll())
+                .addAllFurther(
+                        command.further().stream().map(HoursCodec::encode).toList())
                 .addAllWithin(command.within().stream()
                         .map(days -> encode(days, Optional.empty()))
                         .toList())
@@ -144,6 +147,8 @@ final class HoursCodec {
                 command.getCancelReservations(),
                 command.getWithinList().stream()
                         .map(inner -> decode(inner).specialDays())
-                        .toList());
+                        .toList(),
+                command.getCancelAll(),
+                command.getFurtherList().stream().map(HoursCodec::decode).toList());
     }
 }

@@ -147,9 +147,9 @@ public final class LibraryRules {
         this.reservationRules = new ReservationRules(policy, pastReservations, dueDeadlines);
         this.anySeatRules = new AnySeatRules(reservationRules, waitlistRules);
         this.attendanceRules = new AttendanceRules(reservationRules);
-        this.changeRules = new ReservationChangeRules(policy, reservationRules);
+        this.changeRules = new ReservationChangeRules(reservationRules);
         this.undoRules = new UndoRules(policy, reservationRules);
-        this.seatChangeRules = new SeatChangeRules(policy, changeRules);
+        this.seatChangeRules = new SeatChangeRules(policy);
         this.seatProblemRules = new SeatProblemRules(reservationRules, changeRules, seatChangeRules);
         this.retentionRules = new RetentionRules(policy, pastReservations, availabilityChanges);
         this.historyRules = new HistoryRules(policy, pastReservations, retentionRules);

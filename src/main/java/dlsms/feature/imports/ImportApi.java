@@ -311,6 +311,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .setWaitlistEntryCount(report.displaced().waitlistEntries())
                 .setEndedPasswordCount(report.displaced().passwords())
                 .setOfferCount(report.displaced().offers())
+                .setMovedCount(report.displaced().movedReservations())
                 .setDisplacedReservationCount(report.displaced().reservations())
                 .addAllProblems(toProblemMessages(report.problems()))
                 .setDone(report.done())

@@ -64,10 +64,11 @@ public final class AllocationApi extends AllocationServiceGrpc.AllocationService
 
     @Override
     public void previewAllocation(CreateAllocationRequest request, StreamObserver<ChangePreview> to) {
-        Replies.send(
+        Replies.sendSized(
                 to,
                 incoming -> AllocationTermsProtos.read(request.getTerms(), request.getPlaceIdsList())
                         .then(terms -> allocations.preview(incoming.read(), terms)),
+                preview -> preview.reservations().size(),
                 preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 

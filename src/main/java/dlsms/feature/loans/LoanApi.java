@@ -119,10 +119,11 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
     public void previewLoan(CreateLoanRequest request, StreamObserver<ChangePreview> to) {
         CreateLoanRequest confirmed =
                 request.toBuilder().setCancelReservations(true).build();
-        Replies.send(
+        Replies.sendSized(
                 to,
                 incoming -> command(incoming.read(), confirmed)
                         .thenCompose(result -> result.then(command -> loans.preview(incoming.read(), command))),
+                preview -> preview.reservations().size(),
                 preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 

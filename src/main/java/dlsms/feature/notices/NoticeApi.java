@@ -55,6 +55,7 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
                         .setEndTime(Convert.timestamp(period.end())));
         notice.reservation()
                 .ifPresent(reservation -> message.setReservationId(reservation.number())
+                        .setInterrupted(reservation.details().interrupted())
                         .setStartTime(Convert.timestamp(reservation.slot().start()))
                         .setEndTime(Convert.timestamp(reservation.slot().end())));
         return message.build();

@@ -319,28 +319,28 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
 
     @Override
     public void updateSeat(UpdateSeatRequest request, StreamObserver<Seat> to) {
-        LibraryCommand.WhenReserved unlessMoved = request.getCancelReservations()
-                ? LibraryCommand.WhenReserved.CANCEL
-                : LibraryCommand.WhenReserved.REFUSE;
         Replies.send(
                 to,
-                incoming -> toCommand(request, unlessMoved)
+                incoming -> toCommand(request, LibraryCommand.WhenReserved.REFUSE)
                         .then(command -> seats.change(incoming.call("").withReason(request.getReason()), command)),
                 SeatProtos::toSeatProto);
     }
 
     @Override
     public void previewSeatUpdate(UpdateSeatRequest request, StreamObserver<ChangePreview> to) {
-        Replies.send(
+        Replies.sendSized(
                 to,
-                incoming -> toCommand(request, LibraryCommand.WhenReserved.CANCEL)
+                incoming -> toCommand(request, LibraryCommand.WhenReserved.MOVE)
                         .then(command -> seats.preview(incoming.read(), command)),
+                preview -> preview.reservations().size(),
                 preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 
-    /** @param unlessMoved what happens to the affected reservations if the request doesn't ask to move them */
+    /** @param byDefault what happens to the affected reservations if the request doesn't say */
     private static Result<LibraryCommand.ChangeSeat> toCommand(
-            UpdateSeatRequest request, LibraryCommand.WhenReserved unlessMoved) {
+            UpdateSeatRequest request, LibraryCommand.WhenReserved byDefault) {
+        LibraryCommand.WhenReserved unlessMoved =
+                request.getCancelReservations() ? LibraryCommand.WhenReserved.CANCEL : byDefault;
         return UpdateMasks.apply(request)
                 .flatMap(SeatChangeProtos::toChange)
                 .map(change -> new LibraryCommand.ChangeSeat(
@@ -372,9 +372,10 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     @Override
     public void previewEndSeatReport(EndSeatReportRequest request, StreamObserver<ChangePreview> to) {
         var command = new LibraryCommand.EndSeatReport(new SeatId(request.getSeatId()), request.getCloseForToday());
-        Replies.send(
+        Replies.sendSized(
                 to,
                 incoming -> seats.preview(incoming.read(), command),
+                preview -> preview.reservations().size(),
                 preview -> ChangePreviewProtos.toProto(preview, messageChannels));
     }
 

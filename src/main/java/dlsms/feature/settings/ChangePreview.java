@@ -4,12 +4,12 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.ProfileField;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.administration.DisplacedRequests;
@@ -20,13 +20,12 @@ import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.RecipientCounter;
 import dlsms.service.Recipients;
+import dlsms.service.ReservationChange;
 import dlsms.service.Result;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -46,8 +45,12 @@ public record ChangePreview(
     /** The numbers of draw entries and waitlist entries that would be displaced, and of offers withdrawn. */
     public record DisplacedCounts(int drawEntryCount, int waitlistEntryCount, int offerCount) {}
 
-    /** @param after the reservation that the user would have; empty if it would be cancelled */
-    public record AffectedStay(String userName, ReservationAtSeat before, Optional<ReservationAtSeat> after) {
+    /**
+     * @param email empty if the user has no address, or if the caller may not look the user up
+     * @param after the reservation that the user would have; empty if it would be cancelled
+     */
+    public record AffectedStay(
+            String userName, String email, ReservationAtSeat before, Optional<ReservationAtSeat> after) {
 
         public boolean isMoved() {
             return after.filter(next -> !next.seat().id().equals(before.seat().id()))
@@ -80,25 +83,9 @@ public record ChangePreview(
     }
 
     private static ChangePreview of(LibraryState state, Actor actor, Instant now, List<LibraryEvent> events) {
-        Map<ReservationId, Reservation> before = new TreeMap<>(); // by stay
-        Map<ReservationId, ReservationAtSeat> after = new TreeMap<>();
-        for (LibraryEvent event : events) {
-            if (event instanceof LibraryEvent.Changed changed
-                    && changed.cause() != Cause.TIME_ZONE_CHANGED
-                    && changed.cause() != Cause.ACCESSIBILITY_LOST
-                    && changed.record() instanceof Reservation next) {
-                changed.before().ifPresent(old -> before.put(next.stayId(), (Reservation) old));
-                if (next.status().isOpen()) {
-                    after.put(next.stayId(), withSeat(state, next));
-                }
-            }
-        }
-        List<AffectedStay> affected = before.values().stream()
-                .sorted(Comparator.comparing(Reservation::slot, Slot.ORDER))
-                .map(old -> new AffectedStay(
-                        state.user(old.user()).map(User::name).orElse(""),
-                        withSeat(state, old),
-                        Optional.ofNullable(after.get(old.stayId()))))
+        List<AffectedStay> affected = ReservationChange.allIn(events).stream()
+                .sorted(Comparator.comparing(change -> change.before().slot(), Slot.ORDER))
+                .map(change -> toAffectedStay(state, actor, change))
                 .toList();
         DisplacedRequests displaced = DisplacedRequests.of(state, now, events);
         var requests = new DisplacedCounts(
@@ -112,6 +99,18 @@ public record ChangePreview(
                         .addEvents(state, actor, now, events)
                         .addDisplaced(state, displaced)
                         .counts());
+    }
+
+    private static AffectedStay toAffectedStay(LibraryState state, Actor actor, ReservationChange change) {
+        ReservationAtSeat before = withSeat(state, change.before());
+        Optional<User> user = state.user(change.before().user());
+        return new AffectedStay(
+                user.map(User::name).orElse(""),
+                user.filter(each -> actor.maySee(each.id(), before.seat().branch()))
+                        .map(each -> each.details().profile().get(ProfileField.EMAIL))
+                        .orElse(""),
+                before,
+                change.after().map(after -> withSeat(state, after)));
     }
 
     private static int countEvents(List<LibraryEvent> events, Cause cause) {

@@ -12,8 +12,6 @@ import java.util.Set;
 /** Converts the preview of a change of seats or opening hours to its API message. */
 public final class ChangePreviewProtos {
 
-    private static final int LISTED_RESERVATIONS_MAX = 100;
-
     private ChangePreviewProtos() {}
 
     /** @param channels the channels that this node sends messages through */
@@ -29,7 +27,6 @@ public final class ChangePreviewProtos {
                 .setOfferCount(preview.displacedCounts().offerCount())
                 .setRecipients(RecipientProtos.toProto(preview.recipients(), channels))
                 .addAllReservations(preview.reservations().stream()
-                        .limit(LISTED_RESERVATIONS_MAX)
                         .map(ChangePreviewProtos::toProto)
                         .toList())
                 .build();
@@ -53,12 +50,17 @@ public final class ChangePreviewProtos {
         var message = AffectedReservation.newBuilder()
                 .setId(old.number())
                 .setUserName(stay.userName())
+                .setEmail(stay.email())
+                .setBranch(stay.before().seat().branch())
+                .setArea(stay.before().seat().area())
+                .setGroupRoom(stay.before().seat().isRoom())
                 .setSeat(stay.before().seat().displayName())
                 .setStartTime(Convert.timestamp(old.slot().start()))
                 .setEndTime(Convert.timestamp(old.slot().end()))
                 .setEffect(effectOf(stay));
         stay.after()
                 .ifPresent(next -> message.setNewSeat(next.seat().displayName())
+                        .setNewArea(next.seat().area())
                         .setNewStartTime(
                                 Convert.timestamp(next.reservation().slot().start()))
                         .setNewEndTime(

@@ -171,7 +171,9 @@ public final class Holidays {
         return find(call, scope, calendar)
                 .thenCompose(result -> result.flatMap(found -> selectDays(found, dates))
                         .then(days -> settings.setSpecialDays(
-                                call, new SpecialDays(scope, days, new TreeSet<>()), choices, cancelReservations)));
+                                call,
+                                new SpecialDays(scope, days, new TreeSet<>()).toCommand(cancelReservations),
+                                choices)));
     }
 
     private static Result<SortedMap<LocalDate, SpecialDay>> selectDays(HolidayList found, SortedSet<LocalDate> dates) {

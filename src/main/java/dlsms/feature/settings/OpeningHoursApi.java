@@ -123,7 +123,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
     @Override
     public void previewOpeningHours(OpeningHours request, StreamObserver<ChangePreview> to) {
         var scope = new Scope(request.getBranch(), request.getArea());
-        Replies.send(
+        Replies.sendSized(
                 to,
                 incoming -> OpeningHoursProtos.parseWeek(request)
                         .then(week -> OpeningHoursProtos.parseSpecialDays(request.getSpecialDaysList())
@@ -132,6 +132,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                                         scope,
                                         new OpeningSettings.RegularHoursInput(zoneOf(request), week),
                                         specialDays))),
+                preview -> preview.effects().reservations().size(),
                 preview -> HoursPlanProtos.toProto(preview, messageChannels));
     }
 
@@ -141,11 +142,13 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
 
     @Override
     public void previewSpecialDays(SetSpecialDaysRequest request, StreamObserver<ChangePreview> to) {
-        Replies.send(
+        Replies.sendSized(
                 to,
-                incoming -> OpeningHoursProtos.parseSpecialDays(request)
-                        .then(days -> HoursPlanProtos.parseChoices(request)
-                                .then(choices -> settings.previewSpecialDays(incoming.read(), days, choices))),
+                incoming -> OpeningHoursProtos.toCommand(
+                                request.toBuilder().setCancelReservations(true).build())
+                        .then(command -> HoursPlanProtos.parseChoices(request)
+                                .then(choices -> settings.previewSpecialDays(incoming.read(), command, choices))),
+                preview -> preview.effects().reservations().size(),
                 preview -> HoursPlanProtos.toProto(preview, messageChannels));
     }
 
@@ -180,14 +183,13 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
     public void setSpecialDays(SetSpecialDaysRequest request, StreamObserver<OpeningHours> to) {
         Replies.send(
                 to,
-                incoming -> OpeningHoursProtos.parseSpecialDays(request)
-                        .then(days -> HoursPlanProtos.parseChoices(request)
+                incoming -> OpeningHoursProtos.toCommand(request)
+                        .then(command -> HoursPlanProtos.parseChoices(request)
                                 .then(choices -> settings.setSpecialDays(
                                         incoming.callWithInputHash(request)
                                                 .withExpectedRevision(request.getExpectedRevision()),
-                                        days,
-                                        choices,
-                                        request.getCancelReservations()))),
+                                        command,
+                                        choices))),
                 OpeningHoursProtos::toProto);
     }
 }

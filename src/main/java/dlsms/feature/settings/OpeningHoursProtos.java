@@ -4,6 +4,7 @@ import dlsms.core.hours.ClockTime;
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.ZoneOffsets;
 import dlsms.core.model.Scope;
+import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SpecialDays;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
@@ -33,6 +34,8 @@ import java.util.stream.Stream;
 
 /** Converts opening hours to and from API messages. */
 public final class OpeningHoursProtos {
+
+    private static final int FURTHER_AREAS_MAX = 200;
 
     private OpeningHoursProtos() {}
 
@@ -132,7 +135,30 @@ public final class OpeningHoursProtos {
         });
     }
 
-    static Result<SpecialDays> parseSpecialDays(SetSpecialDaysRequest request) {
+    /** Returns the requested change, without the choices about closed days and inner places. */
+    static Result<LibraryCommand.SetOpeningHours> toCommand(SetSpecialDaysRequest request) {
+        List<String> areas = request.getFurtherAreasList();
+        boolean closesAreas = !request.getArea().isBlank()
+                && areas.stream().noneMatch(String::isBlank)
+                && request.getUsualDatesCount() == 0
+                && request.getSpecialDaysList().stream().allMatch(day -> day.getOpenTimesCount() == 0);
+        if (areas.size() > FURTHER_AREAS_MAX || !areas.isEmpty() && !closesAreas) {
+            return Result.failed(Inputs.invalid(
+                    "further_areas",
+                    "further_areas names up to " + FURTHER_AREAS_MAX
+                            + " areas, and needs an area and only closed days"));
+        }
+        boolean cancels = request.getCancelReservations();
+        return parseSpecialDays(request)
+                .map(days -> days.toCommand(cancels)
+                        .withCancelAll(request.getCancelAll())
+                        .withFurther(areas.stream()
+                                .map(area -> days.at(new Scope(request.getBranch(), area))
+                                        .toCommand(cancels))
+                                .toList()));
+    }
+
+    private static Result<SpecialDays> parseSpecialDays(SetSpecialDaysRequest request) {
         var scope = new Scope(request.getBranch(), request.getArea());
         return parseSpecialDays(request.getSpecialDaysList())
                 .flatMap(special -> parseDates("usual_dates", request.getUsualDatesList())

@@ -8,7 +8,6 @@ import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
-import dlsms.core.model.command.SpecialDays;
 import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.TextRule;
@@ -81,7 +80,7 @@ public final class OpeningSettings {
     /**
      * Sets a place's time zone, weekly hours and special days.
      *
-     * @param cancelReservations whether to shorten or cancel reservations at times that become closed; otherwise any
+     * @param cancelReservations whether to shorten or cancel the reservations that can't move; otherwise any
      *     such reservation causes a refusal
      */
     public CompletableFuture<Result<OpeningHours>> set(
@@ -144,33 +143,25 @@ public final class OpeningSettings {
      * Sets special days, whose hours differ from the weekly hours. Other special days are kept.
      *
      * @param call must have an input hash, because a retry may result in another command
-     * @param cancelReservations whether to shorten or cancel reservations at times that become closed; otherwise any
-     *     such reservation causes a refusal
      */
     public CompletableFuture<Result<OpeningHours>> setSpecialDays(
-            Call call, SpecialDays days, HoursChoices choices, boolean cancelReservations) {
-        String reasons = days.special().values().stream()
+            Call call, LibraryCommand.SetOpeningHours requested, HoursChoices choices) {
+        String reasons = requested.special().values().stream()
                 .map(SpecialDay::reason)
                 .filter(reason -> !reason.isEmpty())
                 .distinct()
                 .collect(Collectors.joining(", "));
         Call withReason = call.withReason(TextRule.REASON.problem(reasons).isEmpty() ? reasons : "");
         return gateway.read(
-                        call,
-                        state -> check(state, command(days, cancelReservations))
-                                .flatMap(valid -> HoursPlan.of(state, valid, choices)))
+                        call, state -> check(state, requested).flatMap(valid -> HoursPlan.of(state, valid, choices)))
                 .thenCompose(read -> read.flatMap(plan -> plan)
                         .then(plan -> gateway.change(withReason, plan.command(), OpeningHours.class)));
     }
 
     /** Previews {@link #setSpecialDays}. */
-    public CompletableFuture<Result<Preview>> previewSpecialDays(Call call, SpecialDays days, HoursChoices choices) {
-        return preview(call, state -> check(state, command(days, true)), choices);
-    }
-
-    private static LibraryCommand.SetOpeningHours command(SpecialDays days, boolean cancelReservations) {
-        return new LibraryCommand.SetOpeningHours(
-                days.scope(), Optional.empty(), days.special(), days.usualAgain(), cancelReservations);
+    public CompletableFuture<Result<Preview>> previewSpecialDays(
+            Call call, LibraryCommand.SetOpeningHours requested, HoursChoices choices) {
+        return preview(call, state -> check(state, requested), choices);
     }
 
     private CompletableFuture<Result<Preview>> preview(

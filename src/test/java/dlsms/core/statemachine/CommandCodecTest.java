@@ -71,7 +71,10 @@ class CommandCodecTest {
                                     List.of(new SpecialDays(
                                             new Scope("Main", "Night"),
                                             new TreeMap<>(Map.of(LocalDate.EPOCH, new SpecialDay(List.of(), "Works"))),
-                                            new TreeSet<>(List.of(LocalDate.EPOCH.plusDays(1)))))),
+                                            new TreeSet<>(List.of(LocalDate.EPOCH.plusDays(1))))),
+                                    true,
+                                    List.of(new SpecialDays(new Scope("Main", "Hall"), new TreeMap<>(), new TreeSet<>())
+                                            .toCommand(true))),
                             new LibraryCommand.AddSeat("", "", false, true, false),
                             new LibraryCommand.Reserve(
                                     new UserId(-1), new SeatId(Integer.MIN_VALUE), new Slot(NOON, Instant.EPOCH)),

@@ -86,8 +86,7 @@ class LentSeatsTest {
                     term.staff("/v1/loans:preview", loan),
                     term.staff("/v1/allocations:preview", term.announcement(List.of(1), "")));
 
-            assertThat(previews)
-                    .allSatisfy(each -> assertThat(each.toString()).contains("\"cancelled_count\":1", "Diana"));
+            assertThat(previews).allSatisfy(each -> assertThat(each.toString()).contains("\"moved_count\":1", "Diana"));
             assertThat(term.staffReads(
                                     "/v1/reservations/" + reservation.get("id").getAsString())
                             .toString())

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dlsms.http.JsonCalls;
 import dlsms.http.SingleNodeTestBase;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -266,6 +267,7 @@ class ReservationsOverHttpTest extends SingleNodeTestBase {
     @Test
     void staffCanCloseASeat() {
         reserve(ALICE, slot(3, 10, 60));
+        JsonCalls.staff(node).ok("PATCH /v1/seats/3", "{'people':40}"); // no other seat is similar
         var patch = HttpRequest.BodyPublishers.ofString("{\"closed\":true,\"label\":\"A-3\"}");
         var refused = node.send(node.byStaff("/v1/seats/3")
                 .header("Content-Type", "application/json")

@@ -219,12 +219,11 @@ class SeatsOverHttpTest extends SingleNodeTestBase {
     void previewShowsTheEffectsOfAChangeWithoutMakingIt() {
         reserve(2, 4);
         reserve(4, 5);
-        JsonObject preview = preview("/v1/seats/3:preview", "{" + closing(3, 5) + "}");
+        JsonObject preview = preview("/v1/seats/3:preview", "{\"cancel_reservations\":true," + closing(3, 5) + "}");
         assertThat(preview.toString())
                 .contains("\"shortened_count\":1", "\"cancelled_count\":1")
                 .containsSubsequence("SHORTENED", "new_end_time", "CANCELLED");
-        assertThat(preview("/v1/seats/3:preview", "{\"move_reservations\":true," + closing(3, 5) + "}")
-                        .toString())
+        assertThat(preview("/v1/seats/3:preview", "{" + closing(3, 5) + "}").toString())
                 .contains("\"moved_count\":2");
         assertThat(preview("/v1/openingHours:preview", "{\"closed_all_week\":true}")
                         .toString())
@@ -242,6 +241,7 @@ class SeatsOverHttpTest extends SingleNodeTestBase {
     @Test
     void seatCanBeClosedForAPeriod() {
         assertThat(reserve(2, 3).statusCode()).isEqualTo(200);
+        change("{\"people\":40}"); // no other seat is similar
         JsonObject refused = json(change("{" + closing(1, 5) + "}"));
         assertThat(refused.get("reason").getAsString()).isEqualTo("SEAT_HAS_RESERVATIONS");
 

@@ -49,6 +49,7 @@ class SeveralSeatsOverHttpTest extends SingleNodeTestBase {
     @Test
     void noSeatChangesIfOneIsRefused() {
         reserve("ada", second, 2);
+        reserve("bob", spare, 2);
         String call = "PATCH /v1/seats/" + first;
 
         assertThat(staff.outcome(call, closingWith(9_999))).isEqualTo("SEAT_UNKNOWN");

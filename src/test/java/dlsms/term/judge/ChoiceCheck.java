@@ -79,9 +79,7 @@ final class ChoiceCheck {
                     .max(Comparator.comparing(wish -> wish.slot().equals(given.slot())))
                     .flatMap(wish -> requiredFeatures(wish, given));
         }
-        boolean isReplacement = step.command() instanceof LibraryCommand.ReportProblem
-                || step.command() instanceof LibraryCommand.ChangeSeat
-                || step.command() instanceof LibraryCommand.EndSeatReport;
+        boolean isReplacement = step.command() instanceof LibraryCommand.ReportProblem || step.takesSeats();
         return step.changes(Reservation.class).stream()
                 .map(Step.Change::record)
                 .filter(old -> isReplacement && old.stayId().equals(given.stayId()))

@@ -34,6 +34,7 @@ public enum Exemption {
     ORIGINAL_API(
             PromiseLimit.ORIGINAL_ENTRY_USED_UP,
             "an entry of the original system's API is spent by one notification, which names no time"),
+    SEATS_RETIRED(PromiseLimit.SEATS_GONE, "every seat that matches the entry is retired"),
     ENTRIES_MERGED(2, "the user has another entry with the same request"),
 
     GIVEN_BY_STAFF(
@@ -110,7 +111,12 @@ public enum Exemption {
     DRAW_POSTPONED(
             PromiseLimit.LATE_DRAW,
             "a new release time or time zone moved the draw past the start of an existing entry"),
-    IMPORTED(PromiseLimit.IMPORTS, "imports send no messages");
+    IMPORTED(PromiseLimit.IMPORTS, "imports send no messages"),
+
+    ALL_CANCELLED(PromiseLimit.CANCEL_ALL, "staff chose to move nobody"),
+    LITTLE_TIME_LOST(PromiseLimit.LAST_MINUTES, "the user is checked in, and loses less than 15 minutes"),
+    FREED_BY_THE_CHANGE(PromiseLimit.FREED_BY_THE_CHANGE, "the same change took the seat from somebody else"),
+    AREA_HAS_CONDITIONS(PromiseLimit.AREA_CONDITIONS, "the other area keeps the user out, or has rules for rooms");
 
     private final Promise promise;
     private final String reason;

@@ -63,6 +63,7 @@ public final class Judge {
                 penalties::check,
                 new LimitCheck(observations)::check,
                 new LossCheck(observations)::check,
+                new ReplacementCheck(observations)::check,
                 new PositionCheck(observations)::check,
                 new SuspensionCheck(observations)::check,
                 new EvasionCheck(observations)::check,

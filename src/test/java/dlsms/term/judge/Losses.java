@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** Knows which stays the library or a fault has ended or shortened, from what happened and not from their marks. */
 final class Losses {
@@ -28,6 +29,9 @@ final class Losses {
 
     private final List<Loss> latest = new ArrayList<>();
 
+    private final List<Replacement> latestReplacements = new ArrayList<>();
+    private final Set<ReservationId> replacementIds = new TreeSet<>();
+
     enum Kind {
         /** Staff closed or lent the seat, or changed the hours. */
         CLOSED,
@@ -41,12 +45,16 @@ final class Losses {
 
     record Loss(Kind kind, Reservation before, Reservation after) {}
 
+    /** A reservation that a closure or a loan gave for the time that it took. */
+    record Replacement(Reservation old, Reservation given) {}
+
     Losses(Observations observations) {
         this.observations = observations;
     }
 
     void record(Step step) {
         latest.clear();
+        recordReplacements(step);
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             Reservation after = change.record();
             Reservation before = change.before().orElse(after);
@@ -70,6 +78,43 @@ final class Losses {
                 byStay.remove(after.stayId());
             }
         }
+    }
+
+    private void recordReplacements(Step step) {
+        latestReplacements.clear();
+        if (!step.takesSeats()) {
+            return;
+        }
+        List<Step.Change<Reservation>> changes = step.changes(Reservation.class);
+        for (int i = 1; i < changes.size(); i++) {
+            if (changes.get(i).before().isEmpty()) {
+                Reservation given = changes.get(i).record();
+                latestReplacements.add(
+                        new Replacement(changes.get(i - 1).before().orElseThrow(), given));
+                replacementIds.add(given.id());
+            }
+        }
+    }
+
+    /** Returns the replacements of the step that is being judged. */
+    List<Replacement> latestReplacements() {
+        return latestReplacements;
+    }
+
+    /** Returns whether the user has another seat for the time that the latest step has cut off. */
+    boolean isReplaced(Loss loss) {
+        return latestReplacements.stream()
+                .anyMatch(each -> each.old().equals(loss.before())
+                        && each.given().user().equals(loss.before().user())
+                        && each.given()
+                                .slot()
+                                .equals(loss.before()
+                                        .slot()
+                                        .from(loss.after().slot().end())));
+    }
+
+    boolean isReplacement(Reservation reservation) {
+        return replacementIds.contains(reservation.id());
     }
 
     private boolean hasRegainedItsEnd(Reservation stay) {

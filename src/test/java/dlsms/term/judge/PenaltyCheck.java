@@ -188,6 +188,7 @@ final class PenaltyCheck {
                 .hasOpenReport(new Slot(step.time(), step.time().plusMillis(1)))) {
             report("a penalty for cancelling at a reported seat", open);
         } else if (observations.losses.contains(open.stayId())
+                || observations.losses.isReplacement(open)
                 || !observations.excuses(Exemption.CANCELLED_LATE, isLate)) {
             report("a penalty for a cancellation that is free", open);
         }

@@ -71,6 +71,11 @@ final class PositionCheck {
                         change.cause() == Cause.OFFER_OVER
                                 && entry.offer().flatMap(Offer::deadline).isPresent()
                                 && observations.notifications.of(entry).isRuled())
+                && !observations.excuses(
+                        Exemption.SEATS_RETIRED,
+                        observations.state.seats().stream()
+                                .filter(seat -> Waiting.matches(entry, seat))
+                                .allMatch(seat -> seat.details().retired()))
                 && !observations.excuses(Exemption.ENTRIES_MERGED, hasTwin(entry))) {
             report("a waitlist position is lost through " + change.cause(), entry);
         }
@@ -94,6 +99,9 @@ final class PositionCheck {
     }
 
     private void checkDisplacedWinner(Step step, Losses.Loss loss) {
+        if (observations.losses.isReplaced(loss)) {
+            return;
+        }
         Reservation won = loss.before();
         Slot rest = step.remainder(won.slot());
         List<Slot> lost = loss.after().status().isOpen()

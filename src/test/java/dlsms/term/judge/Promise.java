@@ -9,7 +9,8 @@ public enum Promise {
     NO_SEAT_IS_WASTED,
     EQUAL_CHANCES,
     REQUESTS_ARE_ANSWERED,
-    MESSAGES_ARE_TRUE;
+    MESSAGES_ARE_TRUE,
+    TAKEN_SEATS_ARE_REPLACED;
 
     public int number() {
         return ordinal() + 1;

@@ -18,6 +18,7 @@ public enum PromiseLimit {
     WAITING_AHEAD(2, "You wait ahead of others only on a day with a draw, and as far as the rules allow."),
     ENTRY_USED_UP(2, "A missed offer or a notification by staff can use up a waitlist entry."),
     ORIGINAL_ENTRY_USED_UP(2, "One notification can use up an entry from the original system's apps."),
+    SEATS_GONE(2, "A waitlist entry ends if no seat like the one that you wait for is left."),
 
     STAFF_AND_IMPORTS(3, "Imports, changes by staff and exempt desk staff aren't limited."),
     FREE_WALK_INS(3, "The rules can exempt walk-ins."),
@@ -48,13 +49,20 @@ public enum PromiseLimit {
     LATE_DRAW(7, "An outage, a new release time or a new time zone can delay the draw."),
     SILENT_END(7, "An entry or offer ends without a message if its time passes or you get a seat."),
     SILENT_SEAT_CHANGE(
-            7, "You aren't told if a seat that you wait for loses a feature or closes until further notice."),
+            7, "You may not be told if a seat that you wait for loses a feature or closes until further notice."),
     SILENT_SKIP(7, "A repeating entry skips days that have another entry, without a message."),
     NEW_TIME_ZONE(7, "A new time zone can shift a repeating entry."),
     ERASED_ACCOUNT(7, "An erased account gets no messages."),
 
     IMPORTS(8, "Imports send no messages."),
-    OWN_CHANGES(8, "By default, your own changes send no message and no emailed calendar entry.");
+    OWN_CHANGES(8, "By default, your own changes send no message and no emailed calendar entry."),
+
+    SIMILAR_SEAT(
+            9, "A similar seat is in the same library, has all features of yours, and is free for your whole time."),
+    AREA_CONDITIONS(9, "An area is left out if it doesn't admit you, or needs more people or an approval."),
+    CANCEL_ALL(9, "Staff can choose to cancel all reservations instead."),
+    LAST_MINUTES(9, "If you are checked in, you get no other seat for less than your last 15 minutes."),
+    FREED_BY_THE_CHANGE(9, "A seat that the same change frees or adds isn't given to you.");
 
     private final Promise promise;
     private final String sentence;

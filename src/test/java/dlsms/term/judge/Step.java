@@ -9,6 +9,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.User;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
@@ -62,6 +63,15 @@ public record Step(
                         || changes(User.class).stream()
                                 .anyMatch(
                                         change -> !User.groupOf(change.before()).equals(User.groupOf(change.after()))));
+    }
+
+    /** Returns whether the command can take seats away from people by closing or lending them. */
+    boolean takesSeats() {
+        LibraryCommand plain = command.withoutPrecondition();
+        return plain instanceof LibraryCommand.ChangeSeat
+                || plain instanceof LibraryCommand.EndSeatReport
+                || plain instanceof LibraryCommand.SetOpeningHours
+                || plain instanceof LoanCommand.Lend;
     }
 
     Instant notBeforeNow(Instant moment) {

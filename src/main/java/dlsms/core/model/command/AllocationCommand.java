@@ -15,7 +15,7 @@ public sealed interface AllocationCommand extends LendingCommand {
     /**
      * Opens an allocation.
      *
-     * @param cancelReservations whether to cancel conflicting reservations; if false, a conflict causes a refusal
+     * @param cancelReservations whether to cancel reservations that can't move; if false, they cause a refusal
      */
     record Announce(AllocationTerms terms, boolean cancelReservations)
             implements AllocationCommand, LibraryCommand.StaffOnly {}

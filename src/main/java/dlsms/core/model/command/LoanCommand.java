@@ -44,7 +44,7 @@ public sealed interface LoanCommand extends LendingCommand
     /**
      * Lends a place without a draw.
      *
-     * @param cancelReservations whether to cancel conflicting reservations; if false, a conflict causes a refusal
+     * @param cancelReservations whether to cancel reservations that can't move; if false, they cause a refusal
      */
     record Lend(int place, UserId user, RuleTerms.Days days, int extensionDays, boolean cancelReservations)
             implements PlaceScoped, LibraryCommand.StaffOnly {}

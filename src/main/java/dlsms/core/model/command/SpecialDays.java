@@ -4,6 +4,7 @@ import dlsms.core.hours.SpecialDay;
 import dlsms.core.model.Scope;
 import java.time.LocalDate;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -21,6 +22,10 @@ public record SpecialDays(Scope scope, SortedMap<LocalDate, SpecialDay> special,
         var dates = new TreeSet<>(usualAgain);
         dates.addAll(special.keySet());
         return dates;
+    }
+
+    public LibraryCommand.SetOpeningHours toCommand(boolean cancelReservations) {
+        return new LibraryCommand.SetOpeningHours(scope, Optional.empty(), special, usualAgain, cancelReservations);
     }
 
     /** Returns the same change for another place. */

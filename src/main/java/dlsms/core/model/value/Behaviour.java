@@ -24,6 +24,8 @@ public enum Behaviour {
     QUOTA_ON_LONG_DAYS(Level.SEVEN),
     /** Changes of seats and opening hours, and waiting times, are recorded for reports. */
     RECORDED_AVAILABILITY(Level.SEVEN),
+    /** A reservation that loses its seat moves to a similar one in any area of its branch, unless staff cancel all. */
+    REPLACEMENT_SEATS(Level.SEVEN),
     /** An account records why an import blocked it, and imports lift only such blocks. */
     IMPORTED_BLOCKS(Level.SEVEN),
     /** No account gets a card that another one has, however its number is written. */

@@ -7,6 +7,7 @@ import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SpecialDays;
 import dlsms.core.model.state.Calendars;
@@ -25,46 +26,65 @@ import java.util.stream.Stream;
 /** Sets opening hours. {@link LocalDayRules} checks reservations against them. */
 public final class OpeningHoursRules {
 
-    /** The maximum number of reservations that one change may shorten, cancel or shift to different local times. */
-    static final int AFFECTED_RESERVATIONS_MAX = 10_000;
-
     private OpeningHoursRules() {}
 
     public static Decision setHours(RuleContext context, LibraryCommand.SetOpeningHours command) {
-        return context.withResolvedScope(command.scope(), scope -> {
-            boolean areWithin = command.within().stream()
+        Calendars after = context.state().calendars();
+        List<Scope> scopes = new ArrayList<>();
+        for (LibraryCommand.SetOpeningHours part : command.parts()) {
+            Optional<Outcome.Rejected> unknownPlace = checkPlaces(context, part);
+            if (unknownPlace.isPresent()) {
+                return Decision.of(unknownPlace.get());
+            }
+            Scope scope = context.state().places().find(part.scope()).orElseThrow();
+            var change = new HoursChange(after, part.with(part.specialDays().at(scope), part.within()));
+            if (change.refusal().isPresent()) {
+                return Decision.of(change.refusal().get());
+            }
+            after = change.after();
+            scopes.add(scope);
+        }
+        return setResolved(context, command, scopes, after);
+    }
+
+    private static Optional<Outcome.Rejected> checkPlaces(RuleContext context, LibraryCommand.SetOpeningHours part) {
+        return context.checkPlace(part.scope()).or(() -> {
+            Scope scope = context.state().places().find(part.scope()).orElseThrow();
+            boolean areWithin = part.within().stream()
                     .map(SpecialDays::scope)
                     .allMatch(place ->
                             scope.strictlyEncloses(place) && context.state().hasPlace(place));
-            return areWithin
-                    ? setResolved(context, command.with(command.specialDays().at(scope), command.within()))
-                    : Decision.of(Refusal.AREA_UNKNOWN.rejected());
+            return areWithin ? Optional.empty() : Optional.of(Refusal.AREA_UNKNOWN.rejected());
         });
     }
 
-    private static Decision setResolved(RuleContext context, LibraryCommand.SetOpeningHours command) {
+    /** @param scopes the places of the command's parts */
+    private static Decision setResolved(
+            RuleContext context, LibraryCommand.SetOpeningHours command, List<Scope> scopes, Calendars after) {
         Calendars before = context.state().calendars();
-        var change = new HoursChange(before, command);
-        if (change.refusal().isPresent()) {
-            return Decision.of(change.refusal().get());
-        }
-        Calendars after = change.after();
-        Scope scope = command.scope();
-        List<Scope> changedWithin = after.placesWithin(scope).stream()
-                .filter(place -> !after.get(place).equals(before.get(place)))
+        Scope scope = scopes.getFirst();
+        List<Scope> otherChanged = Stream.concat(Stream.of(Scope.ALL), after.placesWithin(Scope.ALL).stream())
+                .filter(place -> !place.equals(scope) && !after.get(place).equals(before.get(place)))
                 .toList();
-        Displacement displacement = findAffected(context, scope, changedWithin, after);
-        if (displacement.affectedCount() > 0 && !command.cancelReservations()) {
-            return Decision.of(Refusal.CLOSING_HITS_RESERVATIONS.rejected(displacement.affectedCount()));
+        List<Seat> seats = context.state().seats().stream()
+                .filter(seat -> scopes.stream().anyMatch(place -> place.contains(seat)))
+                .toList();
+        Displacement displacement = findAffected(context, seats, scope, otherChanged, after);
+        if (!command.cancelReservations()
+                && !command.cancelAll()
+                && !displacement.losses().isEmpty()) {
+            return Decision.of(Refusal.CLOSING_HITS_RESERVATIONS.rejected(
+                    displacement.losses().size()));
         }
-        if (displacement.affectedCount() + displacement.zoneChangedCount() > AFFECTED_RESERVATIONS_MAX) {
-            return Decision.of(Refusal.limitReached("closingCancelsMax", AFFECTED_RESERVATIONS_MAX));
+        if (displacement.affectedCount() + displacement.zoneChangedCount() > Displacement.AFFECTED_RESERVATIONS_MAX) {
+            return Decision.of(Refusal.limitReached("closingCancelsMax", Displacement.AFFECTED_RESERVATIONS_MAX));
         }
-        List<LibraryEvent> events = new ArrayList<>(displacement.createEvents());
+        List<LibraryEvent> events = new ArrayList<>(
+                command.cancelAll() ? displacement.createEventsWithoutMoves() : displacement.createEvents());
         Decision settingsDecision = store(scope, before, after);
         events.addAll(settingsDecision.events());
-        changedWithin.forEach(place -> events.addAll(store(place, before, after).events()));
-        events.addAll(withdrawOffers(context, scope, after));
+        otherChanged.forEach(place -> events.addAll(store(place, before, after).events()));
+        events.addAll(withdrawOffers(context, seats, after));
         return new Decision(settingsDecision.outcome(), List.copyOf(events));
     }
 
@@ -74,10 +94,9 @@ public final class OpeningHoursRules {
     }
 
     /** Withdraws the offers for times that are now closed. Their users keep their positions on the waitlist. */
-    private static List<LibraryEvent> withdrawOffers(RuleContext context, Scope scope, Calendars newCalendars) {
-        return context.state().seats().stream()
-                .filter(seat -> scope.contains(seat)
-                        && !context.state().offersOf(seat.id()).isEmpty())
+    private static List<LibraryEvent> withdrawOffers(RuleContext context, List<Seat> seats, Calendars newCalendars) {
+        return seats.stream()
+                .filter(seat -> !context.state().offersOf(seat.id()).isEmpty())
                 .flatMap(seat -> OfferWithdrawals.withdrawOffers(
                         context,
                         seat.id(),
@@ -88,17 +107,15 @@ public final class OpeningHoursRules {
     }
 
     private static Displacement findAffected(
-            RuleContext context, Scope scope, List<Scope> changedWithin, Calendars newCalendars) {
+            RuleContext context, List<Seat> seats, Scope scope, List<Scope> otherChanged, Calendars newCalendars) {
         Calendars oldCalendars = context.state().calendars();
-        Slot period = Stream.concat(Stream.of(scope), changedWithin.stream())
+        Slot period = Stream.concat(Stream.of(scope), otherChanged.stream())
                 .map(place ->
                         OpeningHours.affectedPeriod(oldCalendars.get(place), newCalendars.get(place), context.now()))
                 .reduce(Slot::union)
                 .orElseThrow();
-        var displacement = new Displacement(context);
-        context.state().seats().stream()
-                .filter(scope::contains)
-                .forEach(seat -> displacement.addHoursChange(seat, newCalendars.at(seat), period));
+        var displacement = new Displacement(context, newCalendars);
+        seats.forEach(seat -> displacement.addHoursChange(seat, period));
         return displacement;
     }
 

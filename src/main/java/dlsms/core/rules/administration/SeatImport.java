@@ -1,6 +1,7 @@
 package dlsms.core.rules.administration;
 
 import dlsms.core.model.Cause;
+import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.Policy;
@@ -11,6 +12,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.state.Capacity;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.TypedText;
 import dlsms.core.rules.context.Decision;
@@ -24,12 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The import of one list of seats. */
+/** The import of one list of seats. It moves the reservations of seats that it closes, but never cancels one. */
 final class SeatImport {
 
     private static final String RETIRED_SUFFIX = "\nretired";
@@ -41,9 +41,10 @@ final class SeatImport {
     private final Map<String, SortedMap<Integer, Seat>> seatsByLabel = new TreeMap<>();
     private final Map<String, String> newPlaceNames = new TreeMap<>(); // the names of new places
     private final ImportedChanges changes = new ImportedChanges();
-    private final SortedSet<Integer> changedSeats = new TreeSet<>();
+    private final SortedMap<SeatId, Integer> rowsBySeat = new TreeMap<>(); // for existing seats
     private final TypedSpelling spelling;
     private int seatCount;
+    private int rowNumber;
 
     SeatImport(RuleContext context, Policy policy) {
         this.context = context;
@@ -70,17 +71,33 @@ final class SeatImport {
 
     /** Returns the import's decision. Call it after all rows have been accepted. */
     Decision decision() {
-        return changes.toDecision(changedSeats.stream()
-                        .map(seatsByNumber::get)
+        var displacement = new Displacement(context);
+        if (context.has(Behaviour.REPLACEMENT_SEATS)) {
+            rowsBySeat
+                    .keySet()
+                    .forEach(id -> context.state()
+                            .seat(id)
+                            .filter(before -> !before.equals(seatsByNumber.get(id.value())))
+                            .ifPresent(before -> displacement.addSeatChange(before, seatsByNumber.get(id.value()))));
+        }
+        Optional<Outcome.Rejected> loss = displacement.checkNoLosses(rowsBySeat);
+        if (loss.isPresent()) {
+            return Decision.of(loss.get());
+        }
+        List<LibraryEvent> moves = displacement.createEvents();
+        return changes.toDecision(rowsBySeat.keySet().stream()
+                        .map(id -> seatsByNumber.get(id.value()))
                         .flatMap(seat -> Stream.concat(
-                                SeatChangeRules.notifyOfLostAccessibility(context, seat, List.of()).stream(),
+                                SeatChangeRules.notifyOfLostAccessibility(context, seat, moves).stream(),
                                 OfferWithdrawals.withdrawOffers(context, seat).stream()))
                         .toList())
+                .precededBy(moves)
                 .followedBy(spelling.nameNewAreas());
     }
 
     /** Applies a row. Returns its refusal, or empty if it was accepted. */
     Optional<Outcome.Rejected> applyRow(LibraryCommand.SeatRow row) {
+        rowNumber += 1;
         return ownFeatures.checkDefined(row.change().features().keySet()).or(() -> addOrUpdateSeat(row));
     }
 
@@ -142,10 +159,12 @@ final class SeatImport {
         if (refusal.isPresent()) {
             return refusal;
         }
-        int affectedCount =
-                new Displacement(context).addSeatChange(before, after).affectedCount();
-        if (affectedCount > 0) {
-            return Optional.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(affectedCount));
+        if (!context.has(Behaviour.REPLACEMENT_SEATS)) {
+            int affectedCount =
+                    new Displacement(context).addSeatChange(before, after).affectedCount();
+            if (affectedCount > 0) {
+                return Optional.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(affectedCount));
+            }
         }
         seatCount += capacityUsedBy(after) - capacityUsedBy(before);
         if (capacityUsedBy(after) > capacityUsedBy(before) && seatCount > policy.seatsMax()) {
@@ -153,7 +172,7 @@ final class SeatImport {
         }
         changes.update(Cause.SEAT_CHANGED, before, after);
         changes.addEvents(SeatChangeRules.notifyLoanHolders(context, before, after));
-        changedSeats.add(before.number());
+        rowsBySeat.put(before.id(), rowNumber);
         seatsByLabel.getOrDefault(labelKey(before), new TreeMap<>()).remove(before.number());
         addToIndexes(after);
         return Optional.empty();

@@ -6,17 +6,27 @@ import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
+import dlsms.core.rules.context.Interruptions;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
+import dlsms.core.rules.context.Stays;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Builds the reservation that a request would create. */
+/** Builds the reservation that a request would create, or that continues a stay at another seat. */
 public final class NewReservations {
 
     private NewReservations() {}
 
     /** Builds the reservation for a request, without checking it. */
     public static Reservation build(RuleContext context, SeatId id, SeatRequest request) {
+        return build(context, id, request, request.uncommittedReservations().size());
+    }
+
+    /** @param uncommittedCount the number of reservations that the same command has already made */
+    public static Reservation build(RuleContext context, SeatId id, SeatRequest request, int uncommittedCount) {
         boolean needsNoCheckIn = context.state().rules().isSet(BookingRule.NO_CHECK_IN)
                 && context.state()
                         .seat(id)
@@ -25,9 +35,7 @@ public final class NewReservations {
                                 .isEnabled(BookingRule.NO_CHECK_IN))
                         .isPresent();
         return new Reservation(
-                new ReservationId(context.state().lastIds().reservation()
-                        + 1
-                        + request.uncommittedReservations().size()),
+                new ReservationId(context.state().lastIds().reservation() + 1 + uncommittedCount),
                 request.user(),
                 id,
                 request.slot(),
@@ -39,5 +47,44 @@ public final class NewReservations {
                         .flatMap(seat -> BookingRuleChecks.checkInDeadline(
                                 context.forSlot(request.slot()), seat, request.user(), request.slot())),
                 needsNoCheckIn ? ReservationDetails.DEFAULT.withNoCheckIn(true) : ReservationDetails.DEFAULT);
+    }
+
+    /** Returns the reservation at the new seat. It is checked in if the old one was. */
+    public static Reservation continueAtNewSeat(RuleContext context, Reservation from, Reservation newReservation) {
+        Reservation target = from.status() == Status.CHECKED_IN
+                ? newReservation.checkedInAt(context.now())
+                : newReservation.withCheckInDeadline(checkInDeadline(context, from, newReservation));
+        Reservation continuation = Interruptions.afterMove(
+                context,
+                from,
+                QuotaExemptions.carryOverExemption(context, from, Stays.asContinuation(context, from, target)));
+        return isStillAway(context, from) ? carryOverBreak(from, continuation) : continuation;
+    }
+
+    private static boolean isStillAway(RuleContext context, Reservation from) {
+        return from.isAway() && !context.actor().user().equals(from.user());
+    }
+
+    /** Carries a break, or a report that the seat is empty, over to the new seat. */
+    private static Reservation carryOverBreak(Reservation from, Reservation target) {
+        ReservationDetails details =
+                from.details().emptyReport().map(target.details()::with).orElse(target.details());
+        return target.withCheckInDeadline(from.checkInDeadline()).with(details);
+    }
+
+    /**
+     * Returns the check-in deadline after a move. Users get no more time to check in than they had, and no more than
+     * the new seat allows. A user who is moved by staff gets a new check-in window.
+     */
+    private static Optional<Instant> checkInDeadline(
+            RuleContext context, Reservation from, Reservation newReservation) {
+        if (from.slot().start().isAfter(context.now())) {
+            return newReservation.checkInDeadline();
+        }
+        return context.actor().isStaff()
+                ? newReservation.checkInDeadline()
+                : Stream.of(from, newReservation)
+                        .flatMap(each -> context.state().policy().seatReleaseTime(each).stream())
+                        .min(Comparator.naturalOrder());
     }
 }

@@ -179,7 +179,7 @@ final class LoanDraft {
         return place.seat().flatMap(context.state()::seat);
     }
 
-    /** Returns the decision of a command that can't affect reservations. */
+    /** Returns the decision of a command that can't affect reservations, or whose caller handles them. */
     Decision toDecision(LoanRecord record) {
         return new Decision(new Outcome.Changed(record), events());
     }
@@ -189,13 +189,18 @@ final class LoanDraft {
         return withSeatEvents(seatChangeEvents());
     }
 
-    /** Returns the decision of a command that may shorten or cancel reservations. */
+    /** Returns the decision of a command that may move, shorten or cancel reservations. */
     Decision toDecision(LoanRecord record, boolean cancelReservations, Policy policy) {
         List<LibraryEvent.Changed> seats = seatChangeEvents();
         var displacement = new Displacement(context);
         seats.forEach(each -> displacement.addSeatChange((Seat) each.before().orElseThrow(), (Seat) each.record()));
-        if (displacement.affectedCount() > 0 && !cancelReservations) {
-            return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(displacement.affectedCount()));
+        if (!cancelReservations) {
+            // The reason is meant for the loan's holder, but those who move would read it too.
+            int blockingCount =
+                    context.actor().reason().isEmpty() ? displacement.losses().size() : displacement.affectedCount();
+            if (blockingCount > 0) {
+                return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(blockingCount));
+            }
         }
         if (displacement.affectedCount() > policy.duePerTickMax()) {
             return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));

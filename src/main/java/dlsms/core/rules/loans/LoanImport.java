@@ -9,11 +9,15 @@ import dlsms.core.model.LoanPlace;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
+import dlsms.core.model.Seat;
 import dlsms.core.model.command.ImportLoans;
 import dlsms.core.model.state.LoanBook;
+import dlsms.core.model.value.Behaviour;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.seating.Displacement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +26,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The import of one list of loan places and loans. */
+/** The import of one list of loan places and loans. It moves the reservations of lent seats, but never cancels one. */
 final class LoanImport {
 
     private final RuleContext context;
@@ -41,6 +45,8 @@ final class LoanImport {
 
     Decision decide(ImportLoans command) {
         List<LibraryEvent> events = new ArrayList<>();
+        var displacement = new Displacement(context);
+        SortedMap<SeatId, Integer> rowsBySeat = new TreeMap<>();
         for (int i = 0; i < command.items().size(); i++) {
             ImportLoans.Item item = command.items().get(i);
             var draft = new LoanDraft(context);
@@ -49,8 +55,18 @@ final class LoanImport {
                 return Decision.of(rejected.withItem(i + 1));
             }
             events.addAll(decision.events());
+            for (LibraryEvent event : decision.events()) {
+                if (event instanceof LibraryEvent.Changed changed && changed.record() instanceof Seat after) {
+                    displacement.addSeatChange((Seat) changed.before().orElseThrow(), after);
+                    rowsBySeat.put(after.id(), i + 1);
+                }
+            }
         }
-        return new Decision(new Outcome.Imported(addedPlaceCount, changedPlaces.size()), List.copyOf(events));
+        return displacement
+                .checkNoLosses(rowsBySeat)
+                .map(Decision::of)
+                .orElseGet(() -> new Decision(new Outcome.Imported(addedPlaceCount, changedPlaces.size()), events)
+                        .precededBy(displacement.createEvents()));
     }
 
     private Decision addPlace(LoanDraft draft, ImportLoans.Item item) {
@@ -126,9 +142,14 @@ final class LoanImport {
             }
             storedLoans.add(storeLoan(draft, place, row, before));
         }
-        return checkConflicts(draft, place, storedLoans)
-                .map(Decision::of)
-                .orElseGet(() -> draft.toDecision(place, false, policy));
+        return checkConflicts(draft, place, storedLoans).map(Decision::of).orElseGet(() -> toDecision(draft, place));
+    }
+
+    private Decision toDecision(LoanDraft draft, LoanPlace place) {
+        if (!context.has(Behaviour.REPLACEMENT_SEATS)) {
+            return draft.toDecision(place, false, policy);
+        }
+        return draft.toDecision(place); // reservations move once all places are known
     }
 
     private Loan storeLoan(LoanDraft draft, LoanPlace place, ImportLoans.Row row, Optional<Loan> before) {

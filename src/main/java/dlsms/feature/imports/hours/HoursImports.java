@@ -52,7 +52,7 @@ public final class HoursImports {
      * The options of an import.
      *
      * @param validateOnly whether to validate only, without changing anything
-     * @param cancelReservations whether to cancel reservations at times that would be closed; otherwise such
+     * @param cancelReservations whether to cancel the reservations in closed times that can't move; otherwise such
      *     reservations block the import
      */
     public record Options(boolean validateOnly, boolean cancelReservations) {}
@@ -112,11 +112,18 @@ public final class HoursImports {
         HoursTable.reportPlaceInUnknownColumn(table, job, cells);
         HoursZones.checkAreSet(places, job, cells);
         int problemsBefore = cells.problemCount();
-        var displacedCounter = new DisplacedCounter();
+        var displacedByPlaces = new DisplacedCounter();
         List<PlaceChange> changes = PlacePlan.of(job, places).stream()
-                .flatMap(plan -> preview(job, plan, options, cells, displacedCounter).stream())
+                .flatMap(plan -> preview(job, plan, options, cells, displacedByPlaces).stream())
                 .toList();
         groupRefusedPlaces(job, table, cells);
+        List<LibraryCommand.SetOpeningHours> commands =
+                changes.stream().map(PlaceChange::command).toList();
+        DisplacedCounter displacedCounter = displacedByPlaces;
+        if (displacedCounter.hasMoves() && commands.size() > 1 && cells.problemCount() == 0) {
+            commands = List.of(commands.getFirst().withFurther(commands.subList(1, commands.size())));
+            displacedCounter = previewAsOneCommand(job, commands.getFirst(), cells);
+        }
         int addedCount = (int) changes.stream()
                 .filter(each -> each.kind() == ImportReport.Kind.ADDED)
                 .count();
@@ -135,12 +142,23 @@ public final class HoursImports {
         if (options.validateOnly() || !report.isValid()) {
             return report;
         }
-        for (int index = 0; index < changes.size(); index++) {
-            job.reportProgress(ImportProgress.Step.WRITING, index, changes.size());
-            LibraryCommand command = changes.get(index).command();
+        for (int index = 0; index < commands.size(); index++) {
+            job.reportProgress(ImportProgress.Step.WRITING, index, commands.size());
+            LibraryCommand command = commands.get(index);
             job.write(command, command.toString());
         }
         return report.asImported(List.of());
+    }
+
+    private static DisplacedCounter previewAsOneCommand(ImportJob job, LibraryCommand command, CellReader cells) {
+        var displacedCounter = new DisplacedCounter();
+        Decision decision = job.dryRun(command);
+        if (decision.outcome() instanceof Outcome.Rejected rejected) {
+            cells.reportProblem(rejected.text());
+        } else {
+            displacedCounter.add(job, decision);
+        }
+        return displacedCounter;
     }
 
     /** Groups the rows of each place whose hours or time zone were refused, so that they are skipped together. */
@@ -157,7 +175,7 @@ public final class HoursImports {
         }
     }
 
-    private record PlaceChange(PlacePlan plan, ImportReport.Kind kind, LibraryCommand command) {
+    private record PlaceChange(PlacePlan plan, ImportReport.Kind kind, LibraryCommand.SetOpeningHours command) {
 
         ImportReport.Change toReportChange(PlaceDirectory places) {
             Scope scope = plan.place().scope();
@@ -172,7 +190,7 @@ public final class HoursImports {
         PlaceHours place = plan.place();
         Optional<OpeningHours> storedHours =
                 job.read(state -> state.places().find(place.scope()).flatMap(state.calendars()::get));
-        LibraryCommand command = plan.command(storedHours, options.cancelReservations());
+        LibraryCommand.SetOpeningHours command = plan.command(storedHours, options.cancelReservations());
         Decision decision = job.dryRun(command);
         Outcome outcome = decision.outcome();
         if (place.closesByEmptyCells(storedHours)) {

@@ -5,8 +5,10 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.command.ImportLoans;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.rules.context.Decision;
 import dlsms.feature.imports.loans.LoanTable.PlaceChange;
 import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.DisplacedCounter;
 import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.ImportProgress;
 import dlsms.feature.imports.table.ImportQueue;
@@ -58,18 +60,24 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
                 .filter(each -> each.hasEffect(removeMissing))
                 .toList();
         checkLimits(snapshot, changes, cells);
+        var displaced = new DisplacedCounter();
+        int batchRows = ImportJob.BATCH_ROWS;
         if (cells.problemCount() == 0) {
             table.groupRowsByPlace();
-            checkRules(job, changes, removeMissing, cells);
+            displaced = checkRules(job, changes, removeMissing, batchRows, cells);
         }
-        ImportReport report = table.report();
+        if (cells.problemCount() == 0 && displaced.hasMoves()) {
+            batchRows = Integer.MAX_VALUE;
+            displaced = checkRules(job, changes, removeMissing, batchRows, cells);
+        }
+        ImportReport report = table.report().with(displaced.counts());
         if (validateOnly || !report.isValid()) {
             return report;
         }
         int doneCount = 0;
         while (doneCount < changes.size()) {
             job.reportProgress(ImportProgress.Step.WRITING, doneCount, changes.size());
-            ImportLoans command = buildBatch(changes, doneCount, removeMissing);
+            ImportLoans command = buildBatch(changes, doneCount, removeMissing, batchRows);
             job.write(command, command.toString());
             doneCount += command.items().size();
         }
@@ -93,12 +101,15 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
         }
     }
 
-    private static void checkRules(ImportJob job, List<PlaceChange> changes, boolean removeMissing, CellReader cells) {
+    private static DisplacedCounter checkRules(
+            ImportJob job, List<PlaceChange> changes, boolean removeMissing, int batchRows, CellReader cells) {
+        var displaced = new DisplacedCounter();
         int doneCount = 0;
         while (doneCount < changes.size() && cells.problemCount() < REFUSALS_MAX) {
             job.reportProgress(ImportProgress.Step.CHECKING, doneCount, changes.size());
-            ImportLoans command = buildBatch(changes, doneCount, removeMissing);
-            if (job.dryRun(command).outcome() instanceof Outcome.Rejected rejection) {
+            ImportLoans command = buildBatch(changes, doneCount, removeMissing, batchRows);
+            Decision decision = job.dryRun(command);
+            if (decision.outcome() instanceof Outcome.Rejected rejection) {
                 doneCount += rejection.item().orElseThrow(() -> new ImportJob.Stopped(new Failure.Rejected(rejection)));
                 PlaceChange refusedChange = changes.get(doneCount - 1);
                 cells.reportProblem(
@@ -108,9 +119,11 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
                                 rejection,
                                 !removeMissing && !refusedChange.missing().isEmpty()));
             } else {
+                displaced.add(job, decision);
                 doneCount += command.items().size();
             }
         }
+        return displaced;
     }
 
     private static String refusalText(Outcome.Rejected rejection, boolean keepsMissingLoan) {
@@ -125,10 +138,10 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
      * Returns the command for the next batch of places, starting at index {@code from}. The changes to one place are
      * never split across batches.
      */
-    private static ImportLoans buildBatch(List<PlaceChange> changes, int from, boolean removeMissing) {
+    private static ImportLoans buildBatch(List<PlaceChange> changes, int from, boolean removeMissing, int rowsMax) {
         List<ImportLoans.Item> items = new ArrayList<>();
         int recordCount = 0;
-        for (int index = from; index < changes.size() && recordCount < ImportJob.BATCH_ROWS; index++) {
+        for (int index = from; index < changes.size() && recordCount < rowsMax; index++) {
             PlaceChange change = changes.get(index);
             items.add(
                     new ImportLoans.Item(change.after(), change.loans(), removeMissing ? change.missing() : List.of()));

@@ -71,12 +71,19 @@ public record ImportReport(
     /**
      * The numbers of draw entries, waitlist entries, offers and reservations that the import displaces.
      *
+     * @param reservations the number of reservations that are shortened or cancelled
      * @param passwords the number of self-registered accounts that lose their password
      */
     public record Displaced(
-            int drawEntries, int waitlistEntries, int offers, int reservations, int passwords, Recipients recipients) {
+            int drawEntries,
+            int waitlistEntries,
+            int offers,
+            int reservations,
+            int movedReservations,
+            int passwords,
+            Recipients recipients) {
 
-        static final Displaced NONE = new Displaced(0, 0, 0, 0, 0, Recipients.NONE);
+        static final Displaced NONE = new Displaced(0, 0, 0, 0, 0, 0, Recipients.NONE);
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,7 +31,7 @@ public final class TableImport<W, R extends StateRecord> {
     private final List<ImportReport.Change> listedChanges = new ArrayList<>();
     private final RowsByKey changedKeys = new RowsByKey(); // the keys of the records to add or change
     private final BitSet changedRows = new BitSet();
-    private final DisplacedCounter displacedCounter = new DisplacedCounter();
+    private DisplacedCounter displacedCounter = new DisplacedCounter();
     private int addedCount;
     private int changedCount;
 
@@ -55,6 +56,9 @@ public final class TableImport<W, R extends StateRecord> {
         for (int from = 0; from < total; ) {
             job.reportProgress(ImportProgress.Step.CHECKING, from, total);
             from += previewBatch(from, remarks);
+        }
+        if (displacedCounter.hasMoves() && rows.cells().problemCount() == 0) {
+            previewAsOneCommand();
         }
         long count = existing.stream().filter(table::countsTowardsLimit).count() + addedCount;
         CellReader cells = rows.cells();
@@ -111,14 +115,7 @@ public final class TableImport<W, R extends StateRecord> {
     private int previewBatch(int from, Function<R, String> remarks) {
         Decision decision = job.dryRun(table.command(rows.parseBatch(from)));
         if (decision.outcome() instanceof Outcome.Rejected rejection) {
-            int row = rejection
-                    .item()
-                    .map(item -> rows.lines().get(from + item - 1).row())
-                    .orElse(0);
-            rows.cells().reportProblem(row, "", rejection.text());
-            if (rejection.refusal() == Refusal.LIMIT_REACHED) {
-                job.skippedRows().recordFileProblem();
-            }
+            reportRefusal(rejection, index -> rows.lines().get(from + index).row());
             // A dry run stops at the first refused row. If refused rows are to be skipped, all of them must be found,
             // so the next batch starts right after this row.
             return job.skippedRows().needsAllProblems() ? rejection.item().orElseThrow() : ImportJob.BATCH_ROWS;
@@ -132,6 +129,27 @@ public final class TableImport<W, R extends StateRecord> {
                         table.recordType().cast(event.record()),
                         remarks));
         return ImportJob.BATCH_ROWS;
+    }
+
+    private void previewAsOneCommand() {
+        List<Integer> rowNumbers = changedRows.stream().boxed().toList();
+        Decision decision =
+                job.dryRun(table.command(rowNumbers.stream().map(rows::parseRow).toList()));
+        if (decision.outcome() instanceof Outcome.Rejected rejection) {
+            reportRefusal(rejection, rowNumbers::get);
+        } else {
+            displacedCounter = new DisplacedCounter();
+            displacedCounter.add(job, decision);
+        }
+    }
+
+    /** @param rowNumbers returns the file's row for an index in the refused command */
+    private void reportRefusal(Outcome.Rejected rejection, IntUnaryOperator rowNumbers) {
+        int row = rejection.item().map(item -> rowNumbers.applyAsInt(item - 1)).orElse(0);
+        rows.cells().reportProblem(row, "", rejection.text());
+        if (rejection.refusal() == Refusal.LIMIT_REACHED) {
+            job.skippedRows().recordFileProblem();
+        }
     }
 
     private void recordChange(Optional<R> before, R after, Function<R, String> remarks) {
@@ -180,14 +198,16 @@ public final class TableImport<W, R extends StateRecord> {
      */
     public List<ImportReport.AccountCode> write(ImportCodes codes) {
         int total = rows.lines().size();
+        List<W> batch = new ArrayList<>();
         for (int from = 0; from < total; from += ImportJob.BATCH_ROWS) {
             job.reportProgress(ImportProgress.Step.WRITING, from, total);
-            List<W> batch = rows.parseBatch(from).stream()
+            rows.parseBatch(from).stream()
                     .filter(row -> changedKeys.getFirstMatch(table.rowKeys(row)) > 0)
-                    .map(row -> table.withCode(row, codes))
-                    .toList();
-            if (!batch.isEmpty()) {
-                job.write(table.command(batch), batch.toString());
+                    .forEach(row -> batch.add(table.withCode(row, codes)));
+            boolean isComplete = !displacedCounter.hasMoves() || from + ImportJob.BATCH_ROWS >= total;
+            if (isComplete && !batch.isEmpty()) {
+                job.write(table.command(List.copyOf(batch)), batch.toString());
+                batch.clear();
             }
         }
         return table.issuedCodes(

@@ -27,11 +27,27 @@ final class MessageKeys {
                 notice.reservation().filter(room -> room.status().isOpen()).map(room -> "uninvited");
             case NEXT_STEP_CHANGED ->
                 content.nextStep().kind() == NextStep.Kind.RETURN ? Optional.of("return") : Optional.empty();
-            default -> notice.reservation().filter(Reservation::isPending).map(room -> "pending");
+            case MOVED ->
+                isRelocation(notice) && !notice.reservation().orElseThrow().isPending()
+                        ? Optional.of("relocated")
+                        : pendingVariant(notice);
+            default -> pendingVariant(notice);
         };
         return Stream.concat(
                         variant.stream().map(name -> kind + ".subject-" + name), Stream.of(name(notice) + ".subject"))
                 .toList();
+    }
+
+    private static Optional<String> pendingVariant(PersonalNotice notice) {
+        return notice.reservation().filter(Reservation::isPending).map(room -> "pending");
+    }
+
+    /** Returns whether the library has given the user another seat, which they can cancel without a penalty. */
+    static boolean isRelocation(PersonalNotice notice) {
+        return notice.kind() == PersonalNotice.Kind.MOVED
+                && notice.reservation()
+                        .filter(each -> each.details().interrupted())
+                        .isPresent();
     }
 
     /** Returns the keys of the sentences that precede the next step. */
@@ -45,6 +61,7 @@ final class MessageKeys {
         String key = switch (notice.kind()) {
             case SEAT_FREE -> notice.until().isPresent() ? "advice-until" : "advice-short";
             case OFFER_OVER -> "advice-entry-ended";
+            case MOVED -> isRelocation(notice) ? "advice-relocated" : "advice";
             case CANCELLED -> stillCounts(notice) ? "advice-counted" : "advice";
             default -> "advice";
         };

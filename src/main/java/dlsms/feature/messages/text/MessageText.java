@@ -163,7 +163,9 @@ public record MessageText(Language language, String subject, String advice, Stri
                         place,
                         time,
                         formatter.format("host", values),
-                        formatter.format("reason", values),
+                        MessageKeys.isRelocation(content.notice())
+                                ? Optional.<String>empty()
+                                : formatter.format("reason", values),
                         formatter.format("room-answer", values),
                         content.location()
                                 .map(each -> SingleLine.of(each.note()))
@@ -191,7 +193,7 @@ public record MessageText(Language language, String subject, String advice, Stri
         content.location()
                 .map(MessageContent.SeatLocation::seat)
                 .ifPresent(seat -> putIfNotBlank(values, "seat", seat));
-
+        content.location().ifPresent(place -> putIfNotBlank(values, "area", place.area()));
         putIfNotBlank(
                 values,
                 switch (notice.kind()) {
@@ -201,6 +203,10 @@ public record MessageText(Language language, String subject, String advice, Stri
                     default -> "reason";
                 },
                 notice.kind() == PersonalNotice.Kind.INVITED ? withoutLinks(notice.reason()) : notice.reason());
+        if (MessageKeys.isRelocation(notice)) {
+            values.computeIfPresent(
+                    "reason", (_, reason) -> reason.replaceFirst("[.。]$", "")); // the advice adds its own
+        }
         putIfNotBlank(values, "answer", withoutLinks(content.roomAnswer()));
         notice.until().ifPresent(until -> {
             putIfNotBlank(values, "until", times.relativeTo(notice.time(), times.shownDeadline(until)));

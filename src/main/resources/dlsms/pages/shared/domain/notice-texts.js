@@ -6,6 +6,10 @@ import { suspensionText } from './suspensions.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
 
+/** Says why the library has changed a seat, and that cancelling is free. */
+export const relocationAdvice = (reason = '') =>
+  say(reason ? 'news.relocated-why' : 'news.relocated-why-short', { reason: reason.replace(/[.。]$/, '') });
+
 /**
  * @param {Notice} notice
  * @param {import('../base/words.js').Values} seatValues the values that name the seat or room
@@ -23,7 +27,9 @@ export function noticeText(notice, seatValues) {
     case 'CANCELLED':
       return say('news.cancelled', { ...seatValues, when }) + reasonSuffix;
     case 'MOVED':
-      return say('news.moved', { ...seatValues, when }) + reasonSuffix;
+      return notice.interrupted
+        ? `${say('news.relocated', { ...seatValues, when })} ${relocationAdvice(notice.reason)}`
+        : say('news.moved', { ...seatValues, when }) + reasonSuffix;
     case 'CHANGED':
       return say('news.changed', { ...seatValues, when }) + reasonSuffix;
     case 'ACCESSIBILITY_LOST':

@@ -21,6 +21,7 @@ import * as feedback from './feedback.js';
  * @property {(displaces: boolean) => string} action the button's label without the effect, or empty for no button
  * @property {(values: Values) => Request | undefined} previewRequest undefined if there is nothing to preview
  * @property {(values: Values, displaces: boolean) => Promise<void>} send
+ * @property {boolean} [contentHasEffects] whether `content` shows the effects, which the footer then leaves out
  * @property {string} [said] the confirmation message
  * @property {Drawn} [extraButtons]
  */
@@ -75,7 +76,7 @@ class ChangeDialog {
     if (this.failure) {
       return feedback.problem ? nothing : html`<p class="warning failure">${this.failure}</p>`;
     }
-    return effectsText(this.preview) ? effectsView(this.preview) : nothing;
+    return effectsText(this.preview) && !this.change.contentHasEffects ? effectsView(this.preview) : nothing;
   }
 
   /** If people are affected, Enter in a field only moves the focus to the button. @param {KeyboardEvent} event */

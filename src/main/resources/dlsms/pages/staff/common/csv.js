@@ -1,10 +1,14 @@
 /** Writes small tables as CSV that the API can import. */
 
 /**
- * Quotes a cell. A value that starts like a formula gets an apostrophe, so that a spreadsheet doesn't evaluate it.
+ * Quotes a cell. A value that starts like a formula gets an apostrophe, so that a spreadsheet doesn't evaluate it. A
+ * formula after a separator gets a word joiner, because a spreadsheet may expect that separator and split the cell.
  * @param {string} text
  */
-const quoteCell = (text) => `"${(/^'*[=+\-@]/.test(text) ? `'${text}` : text).replace(/"/g, '""')}"`;
+function quoteCell(text) {
+  const escaped = text.replace(/([;,\t|]\s*)(?=[=+\-@])/g, '$1\u2060');
+  return `"${(/^'*[=+\-@]/.test(escaped) ? `'${escaped}` : escaped).replace(/"/g, '""')}"`;
+}
 
 /**
  * @param {string[][]} rows the first row is the header

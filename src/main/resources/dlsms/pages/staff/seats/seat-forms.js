@@ -243,7 +243,7 @@ const forAll = (seatList, change) => ({
 const previewRequest = (seatList, change, values) =>
   change && {
     path: `/v1/seats/${seatList[0].id}:preview`,
-    body: forAll(seatList, { ...change, move_reservations: values.reservations === 'move' }),
+    body: forAll(seatList, { ...change, cancel_reservations: values.reservations === 'cancel' }),
   };
 
 /** @param {Seat[]} seatList @param {object} change @param {Record<string, string>} values @param {boolean} displaces */

@@ -25,6 +25,7 @@ import { loadPageData, withPageData } from '../common/view-state.js';
 import { weekdayName } from '../common/weekdays.js';
 import { importTable } from '../imports/tables.js';
 import { watchNotificationCounts, notificationCounts } from '../messages/told.js';
+import { closeAreas } from './close-areas.js';
 import { importHolidays } from './holidays.js';
 import { describeDays, describeWeek, hoursOf, watchHours } from './saved-hours.js';
 import { editSpecialDays } from './special-days.js';
@@ -87,6 +88,7 @@ export const hoursPage = {
           loadPageData(read);
         },
       )}
+      <button @click=${() => closeAreas(state.area, refresh)}>${say('closing.title')}</button>
       <button @click=${() => importHolidays(place(), refresh)}>${say('staff.holidays')}</button>
       <button @click=${() => importTable('openingHours', refresh)}>${say('staff.import')}</button>
       <a class="button" href="/v1/openingHours:export?format=XLSX" download>${say('staff.export')}</a></div>

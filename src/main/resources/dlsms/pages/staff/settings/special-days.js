@@ -8,10 +8,9 @@ import { showChangeDialog } from '../common/change-dialog.js';
 import { field, inputValue } from '../common/components.js';
 import { areaName, branchName, show } from '../common/desk.js';
 import * as feedback from '../common/feedback.js';
+import { datesBetween, periodDaysMax } from './date-lists.js';
 import { HoursChoices } from './hours-choices.js';
 import { addButton, spanFields } from './spans.js';
-
-const periodDaysMax = 366;
 
 /**
  * @param {import('./saved-hours.js').Place} place
@@ -89,13 +88,4 @@ export function editSpecialDays(place, day, isSpecial, save) {
       await save({ ...request(values), cancel_reservations: displaces }, datesBetween(values.first, values.last));
     },
   });
-}
-
-/** @param {string} first @param {string} last */
-function datesBetween(first, last) {
-  const dates = [];
-  for (let date = first; date <= last; date = daysAfter(date, 1)) {
-    dates.push(date);
-  }
-  return dates;
 }

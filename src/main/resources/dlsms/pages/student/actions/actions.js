@@ -17,7 +17,7 @@ import * as feedback from '../state/feedback.js';
 import { rememberSeat } from '../state/last-seat.js';
 import { addOwnRecords, refreshAfterAction, showSeatOnPlan } from '../state/load.js';
 import * as mine from '../state/mine.js';
-import { seatName, seatTextValues, groupTextValues, areaName } from '../state/names.js';
+import { seatName, seatAndArea, seatTextValues, groupTextValues, areaName } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
 import { withProof } from '../state/proof.js';
@@ -306,7 +306,8 @@ export const reportProblem = (oldReservation, kind, description = '') =>
       offerOtherSeats(currentReservation);
       return '';
     }
-    const text = say('problem.moved', seatTextValues(currentReservation.seat_id));
+    const seatValues = currentReservation.area === oldReservation.area ? seatTextValues : seatAndArea;
+    const text = say('problem.moved', seatValues(currentReservation.seat_id));
     feedback.offerUndo({
       text,
       freed: [oldReservation],

@@ -10,7 +10,7 @@ import { idsOfClosureNotices } from '../state/closures.js';
 import { loadAreaNames, noticesMax } from '../state/load.js';
 import { loanRows, loansRead } from '../state/loan-data.js';
 import * as mine from '../state/mine.js';
-import { seatTextValues, rememberSeatName, locationText, areaName } from '../state/names.js';
+import { seatAndArea, seatTextValues, rememberSeatName, locationText, areaName } from '../state/names.js';
 import { goToTab, linkedStayId } from '../state/navigation.js';
 import * as place from '../state/place.js';
 import { createReader, loadingStatus } from '../state/reads.js';
@@ -152,7 +152,8 @@ const noticeList = (notices, closureNoticeIds) => html`
 
 /** @param {Notice} notice @param {boolean} isClosure */
 function noticeItem(notice, isClosure) {
-  const text = `${noticeText(notice, seatTextValues(notice.seat_id))} ${isClosure ? say('news.library-closed') : ''}`;
+  const seatValues = notice.kind === 'MOVED' ? seatAndArea(notice.seat_id) : seatTextValues(notice.seat_id);
+  const text = `${noticeText(notice, seatValues)} ${isClosure ? say('news.library-closed') : ''}`;
   const details = [
     formatDayAndTime(parseTime(notice.create_time)),
     areaName(place.live?.seats.get(notice.seat_id)?.area),

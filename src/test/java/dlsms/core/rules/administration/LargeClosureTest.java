@@ -60,6 +60,35 @@ class LargeClosureTest {
         assertThat(bytesToCloseDrawnArea(400)).isLessThan(6 * forFew);
     }
 
+    @Test
+    void costOfMovingReservationsGrowsWithTheirNumber() {
+        bytesToMove(1); // loads the classes
+        long forFew = bytesToMove(1_000);
+
+        assertThat(bytesToMove(4_000)).isLessThan(6 * forFew);
+    }
+
+    /** Closes an area whose seats are reserved for hundreds of different periods. Another area has as many seats. */
+    private static long bytesToMove(int count) {
+        var library = new Library(Policy.DEFAULT);
+        for (int id = 1; id <= 2 * count; id++) {
+            String area = id <= count ? "Closed" : "Open";
+            library.state.restore(new Seat(new SeatId(id), "Main", area, true, false, false, "", SeatDetails.DEFAULT));
+        }
+        for (int id = 1; id <= count; id++) {
+            library.state.restore(student(id));
+            library.reserved(id, id, Library.minutes(24 * 60 + id % 97, 27 * 60 + id % 7));
+        }
+
+        long bytes = bytesToClose(library, new Scope("Main", "Closed"));
+
+        assertThat(library.reservations())
+                .filteredOn(each -> each.status().isOpen())
+                .hasSize(count)
+                .allMatch(each -> each.seat().value() > count);
+        return bytes;
+    }
+
     /** Closes an area in which every seat was won in the draw. Another area has a free seat for each winner. */
     private static long bytesToCloseDrawnArea(int winners) {
         var campus = new Campus();
@@ -78,7 +107,7 @@ class LargeClosureTest {
         }
         campus.draws();
 
-        long bytes = bytesToClose(campus.library, area);
+        long bytes = bytesToDecide(campus.library, closure(area).withCancelAll(true));
 
         assertThat(campus.library.notifiedEntries()).hasSize(winners);
         return bytes;
@@ -127,12 +156,20 @@ class LargeClosureTest {
     }
 
     private static long bytesToClose(Library library, Scope place) {
-        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = threads.getCurrentThreadAllocatedBytes();
+        return bytesToDecide(library, closure(place));
+    }
+
+    private static LibraryCommand.SetOpeningHours closure(Scope place) {
         var tomorrow = Library.hour(24).atZone(ZoneOffset.UTC).toLocalDate();
         var closed = new SpecialDay(List.of(), "No heating");
-        library.does(new LibraryCommand.SetOpeningHours(
-                place, Optional.empty(), new TreeMap<>(Map.of(tomorrow, closed)), new TreeSet<>(), true));
+        return new LibraryCommand.SetOpeningHours(
+                place, Optional.empty(), new TreeMap<>(Map.of(tomorrow, closed)), new TreeSet<>(), true);
+    }
+
+    private static long bytesToDecide(Library library, LibraryCommand command) {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        library.does(command);
         return threads.getCurrentThreadAllocatedBytes() - before;
     }
 }

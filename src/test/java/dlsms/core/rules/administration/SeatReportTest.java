@@ -168,7 +168,7 @@ class SeatReportTest {
     @Test
     void givingBackABrokenSeatCostsNoReservation() {
         campus.sets("{day_reservations_max: 1, week_reservations_max: 1}");
-        Reservation hers = reportsBroken(ann, DOCTORAL_DESK);
+        Reservation hers = reportsBrokenUniqueDesk();
         campus.waitsUntil("08:05");
         accepted(ann.checksOut(hers));
 
@@ -178,7 +178,7 @@ class SeatReportTest {
     @Test
     void leavingABrokenSeatIncursNoPenalty() {
         campus.sets("{away_minutes: 15, late_return_counts: true, no_shows_max: 1}");
-        reportsBroken(ann, DOCTORAL_DESK);
+        reportsBrokenUniqueDesk();
         campus.waitsUntil("08:05");
         campus.passes(ann, false, "08:05");
 
@@ -191,7 +191,7 @@ class SeatReportTest {
     @Test
     void moveByStaffAfterLeavingABrokenSeatBringsNoPenalty() {
         campus.sets("{away_minutes: 15, late_return_counts: true, no_shows_max: 1}");
-        Reservation own = reportsBroken(ann, DOCTORAL_DESK);
+        Reservation own = reportsBrokenUniqueDesk();
         campus.waitsUntil("08:05");
         campus.passes(ann, false, "08:05");
         accepted(library.does(new LibraryCommand.Move(own.id(), TABLE)));
@@ -267,5 +267,10 @@ class SeatReportTest {
         Reservation own = accepted(student.reserves(seat, campus.from("08:00", "12:00")));
         return accepted(
                 student.does(new LibraryCommand.ReportProblem(own.id(), SeatProblem.Kind.BROKEN, Optional.empty())));
+    }
+
+    private Reservation reportsBrokenUniqueDesk() {
+        campus.changes(DOCTORAL_DESK, SeatChanges.equipped(SeatFeature.STANDING, 1));
+        return reportsBroken(ann, DOCTORAL_DESK);
     }
 }

@@ -14,11 +14,13 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.value.Passage;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.rules.Campus;
+import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
 import dlsms.core.rules.administration.RuleTrial;
 import java.util.List;
@@ -183,7 +185,9 @@ class OptionalRulesTest {
         assertThat(there)
                 .extracting(Reservation::seat, Reservation::status, Reservation::stayId, Reservation::slot)
                 .containsExactly(OTHER_TABLE, Status.CHECKED_IN, made.id(), campus.from("09:10", "10:00"));
-        // The only other seat of the area has just been reported.
+        // The only other seat with this feature has just been reported.
+        campus.changes(OTHER_TABLE, SeatChanges.equipped(SeatFeature.STANDING, 1));
+        campus.changes(TABLE, SeatChanges.equipped(SeatFeature.STANDING, 1));
         Reservation stuck = accepted(ann.reports(there));
         assertThat(stuck.id()).isEqualTo(there.id());
         assertThat(stuck.details().problem()).contains(new SeatProblem(SeatProblem.Kind.OCCUPIED, campus.at("09:10")));

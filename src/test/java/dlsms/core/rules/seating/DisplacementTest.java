@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -100,7 +99,7 @@ class DisplacementTest {
         library.does(new LibraryCommand.AddSeat("Main", "Silent", true, false, false));
         close("17:00", "18:00", WhenReserved.MOVE);
         assertHas(made, new SeatId(10), "10:00", "18:00", Status.CONFIRMED);
-        assertThat(latest(made).details().interrupted()).isFalse();
+        assertThat(latest(made).details().interrupted()).isTrue();
     }
 
     @Test
@@ -123,7 +122,7 @@ class DisplacementTest {
     }
 
     @Test
-    void closingSeveralSeatsMayCancelMoreReservationsThanItMayMove() {
+    void closingSeveralSeatsMovesMoreReservationsThanATickHandles() {
         library.allowManySeats();
         int movesMax = library.state.policy().duePerTickMax();
         library.does(new LibraryCommand.AddSeat("Main", "Silent", true, false, false));
@@ -131,13 +130,13 @@ class DisplacementTest {
             Instant start = campus.at("10:00").plus(Duration.ofHours(hour));
             accepted(ann.reserves(DESK, new Slot(start, start.plus(Duration.ofMinutes(30)))));
         }
-        Function<WhenReserved, Outcome> closeBoth = whenReserved -> library.does(
-                new LibraryCommand.ChangeSeat(OTHER_DESK, Library.maintenance(true), whenReserved, List.of(DESK)));
 
-        refused(Refusal.LIMIT_REACHED, closeBoth.apply(WhenReserved.MOVE));
-        closeBoth.apply(WhenReserved.CANCEL);
+        library.does(
+                new LibraryCommand.ChangeSeat(OTHER_DESK, Library.maintenance(true), WhenReserved.MOVE, List.of(DESK)));
 
-        assertThat(campus.open(ann)).isEmpty();
+        assertThat(campus.open(ann))
+                .hasSize(movesMax + 1)
+                .noneMatch(each -> each.seat().equals(DESK));
     }
 
     @Test

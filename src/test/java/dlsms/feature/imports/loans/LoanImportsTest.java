@@ -155,7 +155,7 @@ class LoanImportsTest {
     }
 
     @Test
-    void lentSeatCannotBeReservedAndReservedSeatCannotBeLent() {
+    void lentSeatCannotBeReservedAndIrreplaceableReservedSeatCannotBeLent() {
         String seat = TITLES + "Main Library,Silent Study Zone,1,%s,,,seat";
         String lent = dated(seat.formatted("S2021001,,{9}"));
         String reservation = dated("{'seat_id':1,'start_time':'{2}T10:00:00Z','end_time':'{2}T11:00:00Z'}");
@@ -164,6 +164,7 @@ class LoanImportsTest {
         assertThat(student.outcome("POST /v1/reservations", reservation)).isNotEqualTo("OK");
         assertThat(tables.take("loans", seat.formatted(",,"), "remove_missing")).contains(DONE);
         student.ok("POST /v1/reservations", reservation);
+        staff.ok("PATCH /v1/seats/1", "{'people':40}");
         assertThat(tables.take("loans", lent)).contains("must be cancelled first");
 
         staff.ok("PATCH /v1/seats/1", "{'area':'Attic','label':'Z9'}");

@@ -13,6 +13,7 @@ import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -21,6 +22,7 @@ import dlsms.core.statemachine.CommandAnswer;
 import dlsms.feature.messages.MessageQueues;
 import dlsms.feature.messages.mail.CalendarUpdate;
 import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.messages.text.MessageText;
 import dlsms.service.Call;
 import dlsms.tier.Tier;
 import java.time.Duration;
@@ -111,6 +113,25 @@ class MessageProducerTest extends MessageProducerFixture {
         does(student(BEN), new LibraryCommand.Cancel(reserved.reservation().id()));
         awaitLetters(PersonalNotice.Kind.OWN_RESERVED, PersonalNotice.Kind.OWN_CANCELLED);
         assertThat(mail.letters).extracting(letter -> letter.recipient().id()).containsOnly(BEN);
+    }
+
+    @Test
+    void messageAboutAReplacementSaysWhereAndWhyAndThatCancellingIsFree() {
+        switchOn();
+        reserve(BEN, inHours(4));
+        awaitLetters(PersonalNotice.Kind.RESERVED);
+
+        does(
+                Actor.SYSTEM.withReason("Water damage."),
+                new LibraryCommand.ChangeSeat(
+                        SEAT, SeatChange.builder().maintenance(true).build(), LibraryCommand.WhenReserved.REFUSE));
+
+        awaitLetters(PersonalNotice.Kind.RESERVED, PersonalNotice.Kind.MOVED);
+        MessageText text = MessageText.of(mail.letters.getLast());
+        assertThat(text.subject()).matches("You now have seat [0-9]+ in Silent Study Zone: .*");
+        assertThat(text.advice())
+                .isEqualTo("The library had to move your reservation: Water damage."
+                        + " If that doesn’t suit you, cancel without any penalty.");
     }
 
     @Test

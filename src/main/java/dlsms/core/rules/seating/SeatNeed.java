@@ -1,0 +1,126 @@
+package dlsms.core.rules.seating;
+
+import dlsms.core.model.BookingRule;
+import dlsms.core.model.BookingRules;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Party;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.accounts.UserRules;
+import dlsms.core.rules.context.BookingAttempt;
+import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.RuleContext;
+import dlsms.core.rules.context.SeatRequest;
+import dlsms.core.rules.eligibility.BookingRuleChecks;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the replacement of a reserved seat must offer. A reservation doesn't record which features its user asked for,
+ * so a replacement has all features of the seat.
+ *
+ * @param seat the reserved seat, before any change
+ * @param slot the period for which another seat is needed
+ * @param features the seat's features, which sorting and searching need often
+ */
+record SeatNeed(Reservation reservation, Seat seat, Slot slot, List<String> features) {
+
+    private static final long SECONDS_PER_DAY = Duration.ofDays(1).toSeconds();
+
+    private static final List<BookingRule> ADMISSION_RULES = List.of(
+            BookingRule.GROUPS_ONLY,
+            BookingRule.GROUPS_EXCLUDED,
+            BookingRule.PEOPLE_MIN,
+            BookingRule.CONFIRMATIONS_MIN,
+            BookingRule.APPROVAL_HOURS);
+
+    SeatNeed(Reservation reservation, Seat seat, Slot slot) {
+        this(reservation, seat, slot, seat.features());
+    }
+
+    /**
+     * The order in which needs are served. On each day, those that the fewest seats meet come first, then the earliest
+     * start, and then the oldest reservation.
+     */
+    static int compare(SeatNeed one, SeatNeed other) {
+        int order = Long.compare(one.epochDay(), other.epochDay());
+        if (order == 0) {
+            order = Boolean.compare(other.seat.isAccessible(), one.seat.isAccessible());
+        }
+        if (order == 0) {
+            order = Integer.compare(other.people(), one.people());
+        }
+        if (order == 0) {
+            order = Integer.compare(other.features.size(), one.features.size());
+        }
+        if (order == 0) {
+            order = Slot.ORDER.compare(one.slot, other.slot);
+        }
+        return order == 0 ? one.reservation.stayId().compareTo(other.reservation.stayId()) : order;
+    }
+
+    private long epochDay() {
+        return slot.start().getEpochSecond() / SECONDS_PER_DAY;
+    }
+
+    /** If no party size was given, the party may need the room's full capacity. */
+    int people() {
+        int stated = reservation.party().people();
+        int capacity = seat.details().people();
+        return stated > 1 ? Math.min(stated, capacity) : capacity;
+    }
+
+    boolean isMetBy(Seat other) {
+        return other.isRoom() == seat.isRoom()
+                && other.details().people() >= people()
+                && other.features().containsAll(features);
+    }
+
+    /**
+     * Returns whether the user may sit in the other seat's area. A condition doesn't count if the user fails it at the
+     * reserved seat too, because staff have waived it or it is newer than the reservation. Limits on time never count.
+     */
+    boolean isAdmittedTo(RuleContext context, Seat other) {
+        List<Outcome.Rejected> unmet = unmetConditions(context, other);
+        return unmet.isEmpty() || unmetConditions(context, seat).containsAll(unmet);
+    }
+
+    private List<Outcome.Rejected> unmetConditions(RuleContext context, Seat at) {
+        List<Outcome.Rejected> unmet = new ArrayList<>();
+        UserRules.checkMayReserve(context, reservation.user(), at).ifPresent(unmet::add);
+        if (!hasAdmissionRules(context)) {
+            return unmet;
+        }
+        Party party = reservation.party();
+        int confirmations =
+                Math.max(party.confirmationsNeeded(), party.confirmedGuests().size());
+        var request = new SeatRequest(BookingPath.WAIT, reservation.user(), slot);
+        for (BookingAttempt day : BookingAttempt.of(context.asUser(reservation.user()), at, request)
+                .splitByDay()) {
+            BookingRules rules = day.rules();
+            BookingRuleChecks.checkGroup(rules).ifPresent(unmet::add);
+            rules.value(BookingRule.PEOPLE_MIN)
+                    .filter(min -> party.people() < min)
+                    .ifPresent(min -> unmet.add(Refusal.TOO_FEW_PEOPLE.rejected(min)));
+            rules.value(BookingRule.CONFIRMATIONS_MIN)
+                    .filter(min -> confirmations < min)
+                    .ifPresent(min -> unmet.add(Refusal.TOO_FEW_GUESTS.rejected(min)));
+            if (rules.isEnabled(BookingRule.APPROVAL_HOURS)) {
+                unmet.add(Refusal.APPROVAL_NEEDED.rejected());
+            }
+        }
+        return unmet;
+    }
+
+    private static boolean hasAdmissionRules(RuleContext context) {
+        for (BookingRule rule : ADMISSION_RULES) {
+            if (context.state().rules().isSet(rule)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,312 @@
+package dlsms.core.rules.seating;
+
+import static dlsms.core.rules.Campus.accepted;
+import static dlsms.core.rules.Campus.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.Policy;
+import dlsms.core.model.Refusal;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Reservation.Status;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.command.ImportLoans;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LibraryCommand.WhenReserved;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.Library;
+import dlsms.core.rules.SeatChanges;
+import dlsms.core.rules.Student;
+import dlsms.feature.settings.RuleFiles;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** If the library takes your seat, it finds you a similar one if there is one. */
+class ReplacementSeatsTest {
+
+    private static final LocalDate TODAY = LocalDate.parse("2026-03-02");
+    private static final Slot AFTERNOON = Library.hours(4, 8);
+    private static final RuleTerms.Days LOAN_DAYS = new RuleTerms.Days(TODAY, TODAY.plusDays(7));
+
+    private Library library = new Library(Policy.DEFAULT);
+    private final Student ann = register("Ann");
+    private final Student ben = register("Ben");
+
+    private enum Taking {
+        CLOSURE,
+        RETIREMENT,
+        HOURS,
+        LOAN,
+        SEAT_IMPORT,
+        LOAN_IMPORT
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void reservationMovesToAnotherAreaWithoutAnyOption(Taking taking) {
+        SeatId wet = seat("Upper");
+        SeatId dry = seat("Ground");
+        Reservation made = accepted(ann.reserves(wet, AFTERNOON));
+
+        assertThat(take(taking, wet)).isNotInstanceOf(Outcome.Rejected.class);
+
+        assertThat(latest(made))
+                .extracting(Reservation::seat, Reservation::slot, Reservation::status)
+                .containsExactly(dry, AFTERNOON, Status.CONFIRMED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void unconfirmedChangeIsRefusedIfSomebodyWouldLoseTheSeat(Taking taking) {
+        SeatId wet = seat("Upper");
+        accepted(ben.reserves(seat("Ground"), Library.hours(7, 9)));
+        library.does(new LibraryCommand.AddSeat("Annex", "Hall", true, false, false));
+        Reservation made = accepted(ann.reserves(wet, AFTERNOON));
+
+        refused(
+                taking == Taking.HOURS ? Refusal.CLOSING_HITS_RESERVATIONS : Refusal.SEAT_HAS_RESERVATIONS,
+                take(taking, wet));
+
+        assertThat(latest(made)).isEqualTo(made);
+    }
+
+    @Test
+    void clusterOfThePreviousLevelMovesNobodyToAnotherArea() {
+        library = new Library(Policy.DEFAULT, Level.OLDEST);
+        Student cem = register("Cem");
+        SeatId wet = seat("Upper");
+        seat("Ground");
+        Reservation made = accepted(cem.reserves(wet, AFTERNOON));
+
+        close(wet);
+
+        assertThat(latest(made).status()).isEqualTo(Status.CANCELLED);
+    }
+
+    @Test
+    void ownAreaComesFirstAndAccessibleDesksLast() {
+        SeatId wet = seat("Upper");
+        SeatId accessible = seat("Upper", SeatFeature.ACCESSIBLE, 1);
+        library.does(new LibraryCommand.ChangeSeat(
+                accessible, SeatChanges.equipped(SeatFeature.WINDOW, 1), WhenReserved.REFUSE));
+        SeatId window = seat("Ground", SeatFeature.WINDOW, 1);
+        SeatId plain = seat("Ground");
+        SeatId neighbour = seat("Upper");
+        seat("Ground", SeatFeature.GROUP_ROOM, 4);
+        Reservation made = accepted(ann.reserves(wet, AFTERNOON));
+
+        for (SeatId next : List.of(neighbour, plain, window, accessible)) {
+            close(latest(made).seat());
+            assertThat(latest(made).seat()).isEqualTo(next);
+        }
+        close(accessible);
+        assertThat(latest(made).status()).as("a room is no desk").isEqualTo(Status.CANCELLED);
+    }
+
+    @Test
+    void lastAccessibleDeskGoesToTheUserWhoHadOne() {
+        Reservation plain = accepted(ben.reserves(seat("Upper"), Library.hours(3, 8)));
+        Reservation stepFree = accepted(ann.reserves(seat("Upper", SeatFeature.ACCESSIBLE, 1), AFTERNOON));
+        SeatId spare = seat("Ground", SeatFeature.ACCESSIBLE, 1);
+
+        close(plain.seat(), stepFree.seat());
+
+        assertThat(latest(stepFree).seat()).isEqualTo(spare);
+        assertThat(latest(plain).status()).isEqualTo(Status.CANCELLED);
+    }
+
+    @Test
+    void partyGetsTheSmallestRoomThatHoldsIt() {
+        Reservation made = accepted(ann.reservesFor(5, seat("Upper", SeatFeature.GROUP_ROOM, 8), AFTERNOON));
+        seat("Ground", SeatFeature.GROUP_ROOM, 4);
+        seat("Ground", SeatFeature.GROUP_ROOM, 12);
+        SeatId fitting = seat("Ground", SeatFeature.GROUP_ROOM, 6);
+
+        close(made.seat());
+
+        assertThat(latest(made).seat()).isEqualTo(fitting);
+        assertThat(latest(made).party().people()).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"groups_only: 'doctoral'", "approval_hours: 24", "people_min: 4", "confirmations_min: 2"})
+    void areaThatWouldNotAdmitTheUserIsSkipped(String rule) {
+        Reservation made = accepted(ann.reservesFor(2, seat("Upper", SeatFeature.GROUP_ROOM, 6), AFTERNOON));
+        seat("Special", SeatFeature.GROUP_ROOM, 6);
+        SeatId open = seat("Ground", SeatFeature.GROUP_ROOM, 6);
+        setRules("{branch: 'City', area: 'Special', %s}".formatted(rule));
+
+        close(made.seat());
+
+        assertThat(latest(made).seat()).isEqualTo(open);
+    }
+
+    @Test
+    void newSeatIsOpenForTheWholeTimeAfterTheChange() {
+        Reservation made = accepted(ann.reserves(seat("Upper"), AFTERNOON));
+        seat("Ground");
+        seat("Morning");
+        SeatId night = seat("Night");
+        library.does(hours("Morning", List.of(OpenSpan.of(480, 840))));
+
+        library.does(hours("Upper", List.of()).withFurther(List.of(hours("Ground", List.of()))));
+
+        assertThat(latest(made).seat()).isEqualTo(night);
+    }
+
+    @Test
+    void seatsThatWereReservedTogetherStayTogether() {
+        library.allowManySeats();
+        List<SeatId> wet = List.of(seat("Upper"), seat("Upper"));
+        seat("Corner");
+        List<SeatId> table = List.of(seat("Ground"), seat("Ground"));
+        List<Reservation> made = wet.stream()
+                .map(seat -> accepted(ann.reserves(seat, AFTERNOON)))
+                .toList();
+
+        close(wet.get(0), wet.get(1));
+
+        assertThat(made).extracting(each -> latest(each).seat()).containsExactlyInAnyOrderElementsOf(table);
+    }
+
+    @Test
+    void turnoverSeparatesOnlyDifferentUsersAtTheNewSeat() {
+        List<Reservation> made = List.of(
+                accepted(ann.reserves(seat("Upper"), Library.hours(2, 4))),
+                accepted(ben.reserves(seat("Upper"), AFTERNOON)),
+                accepted(ann.reserves(seat("Upper"), AFTERNOON)));
+        SeatId dry = seat("Ground");
+        setRules("{turnover_minutes: 15}");
+
+        close(made.stream().map(Reservation::seat).toArray(SeatId[]::new));
+
+        assertThat(List.of(made.get(0), made.get(2)))
+                .allMatch(each -> latest(each).seat().equals(dry));
+        assertThat(latest(made.get(1)).status()).isEqualTo(Status.CANCELLED);
+    }
+
+    @Test
+    void newSeatCanBeCancelledWithoutAPenalty() {
+        Reservation made = accepted(ann.reserves(seat("Upper"), AFTERNOON));
+        seat("Ground");
+        setRules("{cancel_before_minutes: 60, late_cancel_counts: true, no_shows_max: 1}");
+        close(made.seat());
+        library.waitUntil(AFTERNOON.start().plus(Duration.ofMinutes(5)));
+
+        assertThat(ann.cancels(latest(made))).isNotInstanceOf(Outcome.Rejected.class);
+
+        assertThat(ann.details().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void seatedUserStaysUntilTheClosureAndThenHasAnotherSeat() {
+        Reservation stay = accepted(ann.sitsDown(seat("Upper"), Library.hour(8)));
+        SeatId dry = seat("Ground");
+
+        library.does(new LibraryCommand.ChangeSeat(
+                stay.seat(), SeatChanges.closed(Library.hours(2, 20), "Event"), WhenReserved.REFUSE));
+
+        assertThat(latest(stay).slot()).isEqualTo(Library.hours(0, 2));
+        assertThat(library.reservations().getLast())
+                .extracting(Reservation::user, Reservation::seat, Reservation::slot, Reservation::status)
+                .containsExactly(ann.id(), dry, Library.hours(2, 8), Status.CONFIRMED);
+    }
+
+    @Test
+    void reporterOfABrokenSeatGetsOneInAnotherArea() {
+        Reservation stay = accepted(ann.sitsDown(seat("Upper"), Library.hour(8)));
+        SeatId other = seat("Ground");
+
+        assertThat(accepted(ann.reports(stay)).seat()).isEqualTo(other);
+    }
+
+    @Test
+    void loanWithAMessageForItsHolderMovesNobody() {
+        Reservation made = accepted(ann.reserves(seat("Upper"), AFTERNOON));
+        seat("Ground");
+
+        refused(
+                Refusal.SEAT_HAS_RESERVATIONS,
+                library.does(Library.STAFF.withReason("For your thesis"), loan(made.seat())));
+    }
+
+    private Outcome take(Taking taking, SeatId seat) {
+        SeatChange retirement = SeatChange.builder().retired(true).build();
+        return library.does(
+                switch (taking) {
+                    case CLOSURE ->
+                        new LibraryCommand.ChangeSeat(seat, SeatChanges.closed(AFTERNOON, "Leak"), WhenReserved.REFUSE);
+                    case RETIREMENT -> new LibraryCommand.ChangeSeat(seat, retirement, WhenReserved.REFUSE);
+                    case HOURS -> hours("Upper", List.of());
+                    case LOAN -> loan(seat);
+                    case SEAT_IMPORT ->
+                        new LibraryCommand.ImportSeats(
+                                List.of(new LibraryCommand.SeatRow(Optional.of(seat), "City", "Upper", retirement)));
+                    case LOAN_IMPORT ->
+                        new ImportLoans(List.of(new ImportLoans.Item(
+                                new LoanPlace(0, "City", "Upper", "1", LoanPlace.Kind.SEAT, Optional.of(seat), false),
+                                List.of(new ImportLoans.Row(0, ben.id(), LOAN_DAYS, 0, Optional.empty())),
+                                List.of())));
+                });
+    }
+
+    private LibraryCommand loan(SeatId seat) {
+        library.does(new LoanCommand.AddLoanPlaces("City", "", LoanPlace.Kind.SEAT, List.of(), List.of(seat)));
+        return new LoanCommand.Lend(1, ben.id(), LOAN_DAYS, 0, false);
+    }
+
+    private static LibraryCommand.SetOpeningHours hours(String area, List<OpenSpan> open) {
+        var day = new TreeMap<>(Map.of(TODAY, new SpecialDay(open, "Leak")));
+        return new LibraryCommand.SetOpeningHours(
+                new Scope("City", area), Optional.empty(), day, new TreeSet<>(), false);
+    }
+
+    private void close(SeatId... seats) {
+        library.does(
+                new LibraryCommand.ChangeSeat(seats[0], Library.maintenance(true), WhenReserved.MOVE, List.of(seats)));
+    }
+
+    private void setRules(String json) {
+        RuleFiles.commands(json).forEach(set -> assertThat(library.does(set)).isInstanceOf(Outcome.Changed.class));
+    }
+
+    private Student register(String name) {
+        library.does(new LibraryCommand.Register(name, name, "hash", Role.STUDENT));
+        return new Student(
+                library, library.state.userByStudentId(name).orElseThrow().id());
+    }
+
+    private SeatId seat(String area) {
+        library.does(new LibraryCommand.AddSeat("City", area, true, false, false));
+        return new SeatId(library.state.lastIds().seat());
+    }
+
+    private SeatId seat(String area, SeatFeature feature, int people) {
+        SeatId seat = seat(area);
+        library.does(new LibraryCommand.ChangeSeat(seat, SeatChanges.equipped(feature, people), WhenReserved.REFUSE));
+        return seat;
+    }
+
+    private Reservation latest(Reservation first) {
+        return first.findLatestOfStay(library.reservations()).orElseThrow();
+    }
+}
