@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.hours.SpecialDay;
+import dlsms.core.model.Cause;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Policy;
@@ -14,12 +15,16 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
+import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatPreference;
+import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.ImportLoans;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LibraryCommand.WhenReserved;
 import dlsms.core.model.command.LoanCommand;
 import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.command.SpecialDays;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
@@ -247,6 +252,27 @@ class ReplacementSeatsTest {
         refused(
                 Refusal.SEAT_HAS_RESERVATIONS,
                 library.does(Library.STAFF.withReason("For your thesis"), loan(made.seat())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 6})
+    void entrantIsToldOnlyIfTheAreasThatStayOpenRefuseTheParty(int peopleMin) {
+        seat("Upper", SeatFeature.GROUP_ROOM, 8);
+        seat("Ground", SeatFeature.GROUP_ROOM, 8);
+        setRules("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00', people_min: 2}");
+        if (peopleMin > 2) {
+            setRules("{branch: 'City', area: 'Ground', people_min: %d}".formatted(peopleMin));
+        }
+        var anyRoom = new SeatPreference(Optional.empty(), new Scope("City", ""), List.of(), Optional.empty());
+        var criteria = new SeatCriteria(ann.id(), Library.hours(25, 27), List.of(anyRoom), Student.party(3));
+        assertThat(ann.does(new DrawCommand.EnterDraw(criteria, List.of()))).isNotInstanceOf(Outcome.Rejected.class);
+        var day = new TreeMap<>(Map.of(TODAY.plusDays(1), new SpecialDay(List.of(), "Leak")));
+
+        library.does(new SpecialDays(new Scope("City", "Upper"), day, new TreeSet<>()).toCommand(false));
+
+        assertThat(library.events.stream().flatMap(event -> event.recordChange().stream()))
+                .filteredOn(changed -> changed.cause() == Cause.DRAW_SKIPPED)
+                .hasSize(peopleMin > 2 ? 1 : 0);
     }
 
     private Outcome take(Taking taking, SeatId seat) {
