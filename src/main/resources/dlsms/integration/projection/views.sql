@@ -49,7 +49,7 @@ SELECT c.cluster_id, a.log_index, a.ordinal, a.term, a.at, a.actor_user_id, a.ac
 FROM projection.audit_log a JOIN projection.clusters c ON c.number = a.cluster CROSS JOIN projection.position p
 WHERE a.cluster <> p.cluster OR a.log_index <= p.applied_index;
 
--- Retired seats are not counted. The copy knows only the current seats, so past hours have no `seats` and `percent`.
+-- `seats` are the current ones, without those that are retired.
 CREATE OR REPLACE VIEW public.report_occupancy AS
 WITH areas AS (
     SELECT branch, area, count(*) FILTER (WHERE NOT retired) AS seats FROM public.seats GROUP BY branch, area
@@ -67,8 +67,7 @@ SELECT p.branch, p.area, p.hour, a.seats,
        round(sum(p.hours), 2) AS reserved_hours,
        round(coalesce(sum(p.hours) FILTER (WHERE p.status IN ('CHECKED_IN', 'COMPLETED')), 0), 2) AS used_hours,
        CASE WHEN a.seats > 0 THEN round(100 * least(sum(p.hours), a.seats) / a.seats, 1) END AS percent
-FROM parts p LEFT JOIN areas a ON a.branch = p.branch AND a.area = p.area
-    AND p.hour + interval '1 hour' > (SELECT applied_at FROM projection.position)
+FROM parts p JOIN areas a USING (branch, area)
 GROUP BY p.branch, p.area, p.hour, a.seats;
 
 -- A reservation that was cancelled after its check-in counts as kept.

@@ -56,12 +56,12 @@ class ReportsTest {
     }
 
     @Test
-    void occupancyIsCountedPerHourAndOnlyFutureHoursUseTheCurrentSeats() {
+    void occupancyIsCountedPerHour() {
         assertThat(site.rows("SELECT branch, area, hour AT TIME ZONE 'UTC', seats, reserved_hours, used_hours, percent"
                         + " FROM report_occupancy ORDER BY branch, hour"))
                 .containsExactly(
-                        "Science|Zone|2026-11-02 08:00:00|null|1.00|1.00|null",
-                        "Science|Zone|2026-11-02 09:00:00|null|1.00|1.00|null",
+                        "Science|Zone|2026-11-02 08:00:00|2|1.00|1.00|50.0",
+                        "Science|Zone|2026-11-02 09:00:00|2|1.00|1.00|50.0",
                         "Science|Zone|2026-11-02 11:00:00|2|0.50|0.00|25.0",
                         "Science|Zone|2026-11-02 12:00:00|2|0.25|0.00|12.5");
     }

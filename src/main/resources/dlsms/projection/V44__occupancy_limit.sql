@@ -1,0 +1,1 @@
+-- `percent` of `report_occupancy` in views.sql stops at 100.

@@ -1,1 +1,0 @@
--- `report_occupancy` in views.sql no longer divides the hours of the past by the current number of seats.
