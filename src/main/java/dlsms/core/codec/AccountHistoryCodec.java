@@ -55,6 +55,9 @@ final class AccountHistoryCodec {
                 .forEach(each -> record.addMissedMeetingsBuilder()
                         .setReservationId(each.id().value())
                         .setEnd(Micros.of(each.end())));
+        history.formerGroups()
+                .forEach(each ->
+                        record.addFormerGroupsBuilder().setGroup(each.group()).setUntil(Micros.of(each.until())));
         history.charges().forEach(each -> record.addCharges(encode(each)));
     }
 
@@ -169,6 +172,9 @@ final class AccountHistoryCodec {
                 record.getMissedMeetingsList().stream()
                         .map(each -> new AccountHistory.MissedMeeting(
                                 new ReservationId(each.getReservationId()), Micros.toInstant(each.getEnd())))
+                        .toList(),
+                record.getFormerGroupsList().stream()
+                        .map(each -> new AccountHistory.FormerGroup(each.getGroup(), Micros.toInstant(each.getUntil())))
                         .toList());
     }
 

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param charges the no-shows and meetings that count towards the user's quotas, oldest first
  * @param problemReportTimes when the user last reported seats as occupied or broken, oldest first
  * @param missedMeetings the latest missed room reservations that the user had confirmed as a guest
+ * @param formerGroups the groups that the user was in, oldest first, in which reports count their earlier use
  */
 public record AccountHistory(
         List<PeriodUsage> uses,
@@ -37,7 +38,8 @@ public record AccountHistory(
         List<QuotaCharge> charges,
         DrawPriority drawPriority,
         List<Instant> problemReportTimes,
-        List<MissedMeeting> missedMeetings) {
+        List<MissedMeeting> missedMeetings,
+        List<FormerGroup> formerGroups) {
 
     public static final AccountHistory NONE = new AccountHistory(
             List.of(),
@@ -49,6 +51,7 @@ public record AccountHistory(
             List.of(),
             DrawPriority.NONE,
             List.of(),
+            List.of(),
             List.of());
 
     /**
@@ -59,11 +62,16 @@ public record AccountHistory(
 
     private static final int MISSED_MEETINGS_MAX = 4;
 
+    private static final int FORMER_GROUPS_MAX = 20;
+
     /**
      * A missed room reservation that the user had confirmed as a guest. It is recorded in the guest's account, because
      * past reservations can be looked up only by host, not by guest.
      */
     public record MissedMeeting(ReservationId id, Instant end) {}
+
+    /** @param group empty if the user had none */
+    public record FormerGroup(String group, Instant until) {}
 
     public AccountHistory {
         drawPriority = Defaults.shared(drawPriority, DrawPriority.NONE);
@@ -74,6 +82,7 @@ public record AccountHistory(
         charges = List.copyOf(charges);
         problemReportTimes = List.copyOf(problemReportTimes);
         missedMeetings = List.copyOf(missedMeetings);
+        formerGroups = List.copyOf(formerGroups);
     }
 
     /** Returns the usage in the period whose first day is {@code firstDay}. */
@@ -139,10 +148,18 @@ public record AccountHistory(
 
     /** Adds a missed meeting, and forgets the oldest one if there are too many. */
     public AccountHistory with(MissedMeeting missed) {
-        List<MissedMeeting> latest = Stream.concat(missedMeetings.stream(), Stream.of(missed))
-                .skip(Math.max(0, missedMeetings.size() + 1 - MISSED_MEETINGS_MAX))
+        return copyWith(copy -> copy.missedMeetings = append(missedMeetings, missed, MISSED_MEETINGS_MAX));
+    }
+
+    /** Adds a former group, and forgets the oldest one if there are too many. */
+    public AccountHistory with(FormerGroup former) {
+        return copyWith(copy -> copy.formerGroups = append(formerGroups, former, FORMER_GROUPS_MAX));
+    }
+
+    private static <T> List<T> append(List<T> items, T item, int sizeMax) {
+        return Stream.concat(items.stream(), Stream.of(item))
+                .skip(Math.max(0, items.size() + 1 - sizeMax))
                 .toList();
-        return copyWith(copy -> copy.missedMeetings = latest);
     }
 
     /** Returns the missed meetings that end after the given arrival time. */
@@ -188,7 +205,8 @@ public record AccountHistory(
                 copy.charges,
                 copy.drawPriority,
                 copy.problemReportTimes,
-                copy.missedMeetings);
+                copy.missedMeetings,
+                copy.formerGroups);
     }
 
     /**
@@ -206,6 +224,7 @@ public record AccountHistory(
         DrawPriority drawPriority = drawPriority();
         List<Instant> problemReportTimes = problemReportTimes();
         List<MissedMeeting> missedMeetings = missedMeetings();
+        List<FormerGroup> formerGroups = formerGroups();
     }
 
     /** Adds the history to the hash. The kind of period is omitted for weekly usage. */
@@ -213,6 +232,7 @@ public record AccountHistory(
         drawPriority.hashInto(hash);
         problemReportTimes.forEach(time -> hash.add("problem").add(Micros.of(time)));
         missedMeetings.forEach(each -> hash.add("missed").add(each.id().value()).add(Micros.of(each.end())));
+        formerGroups.forEach(each -> hash.add("group").add(each.group()).add(Micros.of(each.until())));
         for (PeriodUsage use : uses) {
             if (use.period() != QuotaPeriod.WEEK) {
                 hash.add(use.period().name());

@@ -89,6 +89,16 @@ public record User(
         return with(security().with(value));
     }
 
+    /** Returns the user's group at a moment. Imported use from before the account existed gets its first group. */
+    public String groupAt(Instant moment) {
+        return details.history().formerGroups().stream()
+                .filter(former ->
+                        moment.isBefore(created) ? !former.group().isEmpty() : moment.isBefore(former.until()))
+                .map(AccountHistory.FormerGroup::group)
+                .findFirst()
+                .orElse(details.group());
+    }
+
     public User with(AccountHistory value) {
         return with(details.with(value));
     }

@@ -226,6 +226,12 @@ final class DataCategoryProtos {
                     "until a later period replaces them" + nameRetentionClause("their period is over"));
         }
         add(
+                "former_groups",
+                "the groups that the person was in, and until when",
+                "to keep the reports of past days unchanged",
+                "the system",
+                "until later ones replace them" + nameRetentionClause(""));
+        add(
                 "problem_reports",
                 "reports of occupied or broken seats: the times of the person's latest ones, and the free text that"
                         + " describes a broken seat, with its author",

@@ -96,6 +96,10 @@ final class PersonalDataProtos {
                 .forEach(meeting -> data.addMissedMeetingsBuilder()
                         .setReservationId(meeting.id().value())
                         .setEndTime(Convert.timestamp(meeting.end())));
+        history.formerGroups()
+                .forEach(former -> data.addFormerGroupsBuilder()
+                        .setGroup(former.group())
+                        .setEndTime(Convert.timestamp(former.until())));
         data.setEndedByStaff(history.lifecycle().endedByStaff());
         Stream.concat(
                         history.pauses().stream(),

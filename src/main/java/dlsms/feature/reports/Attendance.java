@@ -4,13 +4,11 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationFigures;
 import dlsms.core.model.value.UserId;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Counts check-ins, late check-ins and no-shows for a report. Confined to one thread. */
@@ -24,6 +22,7 @@ public final class Attendance {
 
     private static final int FREQUENT_NO_SHOWS_MIN = 3;
     private final Map<UserId, Counts> countsByUser = new HashMap<>();
+    private final Map<String, Map<UserId, Counts>> membersByGroup = new TreeMap<>();
     private final Map<Integer, Long> freedSecondsByDeadline = new HashMap<>();
     private final Map<Integer, Long> lateCheckInsByDeadline = new HashMap<>();
 
@@ -51,16 +50,23 @@ public final class Attendance {
     /**
      * Adds a reservation to its user's counts. Old reservations of which only anonymous totals remain have no user and
      * are not counted.
+     *
+     * @param group the user's group at the time of the reservation
      */
-    void add(Reservation reservation) {
+    void add(Reservation reservation, String group) {
         if (reservation.isContinued()) {
             return;
         }
         switch (reservation.asCountedInReports().status()) {
-            case CHECKED_IN, COMPLETED -> countsByUser.merge(reservation.user(), new Counts(1, 0), Counts::plus);
-            case NO_SHOW -> countsByUser.merge(reservation.user(), new Counts(0, 1), Counts::plus);
+            case CHECKED_IN, COMPLETED -> add(reservation.user(), group, new Counts(1, 0));
+            case NO_SHOW -> add(reservation.user(), group, new Counts(0, 1));
             case CONFIRMED, CANCELLED -> {}
         }
+    }
+
+    private void add(UserId user, String group, Counts counts) {
+        countsByUser.merge(user, counts, Counts::plus);
+        membersByGroup.computeIfAbsent(group, name -> new HashMap<>()).merge(user, counts, Counts::plus);
     }
 
     void addLateCheckIns(int deadlineMinutes, long checkIns) {
@@ -99,24 +105,22 @@ public final class Attendance {
      * users who have no group. If those are still too few, the next smallest group joins them, because subtracting the
      * listed groups from the total would reveal them.
      */
-    List<Group> countsByGroup(Function<UserId, String> groupOf) {
-        Map<String, List<Counts>> membersByGroup = new TreeMap<>();
-        countsByUser.forEach((user, counts) -> membersByGroup
-                .computeIfAbsent(groupOf.apply(user), name -> new ArrayList<>())
-                .add(counts));
-        List<Counts> others = membersByGroup.computeIfAbsent("", name -> new ArrayList<>());
-        List<String> smallestFirst = membersByGroup.keySet().stream()
+    List<Group> countsByGroup() {
+        var listed = new TreeMap<>(membersByGroup);
+        Map<UserId, Counts> others = new HashMap<>(listed.getOrDefault("", Map.of()));
+        listed.put("", others);
+        List<String> smallestFirst = listed.keySet().stream()
                 .filter(name -> !name.isEmpty())
-                .sorted(Comparator.comparingInt(name -> membersByGroup.get(name).size()))
+                .sorted(Comparator.comparingInt(name -> listed.get(name).size()))
                 .toList();
         for (String name : smallestFirst) {
-            if (isSmall(membersByGroup.get(name)) || isSmall(others)) {
-                others.addAll(membersByGroup.remove(name));
+            if (isSmall(listed.get(name)) || isSmall(others)) {
+                listed.remove(name).forEach((user, counts) -> others.merge(user, counts, Counts::plus));
             }
         }
-        return membersByGroup.entrySet().stream()
-                .flatMap(each ->
-                        each.getValue().stream()
+        return listed.entrySet().stream()
+                .flatMap(
+                        each -> each.getValue().values().stream()
                                 .reduce(Counts::plus)
                                 .map(sum -> new Group(each.getKey(), sum))
                                 .stream())
@@ -125,7 +129,7 @@ public final class Attendance {
                 .toList();
     }
 
-    private static boolean isSmall(List<Counts> members) {
+    private static boolean isSmall(Map<UserId, Counts> members) {
         return !members.isEmpty() && members.size() < GROUP_PEOPLE_MIN;
     }
 

@@ -5,12 +5,14 @@ import dlsms.core.model.DayTotals;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationFigures;
 import dlsms.core.model.Seat;
+import dlsms.core.model.User;
 import dlsms.core.model.command.NameRetentionCommand;
 import dlsms.core.model.state.BranchHistory;
 import dlsms.core.model.value.Figure;
 import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
 import dlsms.service.SearchText;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -47,6 +49,7 @@ public final class BranchReport {
 
     private final BranchHistory history;
     private final Map<SeatId, Seat> seats = new HashMap<>();
+    private final Map<UserId, User> users = new HashMap<>();
     private final Map<String, Area> areas = new TreeMap<>(SearchText.NATURAL_ORDER);
     private final SortedMap<LocalDate, SeatMinutes> minutesByDay = new TreeMap<>();
     private final Attendance attendance = new Attendance();
@@ -189,13 +192,14 @@ public final class BranchReport {
         }
     }
 
-    BranchReport(Slot period, Instant now, Collection<Seat> branchSeats, BranchHistory history) {
+    BranchReport(Slot period, Instant now, Collection<Seat> branchSeats, List<User> allUsers, BranchHistory history) {
         this.period = period;
         this.now = now;
         this.history = history;
         this.elapsedPeriod = period.intersection(new Slot(period.start(), now));
         this.seatsInUse = new ConcurrentSeatCounter(elapsedPeriod);
         branchSeats.forEach(seat -> seats.put(seat.id(), seat));
+        allUsers.forEach(user -> users.put(user.id(), user));
     }
 
     private Area area(String name) {
@@ -218,7 +222,8 @@ public final class BranchReport {
         countedReservationIds.set(reservation.number());
         Instant countedAt = history.countedAt(reservation);
         if (period.contains(countedAt)) {
-            attendance.add(reservation);
+            User user = users.get(reservation.user());
+            attendance.add(reservation, user == null ? "" : user.groupAt(countedAt));
         }
         String name = history.areaAt(seat, countedAt);
         new ReservationFigures(history.days(name), now, tallyFor(name)).add(reservation, countedAt);

@@ -12,7 +12,6 @@ import dlsms.core.model.state.PlaceTable;
 import dlsms.core.model.state.SeatSchedule;
 import dlsms.core.model.state.Timetable;
 import dlsms.core.model.value.Slot;
-import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.HistoryReader;
 import dlsms.feature.loans.LoanCounts;
 import dlsms.feature.notices.NoticeList;
@@ -31,7 +30,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -221,7 +219,7 @@ public final class Reports {
                 .filter(each -> each.seat().branch().equals(period.branch()))
                 .toList();
         List<Seat> seats = schedules.stream().map(SeatSchedule::seat).toList();
-        var report = new BranchReport(timeRange, now, seats, period.branchHistory());
+        var report = new BranchReport(timeRange, now, seats, period.input().users(), period.branchHistory());
         schedules.forEach(each -> each.reservationsDuring(timeRange).forEach(report::add));
         HistoryReader history = gateway.machine().history();
         HistoryQuery past = PastReservations.query(
@@ -243,7 +241,7 @@ public final class Reports {
                 period.first(),
                 period.last(),
                 report.finish(),
-                groups(period, report),
+                report.attendance().countsByGroup(),
                 period.input().loans(),
                 period.input().places(),
                 period.input().firstWeekday(),
@@ -266,11 +264,5 @@ public final class Reports {
                         period.first(),
                         earlierTotals::add);
         return earlierTotals.isEmpty();
-    }
-
-    private static List<Attendance.Group> groups(Period period, BranchReport report) {
-        Map<UserId, String> groups = period.input().users().stream()
-                .collect(Collectors.toMap(User::id, user -> user.details().group()));
-        return report.attendance().countsByGroup(user -> groups.getOrDefault(user, ""));
     }
 }

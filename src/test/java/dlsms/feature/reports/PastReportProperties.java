@@ -34,6 +34,7 @@ class PastReportProperties {
             List.of("UTC", "Europe/Berlin", "Asia/Kolkata", "Pacific/Honolulu", "Pacific/Auckland");
 
     private Random random;
+    private boolean hasDeletedNames;
     private ReportedLibrary lane;
     private List<Integer> seats;
     private List<String> reservations;
@@ -62,6 +63,7 @@ class PastReportProperties {
 
     private void open(WebNode node, long seed) {
         random = new Random(seed);
+        hasDeletedNames = false;
         lane = new ReportedLibrary(node);
         seats = new ArrayList<>();
         reservations = new ArrayList<>();
@@ -74,6 +76,10 @@ class PastReportProperties {
 
     private void checkDay(LocalDate day, String action) {
         JsonObject report = lane.report(day, day);
+        if (hasDeletedNames) {
+            ReportedLibrary.removeFiguresFromNames(report);
+            ReportedLibrary.removeFiguresFromNames(endedDays.get(day));
+        }
         assertThat(report).as("the report of %s after %s", day, action).isEqualTo(endedDays.get(day));
         assertNoRateExceeds100Percent(report);
     }
@@ -193,7 +199,10 @@ class PastReportProperties {
     }
 
     private String changeSomethingElse() {
-        return switch (random.nextInt(5)) {
+        int kind = random.nextInt(7);
+        hasDeletedNames |= kind <= 2;
+        return switch (kind) {
+            case 5, 6 -> call("PATCH /v1/users/" + (1 + random.nextInt(10)), "'group':'g%d'", random.nextInt(2));
             case 0 -> call("PATCH /v1/settings", "'keep_names_days':%d", 1 + random.nextInt(5));
             case 1 -> call("PATCH /v1/settings", "'retention_days':%d", 1 + random.nextInt(9));
             case 2 -> call("POST /v1/users/" + (6 + random.nextInt(5)) + ":erase", "");

@@ -56,6 +56,21 @@ class RecordedAvailabilityTest extends SingleNodeTestBase {
     }
 
     @Test
+    void peopleCountInTheGroupThatTheyHadOnThatDay() {
+        for (int user = 1; user <= Attendance.GROUP_PEOPLE_MIN; user++) {
+            lane.waitUntil(lane.at(0, (10 + user) + ":00"));
+            lane.staff().ok("PATCH /v1/users/" + user, "{'group':'bachelor'}");
+            lane.sitDown(user, seat, lane.at(0, (10 + user) + ":30"));
+        }
+        lane.waitUntil(lane.at(1, "09:00"));
+        JsonObject before = lane.report(0);
+        assertThat(before.get("groups").toString()).contains("bachelor");
+
+        lane.staff().ok("PATCH /v1/users/1", "{'group':'master'}");
+        assertThat(lane.report(0)).isEqualTo(before);
+    }
+
+    @Test
     void importIntoRecordedDaysAddsNoLaterSeats() {
         lane.waitUntil(lane.at(2, "09:00"));
         lane.addSeat("Hall", "A2");
@@ -121,7 +136,8 @@ class RecordedAvailabilityTest extends SingleNodeTestBase {
                                 .get("nameless_reservations")
                                 .getAsInt()
                         == 1);
-        assertThat(lane.report(0)).isEqualTo(before);
+        assertThat(ReportedLibrary.removeFiguresFromNames(lane.report(0)))
+                .isEqualTo(ReportedLibrary.removeFiguresFromNames(before));
     }
 
     @Test

@@ -99,11 +99,16 @@ final class ReportedLibrary {
                 .contains("\"done\":true");
     }
 
-    /** Returns the report without the parts that describe people, the current loans or how the data is stored. */
+    /** Returns the report without the parts that describe the current loans or how the data is stored. */
     JsonObject report(LocalDate first, LocalDate last) {
         JsonObject report = staff().get(BRANCH + "/report?first_day=" + first + "&last_day=" + last);
-        List.of("people", "no_show_people", "frequent_no_show_people", "groups").forEach(report::remove);
         List.of("loans", "nameless_reservations", "incomplete").forEach(report::remove);
+        return report;
+    }
+
+    /** Removes what can't outlast the erasure of a person, or the end of the retention period for names. */
+    static JsonObject removeFiguresFromNames(JsonObject report) {
+        List.of("people", "no_show_people", "frequent_no_show_people", "groups").forEach(report::remove);
         return report;
     }
 

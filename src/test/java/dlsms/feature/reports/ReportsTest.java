@@ -59,7 +59,7 @@ class ReportsTest {
     private static BranchReport report(Slot period, Instant now, List<Seat> seats) {
         Calendars calendars = Calendars.NONE.with(new OpeningHours(1, Scope.ALL, Optional.of(ZONE), HOURS));
         var history = new BranchHistory(new BranchHistory.Present("Main", 1, calendars, true), subject -> List.of());
-        return new BranchReport(period, now, seats, history);
+        return new BranchReport(period, now, seats, List.of(), history);
     }
 
     private static Seat seat(int id, boolean closed) {
@@ -198,9 +198,10 @@ class ReportsTest {
     void onlyTheGroupsWithTheMostNoShowsAreListed() {
         var attendance = new Attendance();
         for (int user = 1; user <= (Attendance.GROUPS_MAX + 1) * Attendance.GROUP_PEOPLE_MIN; user++) {
-            attendance.add(of(user, user == 9 ? Status.NO_SHOW : Status.COMPLETED));
+            attendance.add(
+                    of(user, user == 9 ? Status.NO_SHOW : Status.COMPLETED), "g" + user % (Attendance.GROUPS_MAX + 1));
         }
-        assertThat(attendance.countsByGroup(user -> "g" + user.value() % (Attendance.GROUPS_MAX + 1)))
+        assertThat(attendance.countsByGroup())
                 .hasSize(Attendance.GROUPS_MAX)
                 .startsWith(new Attendance.Group("g9", new Attendance.Counts(4, 1)));
     }

@@ -32,11 +32,10 @@ class SmallGroupsTest {
     void smallGroupsAreMerged(String people, String listed) {
         var attendance = new Attendance();
         for (int user = 1; user <= people.length(); user++) {
-            attendance.add(noShow(user));
+            attendance.add(noShow(user), people.substring(user - 1, user).replace("-", ""));
         }
 
-        assertThat(attendance.countsByGroup(
-                        user -> people.substring(user.value() - 1, user.value()).replace("-", "")))
+        assertThat(attendance.countsByGroup())
                 .extracting(group -> (group.name().isEmpty() ? "-" : group.name())
                         + group.counts().noShows())
                 .containsExactly(listed.split(" "));

@@ -26,6 +26,8 @@ public enum Behaviour {
     RECORDED_AVAILABILITY(Level.SEVEN),
     /** A reservation that loses its seat moves to a similar one in any area of its branch, unless staff cancel all. */
     REPLACEMENT_SEATS(Level.SEVEN),
+    /** An account records its former groups, for reports of the past. */
+    FORMER_GROUPS(Level.SEVEN),
     /** An account records why an import blocked it, and imports lift only such blocks. */
     IMPORTED_BLOCKS(Level.SEVEN),
     /** No account gets a card that another one has, however its number is written. */

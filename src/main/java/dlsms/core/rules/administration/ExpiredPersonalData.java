@@ -90,6 +90,9 @@ public final class ExpiredPersonalData {
                         .toList(),
                 history.missedMeetings().stream()
                         .filter(meeting -> !meeting.end().isBefore(cutoff))
+                        .toList(),
+                history.formerGroups().stream()
+                        .filter(former -> !former.until().isBefore(cutoff))
                         .toList()));
         for (Penalties each : details.penalties()) {
             retainedDetails = retainedDetails.with(new Penalties(

@@ -271,6 +271,10 @@ const conductLists = (data) => [
     each.came_back ? dataText('came-back') : '',
   ]),
   listOf('problem-reports', data.problem_report_times, (each) => [formatDateTime(each), '']),
+  listOf('former-groups', data.former_groups, (each) => [
+    each.group || '–',
+    dataText('until-time', { time: formatDateTime(each.end_time) }),
+  ]),
   listOf('report-texts', data.report_descriptions, (each) => [
     each.description ?? '',
     dataText('seat', seatTextValues(each.seat_id)),

@@ -156,7 +156,8 @@ final class PinnedLevelFour {
                 List.of(new QuotaCharge(new ReservationId(7), ROOM, slot(16), true, true, time(20))),
                 new DrawPriority(1, 2, List.of(new DrawPriority.Spent(new ReservationId(8), 3, 4, true))),
                 List.of(time(21)),
-                List.of(new AccountHistory.MissedMeeting(new ReservationId(9), time(22))));
+                List.of(new AccountHistory.MissedMeeting(new ReservationId(9), time(22))),
+                List.of());
     }
 
     private static User administrator() {

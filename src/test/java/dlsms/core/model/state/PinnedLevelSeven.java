@@ -2,6 +2,7 @@ package dlsms.core.model.state;
 
 import dlsms.core.model.AccountAccess;
 import dlsms.core.model.AccountDetails;
+import dlsms.core.model.AccountHistory;
 import dlsms.core.model.AccountSecurity;
 import dlsms.core.model.BlockCause;
 import dlsms.core.model.IssuedKey;
@@ -21,7 +22,12 @@ final class PinnedLevelSeven {
     private PinnedLevelSeven() {}
 
     static List<StateRecord> records() {
-        return List.of(userBlockedByImport(), userWithAdoptedKey());
+        return List.of(userBlockedByImport(), userWithAdoptedKey(), userWithFormerGroup());
+    }
+
+    private static User userWithFormerGroup() {
+        return new User(new UserId(72), "S72", "Hal", "", Role.STUDENT, Instant.EPOCH, AccountDetails.NEW)
+                .with(AccountHistory.NONE.with(new AccountHistory.FormerGroup("bachelor", PinnedState.time(3))));
     }
 
     private static User userWithAdoptedKey() {

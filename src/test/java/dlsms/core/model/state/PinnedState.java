@@ -178,6 +178,7 @@ public final class PinnedState {
                 List.of(),
                 DrawPriority.NONE,
                 List.of(),
+                List.of(),
                 List.of());
         var standing = new AccountDetails(
                 new Profile(List.of("PhD", "c1", "ann@uni.example", "de", "offers:mail"), some(7)),
