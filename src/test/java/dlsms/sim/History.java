@@ -140,9 +140,13 @@ final class History {
         if (first == null && !(outcome instanceof Outcome.Rejected)) {
             accepted.add(decoded.command());
         }
-        if (outcome instanceof Outcome.Reserved(Reservation made)
-                && made.details().origin().isPresent()) {
-            // A user who is at a limit takes an offer by moving a reservation there.
+        if (outcome instanceof Outcome.Reserved(Reservation made)) {
+            recordIfReplacement(made); // a user who is at a limit takes an offer by moving a reservation there
+        }
+    }
+
+    private void recordIfReplacement(Reservation made) {
+        if (made.details().origin().isPresent()) {
             latestOfStay.merge(made.stayId(), made.number(), Math::max);
             acknowledged.values().stream()
                     .filter(this::isReplaced)
@@ -174,6 +178,8 @@ final class History {
                 () -> node + " has another state after " + index + " than somebody before");
         if (known == null) {
             checkNoDoubleBooking(state);
+            // A closure moves reservations to other seats, and its answer doesn't name them.
+            state.users().forEach(user -> state.reservationsOf(user.id()).forEach(this::recordIfReplacement));
         }
         if (known == null && workload == Workload.CLIENTS) {
             library.check(state, machine.now());
