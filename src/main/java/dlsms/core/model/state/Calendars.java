@@ -18,16 +18,16 @@ import java.util.TreeMap;
 /** The opening hours of all scopes. Immutable and thread-safe. */
 public final class Calendars {
 
-    public static final Calendars NONE = new Calendars(PlaceTable.empty(), Level.NEWEST);
+    public static final Calendars NONE = new Calendars(PlaceTable.empty(), true);
 
     private final PlaceTable<OpeningHours> table;
-    private final Level level;
+    private final boolean shortensPlacesWithin;
     private final Map<Scope, Calendar> calendars = new TreeMap<>(); // only scopes with their own settings
     private final Optional<Calendar> sharedCalendar; // present if all scopes share one calendar
 
-    private Calendars(PlaceTable<OpeningHours> table, Level level) {
+    private Calendars(PlaceTable<OpeningHours> table, boolean shortensPlacesWithin) {
         this.table = table;
-        this.level = level;
+        this.shortensPlacesWithin = shortensPlacesWithin;
         table.all().forEach(each -> calendars.put(each.scope(), buildCalendar(table.applicableRecords(each.scope()))));
         this.sharedCalendar =
                 calendars.keySet().stream().allMatch(Scope.ALL::equals) ? Optional.of(at(Scope.ALL)) : Optional.empty();
@@ -41,25 +41,25 @@ public final class Calendars {
                         .findFirst()
                         .orElse(ZoneOffsets.UTC),
                 narrowestFirst.stream().map(OpeningHours::hours).toList(),
-                !shortensPlacesWithin());
+                !shortensPlacesWithin);
     }
 
     /** Returns false at level 6, where a special day replaces the weeks of the places within, but not their days. */
     public boolean shortensPlacesWithin() {
-        return level.has(Behaviour.NESTED_HOURS);
+        return shortensPlacesWithin;
     }
 
     /** Returns a copy that combines the hours of nested places by the rule of that level. */
-    public Calendars atLevel(Level newLevel) {
-        return new Calendars(table, newLevel);
+    public Calendars atLevel(Level level) {
+        return new Calendars(table, level.has(Behaviour.NESTED_HOURS));
     }
 
     public Calendars with(OpeningHours hours) {
-        return new Calendars(table.with(hours), level);
+        return new Calendars(table.with(hours), shortensPlacesWithin);
     }
 
     public Calendars without(int number) {
-        return new Calendars(table.without(number), level);
+        return new Calendars(table.without(number), shortensPlacesWithin);
     }
 
     /** Returns all opening hours, ordered by record number. */
