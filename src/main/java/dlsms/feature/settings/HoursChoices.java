@@ -64,15 +64,10 @@ public record HoursChoices(
     /**
      * Returns the command that makes the requested change with these choices.
      *
-     * @param requested its place must be resolved, like those of the choices
+     * @param requested its places must be resolved, like those of the choices
      */
     LibraryCommand.SetOpeningHours applyTo(Calendars calendars, LibraryCommand.SetOpeningHours requested) {
-        SpecialDays days = requested
-                .specialDays()
-                .without(closedDays(calendars, requested.specialDays()).stream()
-                        .filter(ClosedDay::isKept)
-                        .map(ClosedDay::date)
-                        .toList());
+        SpecialDays days = withoutKeptDays(calendars, requested.specialDays());
         List<SpecialDays> within = new ArrayList<>();
         places.forEach((place, choice) -> within.add(
                 switch (choice) {
@@ -82,7 +77,18 @@ public record HoursChoices(
                         yield unchanged(days.at(place), calendars, soFar.after());
                     }
                 }));
-        return requested.with(days, List.copyOf(within));
+        return requested
+                .with(days, List.copyOf(within))
+                .withFurther(requested.further().stream()
+                        .map(part -> part.with(withoutKeptDays(calendars, part.specialDays()), List.of()))
+                        .toList());
+    }
+
+    private SpecialDays withoutKeptDays(Calendars calendars, SpecialDays requested) {
+        return requested.without(closedDays(calendars, requested).stream()
+                .filter(ClosedDay::isKept)
+                .map(ClosedDay::date)
+                .toList());
     }
 
     /** Returns the special days that keep a place's hours on those of the dates on which they would change. */

@@ -12,12 +12,17 @@ import java.util.List;
 public record HoursPlan(LibraryCommand.SetOpeningHours command, List<ClosedDay> closedDays, List<InnerPlace> places) {
 
     static Result<HoursPlan> of(LibraryState state, LibraryCommand.SetOpeningHours input, HoursChoices choices) {
-        return Result.of(state.places().find(input.scope()), Refusal.BRANCH_UNKNOWN)
-                .flatMap(scope -> choices.resolve(state, scope)
-                        .map(resolved -> of(
-                                state.calendars(),
-                                input.with(input.specialDays().at(scope), List.of()),
-                                resolved)));
+        return Result.mapAll(input.parts(), part -> resolve(state, part)).flatMap(parts -> {
+            LibraryCommand.SetOpeningHours requested = parts.getFirst().withFurther(parts.subList(1, parts.size()));
+            return choices.resolve(state, requested.scope())
+                    .map(resolved -> of(state.calendars(), requested, resolved));
+        });
+    }
+
+    private static Result<LibraryCommand.SetOpeningHours> resolve(
+            LibraryState state, LibraryCommand.SetOpeningHours part) {
+        return Result.of(state.places().find(part.scope()), Refusal.BRANCH_UNKNOWN)
+                .map(scope -> part.with(part.specialDays().at(scope), List.of()));
     }
 
     private static HoursPlan of(Calendars before, LibraryCommand.SetOpeningHours requested, HoursChoices choices) {

@@ -95,6 +95,15 @@ class NestedHoursOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void closingSeveralAreasKeepsTheirOwnClosedDays() {
+        save(days("Night", 2, 2, "", "Carpet", ""));
+        save(days("Lab", 0, 4, "", "Water", PERIOD + ",'further_areas':['night']"));
+
+        assertThat(hours("Night", 1)).isEqualTo("closed Water");
+        assertThat(hours("Night", 2)).isEqualTo("closed Carpet");
+    }
+
+    @Test
     void staffCanOpenAClosedDayOfAPeriod() {
         save(days("", 2, 2, "", "Holiday", ""));
         save(days("", 0, 6, "07:00-23:00", "", PERIOD + ",'closed_days':[{'date':'%s'}]".formatted(day(6))));

@@ -43,6 +43,7 @@ export function closeAreas(area, onSaved) {
       area: firstArea,
       further_areas: furtherAreas,
       special_days: datesBetween(first, last).map((date) => ({ date, reason })),
+      keep_closed_days: true,
       cancel_all: input.reservations === 'cancel',
     };
   };
