@@ -49,6 +49,12 @@ public record OpenSpan(int from, int until) {
         return sorted(Stream.concat(first.stream(), second.stream()).toList());
     }
 
+    /** Returns whether each of the inner periods lies within one of the outer ones. */
+    public static boolean covers(List<OpenSpan> outer, List<OpenSpan> inner) {
+        return inner.stream()
+                .allMatch(span -> outer.stream().anyMatch(each -> each.from <= span.from && span.until <= each.until));
+    }
+
     /** Returns a string such as "08:00-12:00, 14:00-18:00", which is empty for a closed day. */
     public static String format(List<OpenSpan> spans) {
         return spans.stream().map(OpenSpan::toString).collect(Collectors.joining(", "));

@@ -59,6 +59,7 @@ public final class BranchReport {
     private final SortedMap<LocalDate, Map<Figure, Long>> countsByDay = new TreeMap<>();
     private final Instant now;
     private int anonymousCount;
+    private int openSeatCount;
 
     /** The figures of one area. Minutes are summed over all its seats. */
     public static final class Area {
@@ -297,7 +298,12 @@ public final class BranchReport {
     /** Adds the time in which the seats were available. */
     BranchReport finish() {
         for (Seat seat : seats.values()) {
-            history.periods(seat, period).stream()
+            List<BranchHistory.SeatPeriod> seatPeriods = history.periods(seat, period);
+            if (seatsReservedBeforeUpgrade.contains(seat.id())
+                    || seatPeriods.stream().anyMatch(each -> !each.seat().isClosed())) {
+                openSeatCount += 1;
+            }
+            seatPeriods.stream()
                     .collect(Collectors.groupingBy(each -> each.seat().area()))
                     .forEach((name, periods) ->
                             area(name).availability.addSeat(periods, seatsReservedBeforeUpgrade.contains(seat.id())));
@@ -345,6 +351,12 @@ public final class BranchReport {
                 area.hourMinutes(local).addReserved(-excessReserved);
             }
         }
+    }
+
+    /** Returns the number of seats of all areas. A seat that has moved between them counts once. */
+    int seatCount() {
+        return Math.min(
+                openSeatCount, areas.values().stream().mapToInt(Area::seats).sum());
     }
 
     private SeatMinutes dayMinutes(LocalDateTime local) {

@@ -64,7 +64,12 @@ final class ReportWorkbook {
 
     private PrintableSheet areas() {
         List<Column<Area>> columns = new ArrayList<>();
-        columns.add(count("staff.seats-open", Area::seats));
+        columns.add(new Column<>(
+                say("staff.seats-open"),
+                areas -> integer(
+                        areas.size() == 1
+                                ? areas.getFirst().seats()
+                                : report.figures().seatCount())));
         columns.addAll(seatHours(Area::total));
         columns.addAll(List.of(
                 count("staff.reservations", Area::reservations),

@@ -28,6 +28,7 @@ final class HoursPlanProtos {
         for (ClosedDay day : preview.plan().closedDays()) {
             message.addClosedDaysBuilder()
                     .setDate(day.date().toString())
+                    .setOpenTimes(OpenSpan.format(day.open()))
                     .setReason(day.reason())
                     .setRegular(day.isRegular())
                     .setKept(day.isKept());

@@ -24,6 +24,7 @@ class ReportSheetsTest extends SingleNodeTestBase {
     private static final LocalDate SUNDAY = LocalDate.of(2026, 5, 31);
 
     private ReportedLibrary lane;
+    private LocalDate firstDay = SUNDAY;
 
     @BeforeEach
     void open() {
@@ -40,7 +41,8 @@ class ReportSheetsTest extends SingleNodeTestBase {
     }
 
     private byte[] download(String query) throws IOException {
-        String path = BRANCH + "/report:export?first_day=" + SUNDAY + "&last_day=" + SUNDAY.plusDays(1) + "&" + query;
+        String path =
+                BRANCH + "/report:export?first_day=" + firstDay + "&last_day=" + firstDay.plusDays(1) + "&" + query;
         try (InputStream body = node.open(node.byStaff(path)).body()) {
             return body.readAllBytes();
         }
@@ -76,6 +78,19 @@ class ReportSheetsTest extends SingleNodeTestBase {
                         "Great Hall|[1]|37.5%|[1.5]|[4]|[1.5]|37.5%|[1]|[1]|[0]|0%|[0]",
                         "West Wing|[1]|25%|[1]|[4]|[1]|25%|[1]|[1]|[0]|0%|[0]",
                         "Total|[2]|31.25%|[2.5]|[8]|[2.5]|31.25%|[2]|[2]|[0]|0%|[0]");
+    }
+
+    @Test
+    void totalCountsASeatOnceThatHasMovedToAnotherArea() throws IOException {
+        int seat = lane.addSeat("Hall", "A2");
+        lane.waitUntil(lane.at(1, "00:00"));
+        lane.changeSeat(seat, "'area':'Annexe'");
+        lane.waitUntil(lane.at(2, "00:00"));
+        firstDay = lane.firstDay;
+
+        assertThat(workbook("AREAS", "en").subList(3, 6))
+                .map(row -> row.split("\\|")[1])
+                .containsExactly("[2]", "[2]", "[3]");
     }
 
     @Test

@@ -70,8 +70,8 @@ class NestedHoursOverHttpTest extends SingleNodeTestBase {
         save(days("", 2, 2, "", "Holiday", ""));
         String request = days("", 0, 8, "07:00-02:00", "Exam weeks", PERIOD);
         assertThat(preview(request).get("closed_days").toString().replace('"', '\''))
-                .isEqualTo("[{'date':'%s','kept':true,'reason':'Holiday','regular':false},"
-                        .concat("{'date':'%s','kept':true,'reason':'','regular':true}]")
+                .isEqualTo("[{'date':'%s','kept':true,'reason':'Holiday','regular':false,'open_times':''},"
+                        .concat("{'date':'%s','kept':true,'reason':'','regular':true,'open_times':''}]")
                         .formatted(day(2), day(6)));
         save(request);
         save(days("Lab", 0, 4, "10:00-20:00", "", PERIOD));
@@ -81,6 +81,49 @@ class NestedHoursOverHttpTest extends SingleNodeTestBase {
         save(usualDays(0, 8));
         assertThat(hours("", 1)).isEqualTo("08:00-22:00");
         assertThat(hours("", 2)).isEqualTo("closed Holiday");
+    }
+
+    @Test
+    void periodKeepsAnEarlyClosing() {
+        save(days("", 2, 2, "08:00-12:00", "Eve", ""));
+        save(days("", 0, 4, "07:00-02:00", "Exam weeks", PERIOD));
+        save(days("Hall", 0, 4, "07:00-01:00", "", PERIOD));
+        assertThat(List.of(hours("", 2), hours("Hall", 2))).containsOnly("08:00-12:00 Eve");
+
+        save(usualDays(0, 4));
+        assertThat(hours("", 1)).isEqualTo("08:00-22:00");
+        assertThat(hours("", 2)).isEqualTo("08:00-12:00 Eve");
+    }
+
+    @Test
+    void shortHoursOfAPeriodCanBeExtendedAndSetBack() {
+        save(days("", 0, 8, "10:00-14:00", "Vacation", PERIOD));
+        save(days("", 0, 8, "10:00-16:00", "Vacation", PERIOD));
+        assertThat(hours("", 3)).isEqualTo("10:00-16:00 Vacation");
+        assertThat(hours("", 6)).isEqualTo("closed");
+
+        save(usualDays(0, 8));
+        assertThat(hours("", 3)).isEqualTo("08:00-22:00");
+    }
+
+    @Test
+    void reopeningTheLibraryOpensNoAreaThatIsClosedItself() {
+        save(days("Hall", 0, 4, "", "Water", PERIOD));
+        save(days("", 0, 1, "", "Water", PERIOD));
+        save(usualDays(0, 1));
+
+        assertThat(hours("", 0)).isEqualTo("08:00-22:00");
+        assertThat(hours("Hall", 0)).isEqualTo("closed Water");
+    }
+
+    @Test
+    void periodOfTwoClosuresOpensNeitherUnlessStaffChoose() {
+        save(days("", 0, 0, "", "Holiday", ""));
+        save(days("", 0, 4, "", "Works", PERIOD));
+        save(usualDays(0, 4));
+
+        assertThat(hours("", 0)).isEqualTo("closed Holiday");
+        assertThat(hours("", 1)).isEqualTo("closed Works");
     }
 
     @Test
@@ -169,7 +212,7 @@ class NestedHoursOverHttpTest extends SingleNodeTestBase {
         save(days("", 2, 2, "", "Holiday", ""));
 
         assertThat(importTable("City,,%s - %s,07:00,02:00,Exam weeks".formatted(day(0), day(6))))
-                .contains("stays closed on " + day(2), "also changes the hours of Night");
+                .contains("keeps its hours on " + day(2), "also changes the hours of Night");
         assertThat(hours("", 2)).isEqualTo("closed Holiday");
         assertThat(hours("", 6)).isEqualTo("07:00-02:00 Exam weeks");
     }

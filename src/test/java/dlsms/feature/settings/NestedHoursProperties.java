@@ -74,13 +74,14 @@ class NestedHoursProperties {
 
     private static void checkClosedDay(HoursPlan preview, Calendars before, Calendars after, LocalDate date) {
         Scope place = preview.command().scope();
-        boolean wasClosed = before.at(place).openSpans(date).isEmpty();
+        List<OpenSpan> open = before.at(place).openSpans(date);
+        boolean wasClosed = open.isEmpty() || before.at(place).specialDay(date).isPresent();
         boolean isListedAsOpened =
                 preview.closedDays().stream().anyMatch(day -> day.date().equals(date) && !day.isKept());
         if (wasClosed && !isListedAsOpened) {
-            assertThat(after.at(place).openSpans(date))
-                    .as("%s on %s", place, date)
-                    .isEmpty();
+            BitSet added = minutesBeforeMidnight(after.at(place).openSpans(date));
+            added.andNot(minutesBeforeMidnight(open));
+            assertThat(added.isEmpty()).as("%s on %s", place, date).isTrue();
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The opening hours of all scopes. Immutable and thread-safe. */
@@ -112,6 +113,14 @@ public final class Calendars {
     public Calendars withZone(Scope scope, Optional<ZoneOffsets> zone) {
         return recordNumberFor(scope)
                 .map(number -> with(new OpeningHours(number, scope, zone, ownHours(scope))))
+                .orElse(this);
+    }
+
+    /** Returns a copy in which the scope has no special hours of its own on these dates. */
+    public Calendars withoutSpecialDays(Scope scope, Set<LocalDate> dates) {
+        return get(scope)
+                .filter(own -> !dates.isEmpty())
+                .map(own -> with(own.withHours(own.hours().withSpecialDays(new TreeMap<>(), dates))))
                 .orElse(this);
     }
 

@@ -1,5 +1,6 @@
 package dlsms.core.rules.settings;
 
+import dlsms.core.hours.Calendar;
 import dlsms.core.hours.DaySpans;
 import dlsms.core.hours.Hours;
 import dlsms.core.hours.OpenSpan;
@@ -82,19 +83,29 @@ public final class HoursChange {
         }
     }
 
-    /** Shortens the place's special days to the new hours around it. A day that repeated a removed one is removed. */
+    /**
+     * Shortens the place's special days to the new hours around it. A day that repeated a removed one is shortened to
+     * the place's regular hours, and removed if that leaves just those.
+     */
     private SpecialDays adjust(Scope place, SortedSet<LocalDate> dates) {
         var adjusted = new SpecialDays(place, new TreeMap<>(), new TreeSet<>());
+        Calendar regular = after.withoutSpecialDays(place, dates).at(place);
         for (LocalDate date : dates) {
             SpecialDay own = before.ownHours(place).special().get(date);
+            var ownSpans = new DaySpans(own.open(), before.at(place).openSpans(date.plusDays(1)));
             Optional<SpecialDay> oldLimit = enclosingDay(before, place, date);
             Optional<SpecialDay> limit = enclosingDay(after, place, date);
             if (limit.isEmpty() && oldLimit.equals(Optional.of(own))) {
-                adjusted.usualAgain().add(date);
+                List<OpenSpan> usual = regular.openSpans(date);
+                if (OpenSpan.covers(own.open(), usual)) {
+                    adjusted.usualAgain().add(date);
+                } else {
+                    var usualSpans = new DaySpans(usual, regular.openSpans(date.plusDays(1)));
+                    adjusted.special().put(date, new SpecialDay(ownSpans.intersect(usualSpans), own.reason()));
+                }
             } else if (limit.isPresent() && !limit.map(SpecialDay::open).equals(oldLimit.map(SpecialDay::open))) {
                 Hours enclosing = after.enclosingWithSpecialDay(place, date).orElseThrow();
-                List<OpenSpan> left = new DaySpans(own.open(), before.at(place).openSpans(date.plusDays(1)))
-                        .intersect(enclosing.limitsOn(date));
+                List<OpenSpan> left = ownSpans.intersect(enclosing.limitsOn(date));
                 if (!left.equals(OpenSpan.sorted(own.open()))) {
                     adjusted.special()
                             .put(date, new SpecialDay(left, limit.get().reason()));

@@ -68,7 +68,7 @@ record PlacePlan(PlaceHours place, List<LocalDate> keptClosed, List<SpecialDays>
         return plans;
     }
 
-    /** A row for a period keeps holidays and other closures. It does open the weekdays that are usually closed. */
+    /** A row for a period keeps holidays and short days. It does open the weekdays that are usually closed. */
     private static List<LocalDate> keptClosed(Calendars calendars, PlaceHours place, SpecialDays requested) {
         var periodsByRow = new TreeMap<Integer, SortedMap<LocalDate, SpecialDay>>();
         requested
@@ -110,7 +110,7 @@ record PlacePlan(PlaceHours place, List<LocalDate> keptClosed, List<SpecialDays>
     String describe() {
         String dates = keptClosed.stream().map(LocalDate::toString).collect(Collectors.joining(", "));
         return place.describe(keptClosed)
-                + (keptClosed.isEmpty() ? "" : "; stays closed on " + dates)
+                + (keptClosed.isEmpty() ? "" : "; keeps its hours on " + dates)
                 + (alsoChanged.isEmpty() ? "" : "; also changes the hours of " + String.join(", ", alsoChanged));
     }
 }

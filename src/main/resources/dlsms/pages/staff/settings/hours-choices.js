@@ -14,7 +14,7 @@ const hoursChoices = /** @type {const} */ (['HOURS_UNSPECIFIED', 'FOLLOW', 'KEEP
 const allDay = '00:00-24:00';
 
 /** @param {Schemas['ClosedDay']} day */
-const causeOf = (day) => (day.regular ? weekdayOf(day.date) : `special ${day.reason}`);
+const causeOf = (day) => (day.regular ? weekdayOf(day.date) : `${day.open_times} ${day.reason}`);
 
 export class HoursChoices {
   /** @param {string} branch */
@@ -57,8 +57,11 @@ export class HoursChoices {
       group.forEach((day) => this.keptByDate.set(day.date, !isKept));
       show();
     };
+    const text = first.open_times
+      ? say('staff.special-keep-hours', { days, times: formatOpenTimes(first.open_times) })
+      : say('staff.special-keep-closed', { days });
     return html`<label class="box"><input type="checkbox" .checked=${isKept} @change=${toggle}>
-      <span>${say('staff.special-keep-closed', { days })} <small>${first.reason}</small></span></label>`;
+      <span>${text} <small>${first.reason}</small></span></label>`;
   }
 
   /** @param {Preview} preview */

@@ -70,7 +70,7 @@ export function editSpecialDays(place, day, isSpecial, save) {
     title: say('staff.special-title', { place: place.area ? areaName(place.area) : branchName() }),
     content: (_, preview) => html`
     ${dateFields()}
-    <fieldset><legend>${say(isOneDay() ? 'staff.on-this-day' : 'staff.on-these-days')}</legend>
+    <fieldset class="day-kinds"><legend>${say(isOneDay() ? 'staff.on-this-day' : 'staff.on-these-days')}</legend>
       ${radio('closed', 'staff.is-closed')}${radio('open', 'staff.other-hours')}
       ${isSpecial || !isOneDay() ? radio('usual', 'staff.as-usual') : nothing}</fieldset>
     ${kind === 'open' ? timeFields() : nothing}
