@@ -1,5 +1,7 @@
 package dlsms.cli;
 
+import dlsms.server.exit.ExitCode;
+import dlsms.server.exit.FatalCondition;
 import dlsms.wire.v1.Branches;
 import dlsms.wire.v1.StaffRole;
 import dlsms.wire.v1.User;
@@ -69,6 +71,10 @@ final class StaffRoleOptions {
                 .ifPresent(given::setRole);
         if (given.getRole() == StaffRole.ADMINISTRATOR && branches == null) {
             given.setAllBranches(true).clearBranches();
+        }
+        if (given.getRole() == StaffRole.ADMINISTRATOR && given.getBranchesCount() > 0) {
+            throw new FatalCondition(
+                    ExitCode.USAGE, "an administrator can't be limited to some branches: leave out --staff-of");
         }
         return Optional.of(given.build());
     }

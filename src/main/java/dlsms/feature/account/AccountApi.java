@@ -310,10 +310,6 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
         }
         StaffRole role = StaffRole.fromExternalName(given.getRole().name().toLowerCase(Locale.ROOT))
                 .orElse(defaultRole);
-        if (role == StaffRole.ADMINISTRATOR && given.getBranchesCount() > 0 && !given.getAllBranches()) {
-            return Convert.badValue(
-                    "staff_of", "an administrator can't be limited to some branches: choose manager, or name none");
-        }
         return Result.ok(new Assignment(role, given.getBranchesList(), given.getAllBranches()));
     }
 
