@@ -152,7 +152,8 @@ class StaffHistoryTest {
         open("log", "en");
         String told = browser.run("""
                 const { describeEntry } = await import('/modules/staff/audit/entry-texts.js');
-                return JSON.parse(arguments[0]).entries.map(entry => describeEntry(entry, String))
+                const placeName = (branch, area) => area || branch;
+                return JSON.parse(arguments[0]).entries.map(entry => describeEntry(entry, placeName))
                   .map(({ parts, details }) => [parts.map(part => part.text).join(''), ...details].join(' | '))
                   .join('\\n');
                 """, entries).toString();

@@ -104,7 +104,7 @@ class StaffLoansTest {
         browser.set(
                 "dialog [name=last_day]",
                 LocalDate.ofInstant(now, ZoneOffset.UTC).plusDays(40).toString());
-        browser.await("dialog button.main", "and cancel 1 reservation");
+        browser.await("dialog button.main", "and move 1 reservation");
         assertThat(browser.texts("dialog [name=reason]")).isEmpty();
         browser.rest();
         checkLayout("lend");
