@@ -69,7 +69,7 @@ class StaffWarningsTest {
         String day = LocalDate.ofInstant(noon, ZoneOffset.UTC).toString();
         Stream.of("first", "last").forEach(field -> browser.set("dialog [name=" + field + "]", day));
         browser.fill("dialog [name=reason]", "Water damage");
-        browser.await("dialog .closing-effects", "Move 1 to similar seats in other areas, and cancel 1");
+        browser.await("dialog .closing-effects", "Move 1 to a similar seat in another area, and cancel 1");
         browser.await("dialog .sample-message", "You now have seat G1 (Garden)");
         browser.await("dialog .sample-message", "Water damage. If that doesn’t suit you");
         check("close-areas");

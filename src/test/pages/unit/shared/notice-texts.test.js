@@ -17,3 +17,9 @@ test('no notice promises what a block or another suspension can prevent', () => 
     assert.doesNotMatch(textOf(kind), /you can /i, kind);
   }
 });
+
+test('a pending request that the library has moved is not presented as granted', () => {
+  const moved = { kind: 'MOVED', interrupted: true, start_time: '2027-01-11T12:00Z', end_time: '2027-01-11T14:00Z' };
+  assert.match(noticeText(moved, { seat: 'R2' }), /^You now have/);
+  assert.match(noticeText({ ...moved, pending: true }, { seat: 'R2' }), /^Your reservation has changed.*R2.*penalty/);
+});

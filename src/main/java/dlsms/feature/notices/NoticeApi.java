@@ -56,6 +56,7 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
         notice.reservation()
                 .ifPresent(reservation -> message.setReservationId(reservation.number())
                         .setInterrupted(reservation.details().interrupted())
+                        .setPending(reservation.isPending())
                         .setStartTime(Convert.timestamp(reservation.slot().start()))
                         .setEndTime(Convert.timestamp(reservation.slot().end())));
         return message.build();

@@ -61,6 +61,7 @@ public final class ChangePreviewProtos {
         stay.after()
                 .ifPresent(next -> message.setNewSeat(next.seat().displayName())
                         .setNewArea(next.seat().area())
+                        .setPending(next.reservation().isPending())
                         .setNewStartTime(
                                 Convert.timestamp(next.reservation().slot().start()))
                         .setNewEndTime(

@@ -64,6 +64,20 @@ class ClosedAreasOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void previewAndNoticeSayThatAMovedRequestStillAwaitsApproval() {
+        staff.ok("POST /v1/bookingRules:set", "{'branch':'City','approval_hours':24}");
+        JsonCalls cem = JsonCalls.student(node, "cem");
+        cem.ok("POST /v1/reservations", "{'seat_id':%d,%s}".formatted(upper, hours(day, 16, 18)));
+
+        JsonObject preview = staff.ok("POST /v1/openingHours:previewSpecialDays", closure(""));
+        staff.ok("POST /v1/openingHours:setSpecialDays", closure(""));
+
+        assertThat(preview.toString()).containsOnlyOnce("\"pending\":true");
+        assertThat(cem.get("/v1/users/me/notices").toString()).contains("MOVED", "\"pending\":true");
+        assertThat(ada.get("/v1/users/me/notices").toString()).contains("MOVED").doesNotContain("\"pending\":true");
+    }
+
+    @Test
     void staffCanCancelAllInstead() {
         staff.ok("POST /v1/openingHours:setSpecialDays", closure(",'cancel_all':true"));
 

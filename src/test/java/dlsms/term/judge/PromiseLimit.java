@@ -59,7 +59,7 @@ public enum PromiseLimit {
 
     SIMILAR_SEAT(
             9, "A similar seat is in the same library, has all features of yours, and is free for your whole time."),
-    AREA_CONDITIONS(9, "An area is left out if it doesn't admit you, or needs more people or an approval."),
+    AREA_CONDITIONS(9, "An area is left out if it doesn't admit you, needs more people or an approval, or is kept for walk-ins or a draw."),
     CANCEL_ALL(9, "Staff can choose to cancel all reservations instead."),
     LAST_MINUTES(9, "If you are checked in, you get no other seat for less than your last 15 minutes."),
     FREED_BY_THE_CHANGE(9, "A seat that the same change frees or adds isn't given to you.");

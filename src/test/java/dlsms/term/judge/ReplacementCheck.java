@@ -11,8 +11,11 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.state.DrawBook;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -95,7 +98,20 @@ final class ReplacementCheck {
                                                 > old.party().people()
                                         || rules.isEnabled(BookingRule.CONFIRMATIONS_MIN)));
         return !Scope.of(seat).equals(Scope.of(observations.seat(old.seat())))
-                && (hasRoomRules || isKeptOut(old, seat, slot));
+                && (hasRoomRules || isKeptOut(old, seat, slot) || isKeptForOthers(old, seat, slot));
+    }
+
+    /** Returns whether the seat is kept for people who come at that time, or for the entrants of a draw. */
+    private boolean isKeptForOthers(Reservation reservation, Seat seat, Slot slot) {
+        Instant now = observations.now();
+        LocalDate day = observations.calendar(seat.id()).openingDay(slot.end().minusMillis(1));
+        DrawBook draws = observations.state.draws();
+        return settings(reservation, seat, slot)
+                        .anyMatch(rules -> rules.allowsOnlyWalkIns()
+                                || rules.isEnabled(BookingRule.ONLY_FOR_NOW) && slot.start().isAfter(now))
+                || draws.drawTime(Scope.of(seat), day)
+                        .filter(time -> time.isAfter(now) || draws.isInProgress(seat.branch(), day, now))
+                        .isPresent();
     }
 
     private boolean isKeptOut(Reservation reservation, Seat seat, Slot slot) {
@@ -130,6 +146,9 @@ final class ReplacementCheck {
         }
         if (isKeptOut(given, seat, slot) && !isKeptOut(given, own, slot)) {
             report("a replacement is in an area that doesn't admit its user", given, seat);
+        }
+        if (isKeptForOthers(given, seat, slot) && !isKeptForOthers(given, own, slot)) {
+            report("a replacement is kept for walk-ins or a draw", given, seat);
         }
         if (!step.notifies(given.user(), PersonalNotice.Kind.MOVED)) {
             report("a user is not told of the replacement", given, seat);

@@ -6,15 +6,19 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.Party;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.state.DrawBook;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.accounts.UserRules;
 import dlsms.core.rules.context.BookingAttempt;
 import dlsms.core.rules.context.BookingPath;
+import dlsms.core.rules.context.OpeningPeriods;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.eligibility.BookingRuleChecks;
-import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,28 +32,24 @@ import java.util.List;
  */
 record SeatNeed(Reservation reservation, Seat seat, Slot slot, List<String> features) {
 
-    private static final long SECONDS_PER_DAY = Duration.ofDays(1).toSeconds();
-
     private static final List<BookingRule> ADMISSION_RULES = List.of(
             BookingRule.GROUPS_ONLY,
             BookingRule.GROUPS_EXCLUDED,
             BookingRule.PEOPLE_MIN,
             BookingRule.CONFIRMATIONS_MIN,
-            BookingRule.APPROVAL_HOURS);
+            BookingRule.APPROVAL_HOURS,
+            BookingRule.ONLY_FOR_NOW);
 
     SeatNeed(Reservation reservation, Seat seat, Slot slot) {
         this(reservation, seat, slot, seat.features());
     }
 
     /**
-     * The order in which needs are served. On each day, those that the fewest seats meet come first, then the earliest
-     * start, and then the oldest reservation.
+     * The order in which needs are served. Those that the fewest seats meet come first, then the earliest start, and
+     * then the oldest reservation.
      */
     static int compare(SeatNeed one, SeatNeed other) {
-        int order = Long.compare(one.epochDay(), other.epochDay());
-        if (order == 0) {
-            order = Boolean.compare(other.seat.isAccessible(), one.seat.isAccessible());
-        }
+        int order = Boolean.compare(other.seat.isAccessible(), one.seat.isAccessible());
         if (order == 0) {
             order = Integer.compare(other.people(), one.people());
         }
@@ -60,10 +60,6 @@ record SeatNeed(Reservation reservation, Seat seat, Slot slot, List<String> feat
             order = Slot.ORDER.compare(one.slot, other.slot);
         }
         return order == 0 ? one.reservation.stayId().compareTo(other.reservation.stayId()) : order;
-    }
-
-    private long epochDay() {
-        return slot.start().getEpochSecond() / SECONDS_PER_DAY;
     }
 
     /** If no party size was given, the party may need the room's full capacity. */
@@ -80,8 +76,9 @@ record SeatNeed(Reservation reservation, Seat seat, Slot slot, List<String> feat
     }
 
     /**
-     * Returns whether the user may sit in the other seat's area. A condition doesn't count if the user fails it at the
-     * reserved seat too, because staff have waived it or it is newer than the reservation. Limits on time never count.
+     * Returns whether the user may sit in the other seat's area, and its seats aren't kept for walk-ins or a draw. A
+     * condition doesn't count if the user fails it at the reserved seat too, because staff have waived it or it is
+     * newer than the reservation. Limits on time never count.
      */
     boolean isAdmittedTo(RuleContext context, Seat other) {
         List<Outcome.Rejected> unmet = unmetConditions(context, other);
@@ -91,6 +88,9 @@ record SeatNeed(Reservation reservation, Seat seat, Slot slot, List<String> feat
     private List<Outcome.Rejected> unmetConditions(RuleContext context, Seat at) {
         List<Outcome.Rejected> unmet = new ArrayList<>();
         UserRules.checkMayReserve(context, reservation.user(), at).ifPresent(unmet::add);
+        if (awaitsDraw(context, at)) {
+            unmet.add(Refusal.DRAW_UNDER_WAY.rejected());
+        }
         if (!hasAdmissionRules(context)) {
             return unmet;
         }
@@ -111,8 +111,26 @@ record SeatNeed(Reservation reservation, Seat seat, Slot slot, List<String> feat
             if (rules.isEnabled(BookingRule.APPROVAL_HOURS)) {
                 unmet.add(Refusal.APPROVAL_NEEDED.rejected());
             }
+            if (rules.isEnabled(BookingRule.ONLY_FOR_NOW) && slot.start().isAfter(context.now())) {
+                unmet.add(Refusal.ONLY_FOR_NOW.rejected());
+            }
+            if (rules.allowsOnlyWalkIns()) {
+                unmet.add(Refusal.ONLY_SITTING_DOWN.rejected());
+            }
         }
         return unmet;
+    }
+
+    private boolean awaitsDraw(RuleContext context, Seat at) {
+        if (!context.state().rules().isSet(BookingRule.DAILY_DRAW)) {
+            return false;
+        }
+        DrawBook draws = context.state().draws();
+        LocalDate day = OpeningPeriods.lastOpeningDay(context.calendar(at), slot);
+        Instant now = context.now();
+        return draws.drawTime(Scope.of(at), day)
+                .filter(time -> time.isAfter(now) || draws.isDue(now) && draws.isInProgress(at.branch(), day, now))
+                .isPresent();
     }
 
     private static boolean hasAdmissionRules(RuleContext context) {

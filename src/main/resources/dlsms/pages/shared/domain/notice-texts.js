@@ -6,6 +6,13 @@ import { suspensionText } from './suspensions.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
 
+/**
+ * Names the seat that the library has given instead. A request that is still pending isn't the user's room yet.
+ * @param {{pending?: boolean}} moved
+ * @param {import('../base/words.js').Values} values
+ */
+export const relocationHeadline = ({ pending }, values) => say(pending ? 'news.moved' : 'news.relocated', values);
+
 /** Says why the library has changed a seat, and that cancelling is free. */
 export const relocationAdvice = (reason = '') =>
   say(reason ? 'news.relocated-why' : 'news.relocated-why-short', { reason: reason.replace(/[.。]$/, '') });
@@ -28,7 +35,7 @@ export function noticeText(notice, seatValues) {
       return say('news.cancelled', { ...seatValues, when }) + reasonSuffix;
     case 'MOVED':
       return notice.interrupted
-        ? `${say('news.relocated', { ...seatValues, when })} ${relocationAdvice(notice.reason)}`
+        ? `${relocationHeadline(notice, { ...seatValues, when })} ${relocationAdvice(notice.reason)}`
         : say('news.moved', { ...seatValues, when }) + reasonSuffix;
     case 'CHANGED':
       return say('news.changed', { ...seatValues, when }) + reasonSuffix;

@@ -62,7 +62,7 @@ export const effectsText = (preview) =>
 export function actionWithEffect(action, preview) {
   const name = reservationEffects.find((each) => countOf(preview, each));
   if (name && name !== 'moved' && preview.moved_count) {
-    return say(`effect.do-moved-and-${name}`, { action, moved: preview.moved_count, lost: countOf(preview, name) });
+    return sayCount(`effect.do-moved-and-${name}`, preview.moved_count, { action, lost: countOf(preview, name) });
   }
   if (name) {
     return sayCount(`effect.do-${name}`, countOf(preview, name), { action });

@@ -5,7 +5,7 @@ import { ask } from '../../shared/api/api.js';
 import { formatDatedPeriod, isoDate, libraryNow } from '../../shared/base/times.js';
 import { say, sayCount } from '../../shared/base/words.js';
 import { textContext } from '../../shared/domain/availability.js';
-import { relocationAdvice } from '../../shared/domain/notice-texts.js';
+import { relocationAdvice, relocationHeadline } from '../../shared/domain/notice-texts.js';
 import { daysAfter } from '../../shared/domain/slots.js';
 import { showChangeDialog } from '../common/change-dialog.js';
 import { affectedCount, affectedList, effectsText, newSeatValues } from '../common/change-preview.js';
@@ -85,7 +85,7 @@ function effects(preview, cancelsAll, onChoice) {
   const { moved_count: moved = 0, cancelled_count: lost = 0 } = preview;
   const count = affectedCount(preview);
   const hasChoice = moved > 0 || (cancelsAll && count > 0);
-  const moveText = say(moved && lost ? 'closing.move-some' : 'closing.move', { moved, lost });
+  const moveText = moved && lost ? sayCount('closing.move-some', moved, { lost }) : sayCount('closing.move', count);
   const radio = (/** @type {string} */ value, /** @type {string} */ text) => html`
     <label class="box"><input type="radio" name="reservations" value=${value} @change=${onChoice}
       .checked=${cancelsAll === (value === 'cancel')}> ${text}</label>`;
@@ -115,7 +115,7 @@ function sampleMessage({ reservations = [] }, reason = '') {
   const when = formatDatedPeriod(sample.new_start_time ?? sample.start_time, sample.end_time);
   const [headline, advice] =
     sample.effect === 'MOVED'
-      ? [say('news.relocated', { ...newSeatValues(sample), when }), relocationAdvice(reason)]
+      ? [relocationHeadline(sample, { ...newSeatValues(sample), when }), relocationAdvice(reason)]
       : [
           say('news.cancelled', { seat: sample.seat, context: textContext(sample.group_room), when }),
           reason && say('news.reason', { reason }),

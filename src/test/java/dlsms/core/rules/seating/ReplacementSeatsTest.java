@@ -34,7 +34,9 @@ import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
 import dlsms.feature.settings.RuleFiles;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -140,6 +142,59 @@ class ReplacementSeatsTest {
     }
 
     @Test
+    void accessibleDeskComesFirstEvenIfItsStayStartsAfterMidnightInUtc() {
+        Instant midnight = TODAY.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant();
+        var early = new Slot(midnight.minus(Duration.ofHours(2)), midnight.plus(Duration.ofHours(2)));
+        var late = new Slot(midnight, midnight.plus(Duration.ofHours(3)));
+        Reservation plain = accepted(ben.reserves(seat("Upper"), early));
+        Reservation stepFree = accepted(ann.reserves(seat("Upper", SeatFeature.ACCESSIBLE, 1), late));
+        SeatId spare = seat("Ground", SeatFeature.ACCESSIBLE, 1);
+
+        close(plain.seat(), stepFree.seat());
+
+        assertThat(latest(stepFree).seat()).isEqualTo(spare);
+        assertThat(latest(plain).status()).isEqualTo(Status.CANCELLED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void areaWithADrawReceivesReservationsOnlyAfterIt(boolean isDrawn) {
+        Reservation made = accepted(ann.reserves(seat("Upper"), isDrawn ? AFTERNOON : Library.hours(25, 27)));
+        SeatId drawn = seat("Special");
+        SeatId open = seat("Ground");
+        setRules("{branch: 'City', area: 'Special', daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+
+        close(made.seat());
+
+        assertThat(latest(made).seat()).isEqualTo(isDrawn ? drawn : open);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"only_for_now: true", "daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'"})
+    void conditionThatTheOldSeatHasTooPreventsNoMove(String rules) {
+        Reservation made = accepted(ann.reserves(seat("Upper"), Library.hours(25, 27)));
+        SeatId dry = seat("Ground");
+        setRules("{%s}".formatted(rules));
+
+        close(made.seat());
+
+        assertThat(latest(made).seat()).isEqualTo(dry);
+    }
+
+    @Test
+    void stayThatIsUnderWayMovesToAnAreaThatIsReservedOnlyForNow() {
+        Reservation stay = accepted(ann.sitsDown(seat("Upper"), Library.hour(8)));
+        seat("Lobby");
+        SeatId dry = seat("Ground");
+        setRules("{branch: 'City', area: 'Lobby', only_for_now: true, reserve_before_minutes: 1}");
+        setRules("{branch: 'City', area: 'Ground', only_for_now: true}");
+
+        close(stay.seat());
+
+        assertThat(latest(stay).seat()).isEqualTo(dry);
+    }
+
+    @Test
     void partyGetsTheSmallestRoomThatHoldsIt() {
         Reservation made = accepted(ann.reservesFor(5, seat("Upper", SeatFeature.GROUP_ROOM, 8), AFTERNOON));
         seat("Ground", SeatFeature.GROUP_ROOM, 4);
@@ -153,7 +208,15 @@ class ReplacementSeatsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"groups_only: 'doctoral'", "approval_hours: 24", "people_min: 4", "confirmations_min: 2"})
+    @ValueSource(
+            strings = {
+                "groups_only: 'doctoral'",
+                "approval_hours: 24",
+                "people_min: 4",
+                "confirmations_min: 2",
+                "only_for_now: true",
+                "only_for_now: true, reserve_before_minutes: 1"
+            })
     void areaThatWouldNotAdmitTheUserIsSkipped(String rule) {
         Reservation made = accepted(ann.reservesFor(2, seat("Upper", SeatFeature.GROUP_ROOM, 6), AFTERNOON));
         seat("Special", SeatFeature.GROUP_ROOM, 6);
