@@ -58,8 +58,8 @@ final class SimulatedRecords implements LibraryRecords {
     }
 
     @Override
-    public List<Reservation> readPastWithRoomAnswer(UserId user) {
-        return disk.records().readPastWithRoomAnswer(user);
+    public List<Reservation> readPastWithPersonalInput(UserId user) {
+        return disk.records().readPastWithPersonalInput(user);
     }
 
     @Override

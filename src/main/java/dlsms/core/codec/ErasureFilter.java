@@ -70,8 +70,8 @@ public final class ErasureFilter {
         return switch (value) {
             case UserRecord user when isErased.test(user.getId()) -> unlessEqual(user, withoutPersonalData(user));
             case ReservationRecord room
-            when !room.getRoomAnswer().isEmpty() && isErased.test(room.getUserId()) ->
-                room.toBuilder().clearRoomAnswer().build();
+            when ReservationCodec.hasPersonalInput(room) && isErased.test(room.getUserId()) ->
+                room.toBuilder().clearRoomAnswer().clearRequestedFeatures().build();
             case WaiterNotified notified
             when isErased.test(notified.getEntry().getUserId()) ->
                 unlessEqual(

@@ -5,6 +5,7 @@ import dlsms.core.model.Party;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.Stay;
 import dlsms.core.model.command.ImportReservations;
@@ -66,6 +67,7 @@ public final class ReservationCodec {
         record.setContinued(details.stay().continued()).setInterrupted(details.interrupted());
         record.setExtensions(details.extensions()).setNoCheckIn(details.noCheckIn());
         record.setRoomAnswer(details.roomAnswer());
+        details.requestedFeatures().forEach(feature -> record.addRequestedFeatures(feature.storedName()));
         details.countedFrom().map(Micros::of).ifPresent(record::setCountedFrom);
         details.problem()
                 .ifPresent(
@@ -124,7 +126,19 @@ public final class ReservationCodec {
                         : Optional.of(new SeatProblem(
                                 decodeProblemKind(record.getProblem()), Micros.toInstant(record.getProblemTime()))),
                 record.getRoomAnswer(),
-                ValueCodec.optionalInstant(record.hasCountedFrom(), record.getCountedFrom()));
+                ValueCodec.optionalInstant(record.hasCountedFrom(), record.getCountedFrom()),
+                record.getRequestedFeaturesList().stream().map(ReservationCodec::decodeRequestedFeature).toList());
+    }
+
+    private static SeatFeature decodeRequestedFeature(String name) {
+        return SeatFeature.ofStoredName(name)
+                .filter(SeatFeature.COMFORTS::contains)
+                .orElseThrow(() -> new CorruptDataException("unknown requested feature " + name));
+    }
+
+    /** The equivalent of {@link Reservation#hasPersonalInput} for an encoded reservation. */
+    public static boolean hasPersonalInput(ReservationRecord record) {
+        return !record.getRoomAnswer().isEmpty() || record.getRequestedFeaturesCount() > 0;
     }
 
     static ReservationStatus encode(Reservation.Status status) {

@@ -204,12 +204,13 @@ public record Reservation(
         return !details.uncounted() && details.source().isEmpty() && created.isBefore(moment);
     }
 
-    public boolean hasRoomAnswer() {
-        return !details.roomAnswer().isEmpty();
+    /** Returns whether there is a room answer or a requested feature. Both are erased with the user's account. */
+    public boolean hasPersonalInput() {
+        return !details.roomAnswer().isEmpty() || !details.requestedFeatures().isEmpty();
     }
 
-    public Reservation withoutRoomAnswer() {
-        return hasRoomAnswer() ? with(details.withRoomAnswer("")) : this;
+    public Reservation withoutPersonalInput() {
+        return hasPersonalInput() ? with(details.withRoomAnswer("").withRequestedFeatures(List.of())) : this;
     }
 
     public Party party() {

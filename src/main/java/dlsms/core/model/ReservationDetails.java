@@ -5,8 +5,10 @@ import dlsms.core.model.value.Proof;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.StableHash;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Optional reservation properties. Add new fields here rather than to {@link Reservation}: they are then preserved
@@ -27,6 +29,8 @@ import java.util.function.Consumer;
  * @param roomAnswer the user's answer to {@link BookingRule#ROOM_QUESTION}, or an empty string
  * @param countedFrom the time from which quotas count the reservation. When a user extends an uncounted reservation,
  *     this is set to the previous end, so that only the extension counts
+ * @param requestedFeatures the {@link SeatFeature#COMFORTS} that the user asked for. Other features are left out,
+ *     because asking for them can reveal something about the user's health
  */
 public record ReservationDetails(
         Optional<Origin> origin,
@@ -42,7 +46,8 @@ public record ReservationDetails(
         boolean noCheckIn,
         Optional<SeatProblem> problem,
         String roomAnswer,
-        Optional<Instant> countedFrom) {
+        Optional<Instant> countedFrom,
+        List<SeatFeature> requestedFeatures) {
 
     /** The default details. Nearly all reservations share this instance. */
     public static final ReservationDetails DEFAULT = new ReservationDetails(
@@ -59,10 +64,14 @@ public record ReservationDetails(
             false,
             Optional.empty(),
             "",
-            Optional.empty());
+            Optional.empty(),
+            List.of());
 
     public ReservationDetails {
         stay = Defaults.shared(stay, Stay.SINGLE_RESERVATION);
+        requestedFeatures = requestedFeatures.isEmpty()
+                ? List.of()
+                : SeatFeature.COMFORTS.stream().filter(requestedFeatures::contains).toList();
     }
 
     /** The original reservation, before any moves. Each move creates a reservation with a new number. */
@@ -145,6 +154,17 @@ public record ReservationDetails(
         return copyWith(copy -> copy.countedFrom = value);
     }
 
+    public ReservationDetails withRequestedFeatures(List<SeatFeature> value) {
+        return copyWith(copy -> copy.requestedFeatures = value);
+    }
+
+    /** Returns a copy that also has these requested features. */
+    public ReservationDetails plusRequestedFeatures(List<SeatFeature> more) {
+        return more.isEmpty()
+                ? this
+                : withRequestedFeatures(Stream.concat(requestedFeatures.stream(), more.stream()).toList());
+    }
+
     private ReservationDetails copyWith(Consumer<Copy> change) {
         var copy = new Copy();
         change.accept(copy);
@@ -162,7 +182,8 @@ public record ReservationDetails(
                 copy.noCheckIn,
                 copy.problem,
                 copy.roomAnswer,
-                copy.countedFrom);
+                copy.countedFrom,
+                copy.requestedFeatures);
         return result.equals(this) ? this : result;
     }
 
@@ -185,6 +206,7 @@ public record ReservationDetails(
         Optional<SeatProblem> problem = problem();
         String roomAnswer = roomAnswer();
         Optional<Instant> countedFrom = countedFrom();
+        List<SeatFeature> requestedFeatures = requestedFeatures();
     }
 
     /** Adds this record to the hash. Unset fields are skipped. */
@@ -218,5 +240,6 @@ public record ReservationDetails(
         if (!roomAnswer.isEmpty()) {
             hash.add("room answer").add(roomAnswer);
         }
+        requestedFeatures.forEach(feature -> hash.add("requested").add(feature.storedName()));
     }
 }

@@ -30,6 +30,9 @@ public record SeatFeature(String fieldName) implements NamedField, Comparable<Se
     /** The order affects encoded seats and the state's hash, so it must not change. */
     public static final List<SeatFeature> BUILT_IN = List.of(WINDOW, QUIET, ACCESSIBLE, STANDING, GROUP_ROOM);
 
+    /** The features that a replacement seat may lack, unless the user asked for them. */
+    public static final List<SeatFeature> COMFORTS = List.of(WINDOW, QUIET);
+
     /** The ids of all built-in features, including power and a monitor. */
     public static final List<String> BUILT_IN_IDS = Stream.concat(
                     Stream.of(Seat.POWER, Seat.MONITOR), BUILT_IN.stream().map(SeatFeature::fieldName))

@@ -118,15 +118,12 @@ final class PendingWrite {
         reservations.forEach(reservation -> pastReservations.put(reservation.id(), reservation));
     }
 
-    /**
-     * Removes the user's answers to the room question (the rule {@code ROOM_QUESTION}) from the user's past
-     * reservations, both on disk and in this batch.
-     */
-    void eraseRoomAnswers(UserId user, LibraryRecords records) {
-        records.readPastWithRoomAnswer(user).forEach(stored -> pastReservations.putIfAbsent(stored.id(), stored));
+    /** Removes room answers and requested features from the user's past reservations, on disk and in this batch. */
+    void erasePersonalInput(UserId user, LibraryRecords records) {
+        records.readPastWithPersonalInput(user).forEach(stored -> pastReservations.putIfAbsent(stored.id(), stored));
         for (Map.Entry<ReservationId, Reservation> each : pastReservations.entrySet()) {
-            if (each.getValue().user().equals(user) && each.getValue().hasRoomAnswer()) {
-                each.setValue(each.getValue().withoutRoomAnswer());
+            if (each.getValue().user().equals(user) && each.getValue().hasPersonalInput()) {
+                each.setValue(each.getValue().withoutPersonalInput());
                 rewrittenIds.add(each.getKey());
             }
         }

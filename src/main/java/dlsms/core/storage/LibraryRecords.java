@@ -52,10 +52,10 @@ public interface LibraryRecords {
     List<Reservation> pastOf(UserId user, int max);
 
     /**
-     * Returns the user's past reservations that contain an answer to the room question (the rule
-     * {@code ROOM_QUESTION}). Doesn't read the user's other reservations.
+     * Returns the user's past reservations that have {@linkplain Reservation#hasPersonalInput personal input}. Doesn't
+     * read the user's other reservations.
      */
-    List<Reservation> readPastWithRoomAnswer(UserId user);
+    List<Reservation> readPastWithPersonalInput(UserId user);
 
     /** Returns at most {@code max} past reservations of all users, from the id {@code last} downwards. Thread-safe. */
     List<Reservation> pastReservationsUpTo(ReservationId last, int max);

@@ -234,8 +234,8 @@ public final class LibraryStore implements LibraryRecords, StoredHistory {
     }
 
     @Override
-    public List<Reservation> readPastWithRoomAnswer(UserId user) {
-        return database.readOrReportCorruption(() -> pastRecords.findWithRoomAnswer(user));
+    public List<Reservation> readPastWithPersonalInput(UserId user) {
+        return database.readOrReportCorruption(() -> pastRecords.findWithPersonalInput(user));
     }
 
     @Override

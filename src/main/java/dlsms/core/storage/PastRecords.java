@@ -24,11 +24,11 @@ final class PastRecords {
     static final byte ID_INDEX_PREFIX = 'n';
 
     /**
-     * The key prefix of an index of the reservations that contain an answer to the room question. Erasing an account
+     * The key prefix of an index of the reservations that have a room answer or requested features. Erasing an account
      * uses this index instead of reading the user's whole history. An index entry stays until its reservation is
      * deleted.
      */
-    static final byte ROOM_ANSWER_INDEX_PREFIX = 'a';
+    static final byte PERSONAL_INPUT_INDEX_PREFIX = 'a';
 
     private final RocksDatabase database;
 
@@ -44,8 +44,8 @@ final class PastRecords {
         byte[] userKey = userKey(user, id);
         batch.put(ColumnFamily.PAST, userKey, reservation);
         batch.put(ColumnFamily.PAST, idKey(id), Integer.BYTES, payload -> payload.putInt(user.value()));
-        if (!reservation.getRoomAnswer().isEmpty()) {
-            batch.put(ColumnFamily.PAST, key(ROOM_ANSWER_INDEX_PREFIX, user, id), 0, payload -> {});
+        if (ReservationCodec.hasPersonalInput(reservation)) {
+            batch.put(ColumnFamily.PAST, key(PERSONAL_INPUT_INDEX_PREFIX, user, id), 0, payload -> {});
         }
     }
 
@@ -54,7 +54,7 @@ final class PastRecords {
         batch.delete(ColumnFamily.LIVE, BigEndianKeys.ofNumber(reservation.id().value()));
         batch.delete(ColumnFamily.PAST, userKey(reservation.user(), reservation.id()));
         batch.delete(ColumnFamily.PAST, idKey(reservation.id()));
-        batch.delete(ColumnFamily.PAST, key(ROOM_ANSWER_INDEX_PREFIX, reservation.user(), reservation.id()));
+        batch.delete(ColumnFamily.PAST, key(PERSONAL_INPUT_INDEX_PREFIX, reservation.user(), reservation.id()));
     }
 
     Optional<Reservation> find(ReservationId id) {
@@ -76,14 +76,14 @@ final class PastRecords {
         return result.map(bytes -> decode(userKey, bytes));
     }
 
-    List<Reservation> findWithRoomAnswer(UserId user) {
+    List<Reservation> findWithPersonalInput(UserId user) {
         var result = new ArrayList<Reservation>();
-        byte[] prefix = prefix(ROOM_ANSWER_INDEX_PREFIX, user);
-        byte[] end = key(ROOM_ANSWER_INDEX_PREFIX, user, new ReservationId(Integer.MAX_VALUE));
+        byte[] prefix = prefix(PERSONAL_INPUT_INDEX_PREFIX, user);
+        byte[] end = key(PERSONAL_INPUT_INDEX_PREFIX, user, new ReservationId(Integer.MAX_VALUE));
         try (Cursor cursor = database.cursorBefore(ColumnFamily.PAST, end)) {
             for (cursor.seek(prefix); cursor.isValid(); cursor.next()) {
                 var id = new ReservationId(ByteBuffer.wrap(cursor.key()).getInt(prefix.length));
-                find(id).filter(Reservation::hasRoomAnswer).ifPresent(result::add);
+                find(id).filter(Reservation::hasPersonalInput).ifPresent(result::add);
             }
         }
         return result;

@@ -128,7 +128,8 @@ final class DataCategoryProtos {
     private void addReservations() {
         add(
                 "reservations",
-                "reservations: seat, times, check-in and its proof, breaks, reports of an empty seat, guests and their"
+                "reservations: seat, times, a wish for a window or quiet,"
+ + " check-in and its proof, breaks, reports of an empty seat, guests and their"
                         + " answers, who of them is in the room while it is in use, approval, outcome;"
                         + " the answer to a room question, which an erasure deletes",
                 "to give out seats and rooms, and for reports",

@@ -56,6 +56,7 @@ public final class ReservationProtos {
         reservation.details().series().ifPresent(first -> message.setSeriesId(first.value()));
         reservation.details().proof().map(Proof::apiName).ifPresent(message::setProof);
         reservation.details().countedFrom().map(Convert::timestamp).ifPresent(message::setCountedFromTime);
+        reservation.details().requestedFeatures().forEach(feature -> message.addRequestedFeatures(feature.fieldName()));
         if (!reservation.party().equals(dlsms.core.model.Party.NONE)) {
             message.setParty(toPartyProto(detail));
         }
@@ -110,13 +111,14 @@ public final class ReservationProtos {
 
     /**
      * Converts a reservation for one of its guests. The result includes the host's name. It omits the host's student
-     * ID, the proof of presence, the host's answer to the room's question, and the other guests.
+     * ID, the proof of presence, the host's room answer and requested features, and the other guests.
      */
     public static Reservation forGuest(Reservations.Detail detail, UserId guest) {
         Reservation.Builder message = of(detail).toBuilder()
                 .clearStudentId()
                 .clearProof()
                 .clearRoomAnswer()
+                .clearRequestedFeatures()
                 .setNextStep(of(detail.nextStep().seenBy(guest, detail.reservation())));
         message.getPartyBuilder().clearGuests();
         detail.reservation()

@@ -127,8 +127,8 @@ class ChangeListenerTest {
         }
 
         @Override
-        public List<Reservation> readPastWithRoomAnswer(UserId user) {
-            return held.readPastWithRoomAnswer(user);
+        public List<Reservation> readPastWithPersonalInput(UserId user) {
+            return held.readPastWithPersonalInput(user);
         }
 
         @Override

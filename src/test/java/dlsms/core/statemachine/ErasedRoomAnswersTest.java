@@ -7,6 +7,9 @@ import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Policy;
 import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
+import dlsms.core.model.SeatCriteria;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.SeatPreference;
 import dlsms.core.model.command.AccountCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.NameRetentionCommand;
@@ -16,6 +19,7 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.SeatChanges;
 import dlsms.core.storage.DecodedRecords;
 import dlsms.core.storage.FolderVerification;
 import dlsms.core.storage.LibraryStore;
@@ -96,6 +100,36 @@ class ErasedRoomAnswersTest {
 
             assertThat(DecodedRecords.of(database).get("outbox"))
                     .filteredOn(entry -> entry.contains("Seminar"))
+                    .isNotEmpty()
+                    .allMatch(entry -> entry.contains("user_id: 2 seat_id"));
+        }
+    }
+
+    @Test
+    void erasureRemovesRequestedFeaturesFromMemoryAndDisk() {
+        log.add(new LibraryCommand.ChangeSeat(
+                new SeatId(1), SeatChanges.equipped(SeatFeature.QUIET, 1), LibraryCommand.WhenReserved.REFUSE));
+        var quiet = new SeatPreference(Optional.empty(), new Scope("Main", ""), List.of("quiet"), Optional.empty());
+        for (UserId user : List.of(BEN, ANN, ANN)) {
+            log.after(Duration.ofDays(3)).add(new LibraryCommand.Tick());
+            var slot = new Slot(log.clock(), log.clock().plus(HOUR));
+            log.add(new LibraryCommand.ReserveAny(
+                    new SeatCriteria(user, slot, List.of(quiet), PartyRequest.ALONE), 1, false));
+        }
+        log.add(new LibraryCommand.EraseUser(ANN));
+
+        try (var database = new RocksDatabase(folder, new NodeId("n1"))) {
+            var machine = new LibraryMachine(new LibraryStore(database), Policy.DEFAULT);
+            log.all().forEach(entry -> machine.apply(List.of(entry)));
+            machine.runMaintenance();
+
+            assertThat(Stream.of(1, 2, 3)
+                            .map(offset -> new ReservationId(reservations + offset))
+                            .map(id -> machine.state().reservation(id).or(() -> machine.readPastReservation(id)))
+                            .map(found -> found.orElseThrow().details().requestedFeatures()))
+                    .containsExactly(List.of(SeatFeature.QUIET), List.of(), List.of());
+            assertThat(DecodedRecords.of(database).get("outbox"))
+                    .filteredOn(entry -> entry.contains("requested_features"))
                     .isNotEmpty()
                     .allMatch(entry -> entry.contains("user_id: 2 seat_id"));
         }

@@ -101,7 +101,7 @@ public final class DecodedRecords {
                         text(Frame.unwrap(family, key, record, ReservationRecord.parser()));
                     case PastRecords.ID_INDEX_PREFIX ->
                         "user_id: " + PastRecords.userOf(key, record).value();
-                    case PastRecords.ROOM_ANSWER_INDEX_PREFIX -> "has a room answer";
+                    case PastRecords.PERSONAL_INPUT_INDEX_PREFIX -> "has a room answer";
                     case AvailabilityRecords.KEY_PREFIX ->
                         AvailabilityRecords.decode(key, record).toString();
                     default -> TotalsRecords.decode(key, record).toString();

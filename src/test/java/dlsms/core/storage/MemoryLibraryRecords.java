@@ -177,9 +177,9 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
     }
 
     @Override
-    public List<Reservation> readPastWithRoomAnswer(UserId user) {
+    public List<Reservation> readPastWithPersonalInput(UserId user) {
         return past.values().stream()
-                .filter(each -> each.user().equals(user) && each.hasRoomAnswer())
+                .filter(each -> each.user().equals(user) && each.hasPersonalInput())
                 .toList();
     }
 

@@ -9,6 +9,7 @@ import dlsms.core.model.ImportSource;
 import dlsms.core.model.Party;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatProblem;
 import dlsms.core.model.Stay;
 import dlsms.core.model.value.Proof;
@@ -73,6 +74,7 @@ class ReservationFieldsTest {
                             Optional.of(new GuestRemoval(
                                     NOW, Optional.of(NOW.minusSeconds(1)), Optional.of(NOW.minusSeconds(2))))))),
             Map.entry("room_answer", ReservationDetails.DEFAULT.withRoomAnswer("Seminar")),
+            Map.entry("requested_features", ReservationDetails.DEFAULT.withRequestedFeatures(SeatFeature.COMFORTS)),
             Map.entry("extensions", ReservationDetails.DEFAULT.withExtensions(2)),
             Map.entry("no_check_in", ReservationDetails.DEFAULT.withNoCheckIn(true)),
             Map.entry("seat_problem", ReservationDetails.DEFAULT.with(new SeatProblem(SeatProblem.Kind.BROKEN, NOW))));
@@ -93,9 +95,9 @@ class ReservationFieldsTest {
             assertThat(ReservationCodec.decode(ReservationCodec.encode(example)))
                     .as("%s in ReservationCodec", field)
                     .isEqualTo(example);
-            if (example.hasRoomAnswer()) {
+            if (example.hasPersonalInput()) {
                 assertThat(RecordTable.toJson(example))
-                        .as("answers stay out of PostgreSQL")
+                        .as("personal input stays out of PostgreSQL")
                         .isEqualTo(RecordTable.toJson(PLAIN_RESERVATION));
             } else {
                 assertThat(RecordTable.toJson(example).get(field))

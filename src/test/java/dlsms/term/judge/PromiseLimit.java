@@ -58,7 +58,9 @@ public enum PromiseLimit {
     OWN_CHANGES(8, "By default, your own changes send no message and no emailed calendar entry."),
 
     SIMILAR_SEAT(
-            9, "A similar seat is in the same library, has all features of yours, and is free for your whole time."),
+            9,
+            "A similar seat is in the same library, has your seat's features, and is free for your whole time."
+                    + " It may lack a window or a quiet zone, unless you asked for that."),
     AREA_CONDITIONS(9, "An area is left out if it doesn't admit you, needs more people or an approval, or is kept for walk-ins or a draw."),
     CANCEL_ALL(9, "Staff can choose to cancel all reservations instead."),
     LAST_MINUTES(9, "If you are checked in, you get no other seat for less than your last 15 minutes."),

@@ -8,6 +8,7 @@ import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
@@ -16,6 +17,7 @@ import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -77,7 +79,15 @@ final class ReplacementCheck {
         return seat.branch().equals(own.branch())
                 && seat.isRoom() == own.isRoom()
                 && seat.details().people() >= people
-                && seat.features().containsAll(own.features());
+                && hasNeededFeatures(seat, old);
+    }
+
+    private boolean hasNeededFeatures(Seat seat, Reservation old) {
+        List<String> needed = new ArrayList<>(observations.seat(old.seat()).features());
+        Stream.of(SeatFeature.WINDOW, SeatFeature.QUIET)
+                .filter(feature -> !old.details().requestedFeatures().contains(feature))
+                .forEach(feature -> needed.remove(feature.fieldName()));
+        return seat.features().containsAll(needed);
     }
 
     private static boolean wasFreedBy(Step step, Seat seat) {
@@ -141,8 +151,11 @@ final class ReplacementCheck {
         }
         if (!seat.branch().equals(own.branch())
                 || seat.isRoom() != own.isRoom()
-                || !seat.features().containsAll(own.features())) {
+                || !hasNeededFeatures(seat, replacement.old())) {
             report("a replacement is not similar", given, seat);
+        }
+        if (!given.details().requestedFeatures().containsAll(replacement.old().details().requestedFeatures())) {
+            report("a replacement forgets what its user asked for", given, seat);
         }
         if (isKeptOut(given, seat, slot) && !isKeptOut(given, own, slot)) {
             report("a replacement is in an area that doesn't admit its user", given, seat);

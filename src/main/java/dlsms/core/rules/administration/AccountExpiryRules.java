@@ -122,7 +122,7 @@ public final class AccountExpiryRules {
         context.state()
                 .waitlistOf(user.id())
                 .forEach(entry -> events.add(LibraryEvent.Changed.removed(Cause.WAITLIST_LEFT, entry)));
-        events.addAll(ErasureRules.eraseRoomAnswers(context, user.id()));
+        events.addAll(ErasureRules.erasePersonalInput(context, user.id()));
         erasure.ifPresent(events::add);
         events.add(LibraryEvent.Changed.removed(
                 Cause.ACCOUNT_REMOVED, erasure.map(LibraryEvent.Changed::record).orElse(user)));

@@ -4,6 +4,9 @@ import dlsms.core.model.BookingRule;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Reservation.Status;
 import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.rules.context.Interruptions;
@@ -11,7 +14,9 @@ import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.context.SeatRequest;
 import dlsms.core.rules.context.Stays;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,6 +39,8 @@ public final class NewReservations {
                                 .rules(seat, request.user())
                                 .isEnabled(BookingRule.NO_CHECK_IN))
                         .isPresent();
+        ReservationDetails details =
+                needsNoCheckIn ? ReservationDetails.DEFAULT.withNoCheckIn(true) : ReservationDetails.DEFAULT;
         return new Reservation(
                 new ReservationId(context.state().lastIds().reservation() + 1 + uncommittedCount),
                 request.user(),
@@ -46,7 +53,21 @@ public final class NewReservations {
                         .seat(id)
                         .flatMap(seat -> BookingRuleChecks.checkInDeadline(
                                 context.forSlot(request.slot()), seat, request.user(), request.slot())),
-                needsNoCheckIn ? ReservationDetails.DEFAULT.withNoCheckIn(true) : ReservationDetails.DEFAULT);
+                details.plusRequestedFeatures(requestedFeatures(context, id, request)));
+    }
+
+    /** Returns the features of the request, and those of the waitlist entries whose offers it accepts. */
+    private static List<SeatFeature> requestedFeatures(RuleContext context, SeatId seat, SeatRequest request) {
+        if (!context.has(Behaviour.REPLACEMENT_SEATS)) {
+            return List.of();
+        }
+        List<String> ids = new ArrayList<>(request.features());
+        for (WaitlistEntry entry : context.state().offersOf(seat)) {
+            if (entry.user().equals(request.user()) && entry.offer().orElseThrow().slot().overlaps(request.slot())) {
+                entry.requirements().ifPresent(wanted -> ids.addAll(wanted.features()));
+            }
+        }
+        return ids.isEmpty() ? List.of() : SeatFeature.allOf(ids);
     }
 
     /** Returns the reservation at the new seat. It is checked in if the old one was. */

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Makes the reservations that replace those which one change displaces. */
 final class Relocations {
@@ -30,18 +31,32 @@ final class Relocations {
     /** Returns the new reservations by the ids of the old ones. */
     static Map<ReservationId, Reservation> of(RuleContext context, ReplacementSeats seats, List<SeatNeed> needs) {
         var relocations = new Relocations(context, seats);
+        // Somebody who needs an accessible desk gives up a window before such a desk goes to somebody who doesn't.
+        relocations.serve(needs.stream().filter(need -> need.seat().isAccessible()).toList());
+        relocations.serve(needs.stream().filter(need -> !need.seat().isAccessible()).toList());
+        return relocations.replacements;
+    }
+
+    /** Gives out the seats that have all features first, and then those that lack only comforts. */
+    private void serve(List<SeatNeed> needs) {
+        relocateInOrder(needs.stream());
+        relocateInOrder(needs.stream()
+                .filter(need -> !replacements.containsKey(need.reservation().id()))
+                .flatMap(need -> need.relaxed().stream()));
+    }
+
+    private void relocateInOrder(Stream<SeatNeed> needs) {
         List<SeatNeed> together = new ArrayList<>();
-        for (SeatNeed need : needs.stream().sorted(SeatNeed::compare).toList()) {
+        for (SeatNeed need : needs.sorted(SeatNeed::compare).toList()) {
             if (!together.isEmpty() && !sitTogether(together.getFirst(), need)) {
-                relocations.relocate(together);
+                relocate(together);
                 together.clear();
             }
             together.add(need);
         }
         if (!together.isEmpty()) {
-            relocations.relocate(together);
+            relocate(together);
         }
-        return relocations.replacements;
     }
 
     private static boolean sitTogether(SeatNeed one, SeatNeed other) {
@@ -77,6 +92,7 @@ final class Relocations {
         return made.with(made.details()
                 .with(old.party().withPresentMembers(List.of()))
                 .withRoomAnswer(old.roomAnswer())
+                .plusRequestedFeatures(old.requestedFeatures())
                 .withUncounted(old.uncounted())
                 .withCountedFrom(old.countedFrom()));
     }

@@ -28,8 +28,8 @@ import java.util.Optional;
 
 /**
  * Finds free seats that are similar to reserved ones, in the same branch. Other users may need what a seat has in
- * addition, so the order is: accessible desks last, then the own area first, then the fewest features, the smallest
- * room and the shortest distance.
+ * addition, so the order is: accessible desks last, then the fewest lost features, the own area, the fewest features,
+ * the smallest room and the shortest distance.
  *
  * <p>One change can need 10,000 seats while the node answers no requests. So seats that are equal are examined
  * together, and what was found for a period is kept until another period is asked for.
@@ -48,7 +48,7 @@ public final class ReplacementSeats {
     private final Map<Ranking, List<Pool>> rankedPools = new LinkedHashMap<>();
     private int floorPlanSearchCount;
 
-    private record Ranking(Scope area, List<String> features, int people) {}
+    private record Ranking(Scope area, List<SeatFeature> oldFeatures, List<String> features, int people) {}
 
     private record PoolKey(
             String area,
@@ -80,7 +80,7 @@ public final class ReplacementSeats {
         this.changedSeats = changedSeats;
     }
 
-    /** Returns a similar seat for the rest of a reservation. */
+    /** Returns a seat with all features of the reserved one, for the rest of the reservation. */
     public static Optional<Seat> findFor(RuleContext context, Reservation reservation) {
         return new ReplacementSeats(context, context.state().calendars(), Collections.emptyMap())
                 .find(new SeatNeed(
@@ -120,7 +120,7 @@ public final class ReplacementSeats {
         var preference = new SeatPreference(
                 Optional.empty(),
                 branch,
-                first.seat().features(),
+                first.features(),
                 Optional.of(first.seat().id()));
         var criteria =
                 new SeatCriteria(first.reservation().user(), first.slot(), List.of(preference), PartyRequest.ALONE);
@@ -137,12 +137,13 @@ public final class ReplacementSeats {
     private List<Pool> rankedPools(SeatNeed need) {
         Seat own = need.seat();
         return rankedPools.computeIfAbsent(
-                new Ranking(Scope.of(own), need.features(), need.people()),
+                new Ranking(Scope.of(own), own.details().features(), need.features(), need.people()),
                 any -> poolsByBranch.computeIfAbsent(own.branch(), this::buildPools).stream()
                         .filter(pool -> need.isMetBy(pool.sample))
                         .sorted(Comparator.comparing(
                                 (Pool pool) -> pool.sample,
                                 Comparator.comparing(Seat::isAccessible)
+.thenComparingLong(need::countLostFeatures)
                                         .thenComparing(seat -> !seat.area().equals(own.area()))
                                         .thenComparing(seat -> seat.features().size())
                                         .thenComparing(seat -> seat.details().people())))

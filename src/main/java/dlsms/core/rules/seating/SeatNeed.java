@@ -8,6 +8,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.state.DrawBook;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.accounts.UserRules;
@@ -21,14 +22,14 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * What the replacement of a reserved seat must offer. A reservation doesn't record which features its user asked for,
- * so a replacement has all features of the seat.
+ * What the replacement of a reserved seat must offer.
  *
  * @param seat the reserved seat, before any change
  * @param slot the period for which another seat is needed
- * @param features the seat's features, which sorting and searching need often
+ * @param features the features that the replacement must have
  */
 record SeatNeed(Reservation reservation, Seat seat, Slot slot, List<String> features) {
 
@@ -49,10 +50,7 @@ record SeatNeed(Reservation reservation, Seat seat, Slot slot, List<String> feat
      * then the oldest reservation.
      */
     static int compare(SeatNeed one, SeatNeed other) {
-        int order = Boolean.compare(other.seat.isAccessible(), one.seat.isAccessible());
-        if (order == 0) {
-            order = Integer.compare(other.people(), one.people());
-        }
+        int order = Integer.compare(other.people(), one.people());
         if (order == 0) {
             order = Integer.compare(other.features.size(), one.features.size());
         }
@@ -60,6 +58,26 @@ record SeatNeed(Reservation reservation, Seat seat, Slot slot, List<String> feat
             order = Slot.ORDER.compare(one.slot, other.slot);
         }
         return order == 0 ? one.reservation.stayId().compareTo(other.reservation.stayId()) : order;
+    }
+
+    /** Returns the need without the comforts that the user didn't ask for, or empty if the seat has no such comfort. */
+    Optional<SeatNeed> relaxed() {
+        List<String> required = new ArrayList<>(features);
+        for (SeatFeature comfort : SeatFeature.COMFORTS) {
+            if (!reservation.details().requestedFeatures().contains(comfort)) {
+                required.remove(comfort.fieldName());
+            }
+        }
+        return required.equals(features)
+                ? Optional.empty()
+                : Optional.of(new SeatNeed(reservation, seat, slot, required));
+    }
+
+    /** Returns how many features of the reserved seat the other one lacks. */
+    long countLostFeatures(Seat other) {
+        return seat.details().features().stream()
+                .filter(feature -> !other.details().features().contains(feature))
+                .count();
     }
 
     /** If no party size was given, the party may need the room's full capacity. */

@@ -225,7 +225,8 @@ final class PinnedLevelFour {
                 true,
                 Optional.of(new SeatProblem(SeatProblem.Kind.OCCUPIED, time(10))),
                 "Seminar",
-                some(11));
+                some(11),
+                List.of());
         return new Reservation(
                 new ReservationId(10),
                 CARA,

@@ -7,10 +7,16 @@ import dlsms.core.model.AccountSecurity;
 import dlsms.core.model.BlockCause;
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.Ownership;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.User;
 import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Role;
+import dlsms.core.model.value.SeatId;
+import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +28,20 @@ final class PinnedLevelSeven {
     private PinnedLevelSeven() {}
 
     static List<StateRecord> records() {
-        return List.of(userBlockedByImport(), userWithAdoptedKey(), userWithFormerGroup());
+        return List.of(userBlockedByImport(), userWithAdoptedKey(), userWithFormerGroup(), quietWindowSeat());
+    }
+
+    private static Reservation quietWindowSeat() {
+        return new Reservation(
+                new ReservationId(70),
+                new UserId(70),
+                new SeatId(1),
+                new Slot(PinnedState.time(1), PinnedState.time(2)),
+                Reservation.Status.CONFIRMED,
+                PinnedState.time(0),
+                Optional.empty(),
+                Optional.empty(),
+                ReservationDetails.DEFAULT.withRequestedFeatures(List.of(SeatFeature.WINDOW, SeatFeature.QUIET)));
     }
 
     private static User userWithFormerGroup() {

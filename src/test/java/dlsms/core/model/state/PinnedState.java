@@ -228,7 +228,8 @@ public final class PinnedState {
                 false,
                 Optional.empty(),
                 "",
-                Optional.empty());
+                Optional.empty(),
+                List.of());
         return new Reservation(
                 new ReservationId(3),
                 ANN,

@@ -1,5 +1,9 @@
 package dlsms.core.rules.seating;
 
+import static dlsms.core.model.SeatFeature.ACCESSIBLE;
+import static dlsms.core.model.SeatFeature.QUIET;
+import static dlsms.core.model.SeatFeature.STANDING;
+import static dlsms.core.model.SeatFeature.WINDOW;
 import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -112,10 +116,10 @@ class ReplacementSeatsTest {
     @Test
     void ownAreaComesFirstAndAccessibleDesksLast() {
         SeatId wet = seat("Upper");
-        SeatId accessible = seat("Upper", SeatFeature.ACCESSIBLE, 1);
+        SeatId accessible = seat("Upper", ACCESSIBLE, 1);
         library.does(new LibraryCommand.ChangeSeat(
-                accessible, SeatChanges.equipped(SeatFeature.WINDOW, 1), WhenReserved.REFUSE));
-        SeatId window = seat("Ground", SeatFeature.WINDOW, 1);
+                accessible, SeatChanges.equipped(WINDOW, 1), WhenReserved.REFUSE));
+        SeatId window = seat("Ground", WINDOW, 1);
         SeatId plain = seat("Ground");
         SeatId neighbour = seat("Upper");
         seat("Ground", SeatFeature.GROUP_ROOM, 4);
@@ -132,8 +136,8 @@ class ReplacementSeatsTest {
     @Test
     void lastAccessibleDeskGoesToTheUserWhoHadOne() {
         Reservation plain = accepted(ben.reserves(seat("Upper"), Library.hours(3, 8)));
-        Reservation stepFree = accepted(ann.reserves(seat("Upper", SeatFeature.ACCESSIBLE, 1), AFTERNOON));
-        SeatId spare = seat("Ground", SeatFeature.ACCESSIBLE, 1);
+        Reservation stepFree = accepted(ann.reserves(seat("Upper", ACCESSIBLE, 1), AFTERNOON));
+        SeatId spare = seat("Ground", ACCESSIBLE, 1);
 
         close(plain.seat(), stepFree.seat());
 
@@ -147,8 +151,8 @@ class ReplacementSeatsTest {
         var early = new Slot(midnight.minus(Duration.ofHours(2)), midnight.plus(Duration.ofHours(2)));
         var late = new Slot(midnight, midnight.plus(Duration.ofHours(3)));
         Reservation plain = accepted(ben.reserves(seat("Upper"), early));
-        Reservation stepFree = accepted(ann.reserves(seat("Upper", SeatFeature.ACCESSIBLE, 1), late));
-        SeatId spare = seat("Ground", SeatFeature.ACCESSIBLE, 1);
+        Reservation stepFree = accepted(ann.reserves(seat("Upper", ACCESSIBLE, 1), late));
+        SeatId spare = seat("Ground", ACCESSIBLE, 1);
 
         close(plain.seat(), stepFree.seat());
 
@@ -192,6 +196,117 @@ class ReplacementSeatsTest {
         close(stay.seat());
 
         assertThat(latest(stay).seat()).isEqualTo(dry);
+    }
+
+    @Test
+    void seatWithoutAComfortIsGivenOnlyAfterEverybodyElseHasAnEqualOne() {
+        Student cem = register("Cem");
+        Reservation first = accepted(ann.reserves(seatWith("Upper", QUIET), AFTERNOON));
+        Reservation second = accepted(ben.reserves(seatWith("Upper", QUIET), AFTERNOON));
+        Reservation plain = accepted(cem.reserves(seat("Upper"), AFTERNOON));
+        List<SeatId> free = List.of(seatWith("Ground", QUIET), seat("Ground"));
+
+        close(first.seat(), second.seat(), plain.seat());
+
+        assertThat(List.of(latest(first).seat(), latest(plain).seat())).isEqualTo(free);
+        assertThat(latest(second).status()).isEqualTo(Status.CANCELLED);
+    }
+
+    @Test
+    void comfortsAreGivenUpOneByOneButNoOtherFeature() {
+        Reservation made = accepted(ann.reserves(seatWith("Upper", WINDOW, QUIET, STANDING), AFTERNOON));
+        seatWith("Upper", WINDOW, QUIET);
+        SeatId bare = seatWith("Upper", STANDING);
+        SeatId quiet = seatWith("Ground", QUIET, STANDING);
+
+        for (SeatId next : List.of(quiet, bare)) {
+            close(latest(made).seat());
+            assertThat(latest(made).seat()).isEqualTo(next);
+        }
+        close(bare);
+        assertThat(latest(made).status()).isEqualTo(Status.CANCELLED);
+    }
+
+    @Test
+    void userOfAnAccessibleDeskGivesUpAWindowBeforeOthersGetSuchADesk() {
+        Reservation plain = accepted(ben.reserves(seat("Upper"), AFTERNOON));
+        Reservation stepFree = accepted(ann.reserves(seatWith("Upper", WINDOW, ACCESSIBLE), AFTERNOON));
+        SeatId spare = seatWith("Ground", ACCESSIBLE);
+
+        close(plain.seat(), stepFree.seat());
+
+        assertThat(latest(stepFree).seat()).isEqualTo(spare);
+    }
+
+    private enum Request {
+        ANY_SEAT,
+        DRAW,
+        WAITLIST
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void requestedComfortIsKeptThroughEveryMove(Request request) {
+        SeatId wet = seatWith("Upper", WINDOW, QUIET, STANDING);
+        Reservation made = obtain(request, wet, anySeatWith("quiet", "standing"));
+        seatWith("Ground", WINDOW, STANDING);
+        SeatId quiet = seatWith("Ground", QUIET, STANDING);
+
+        close(wet);
+        assertThat(latest(made).seat()).isEqualTo(quiet);
+        assertThat(latest(made).details().requestedFeatures()).containsExactly(QUIET);
+
+        close(quiet);
+        assertThat(latest(made))
+                .extracting(Reservation::seat, Reservation::status)
+                .containsExactly(quiet, Status.CANCELLED);
+    }
+
+    private Reservation obtain(Request request, SeatId onlySeat, SeatPreference preference) {
+        switch (request) {
+            case ANY_SEAT -> ann.reservesAny(AFTERNOON, preference);
+            case DRAW -> {
+                setRules("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
+                ann.entersDraw(Library.hours(25, 27), preference);
+                library.waitUntil(library.state.draws().nextDueTime().orElseThrow());
+ library.does(new DrawCommand.ServeDraw(1));
+            }
+            case WAITLIST -> {
+                Reservation blocking = accepted(ben.reserves(onlySeat, AFTERNOON));
+                ann.reservesAny(AFTERNOON, preference);
+                ben.cancels(blocking);
+                assertThat(ann.offeredSeats()).containsExactly(onlySeat);
+                ann.reserves(onlySeat, AFTERNOON);
+            }
+        }
+        assertThat(library.reservations()).last().extracting(Reservation::user).isEqualTo(ann.id());
+        return library.reservations().getLast();
+    }
+
+    @Test
+    void restOfASeatedUsersStayKeepsTheRequestedComfort() {
+        SeatId wet = seatWith("Upper", QUIET);
+        ann.reservesAny(Library.hours(0, 8), anySeatWith("quiet"));
+        accepted(ann.checksIn(library.reservations().getLast()));
+        SeatId dry = seatWith("Ground", QUIET);
+
+        library.does(new LibraryCommand.ChangeSeat(
+                wet, SeatChanges.closed(Library.hours(2, 20), "Event"), WhenReserved.REFUSE));
+
+        assertThat(library.reservations().getLast())
+                .extracting(Reservation::seat, each -> each.details().requestedFeatures())
+                .containsExactly(dry, List.of(QUIET));
+    }
+
+    @Test
+    void clusterOfThePreviousLevelRecordsNoRequestedFeature() {
+        library = new Library(Policy.DEFAULT, Level.OLDEST);
+        Student cem = register("Cem");
+        seatWith("Upper", QUIET);
+
+        cem.reservesAny(AFTERNOON, anySeatWith("quiet"));
+
+        assertThat(library.reservations().getLast().details().requestedFeatures()).isEmpty();
     }
 
     @Test
@@ -393,6 +508,18 @@ class ReplacementSeatsTest {
         SeatId seat = seat(area);
         library.does(new LibraryCommand.ChangeSeat(seat, SeatChanges.equipped(feature, people), WhenReserved.REFUSE));
         return seat;
+    }
+
+    private SeatId seatWith(String area, SeatFeature... features) {
+        SeatId seat = seat(area);
+        for (SeatFeature feature : features) {
+            library.does(new LibraryCommand.ChangeSeat(seat, SeatChanges.equipped(feature, 1), WhenReserved.REFUSE));
+        }
+        return seat;
+    }
+
+    private static SeatPreference anySeatWith(String... features) {
+        return new SeatPreference(Optional.empty(), new Scope("City", ""), List.of(features), Optional.empty());
     }
 
     private Reservation latest(Reservation first) {
