@@ -127,7 +127,9 @@ public final class ReservationCodec {
                                 decodeProblemKind(record.getProblem()), Micros.toInstant(record.getProblemTime()))),
                 record.getRoomAnswer(),
                 ValueCodec.optionalInstant(record.hasCountedFrom(), record.getCountedFrom()),
-                record.getRequestedFeaturesList().stream().map(ReservationCodec::decodeRequestedFeature).toList());
+                record.getRequestedFeaturesList().stream()
+                        .map(ReservationCodec::decodeRequestedFeature)
+                        .toList());
     }
 
     private static SeatFeature decodeRequestedFeature(String name) {

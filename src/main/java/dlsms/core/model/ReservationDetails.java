@@ -71,7 +71,9 @@ public record ReservationDetails(
         stay = Defaults.shared(stay, Stay.SINGLE_RESERVATION);
         requestedFeatures = requestedFeatures.isEmpty()
                 ? List.of()
-                : SeatFeature.COMFORTS.stream().filter(requestedFeatures::contains).toList();
+                : SeatFeature.COMFORTS.stream()
+                        .filter(requestedFeatures::contains)
+                        .toList();
     }
 
     /** The original reservation, before any moves. Each move creates a reservation with a new number. */
@@ -162,7 +164,8 @@ public record ReservationDetails(
     public ReservationDetails plusRequestedFeatures(List<SeatFeature> more) {
         return more.isEmpty()
                 ? this
-                : withRequestedFeatures(Stream.concat(requestedFeatures.stream(), more.stream()).toList());
+                : withRequestedFeatures(
+                        Stream.concat(requestedFeatures.stream(), more.stream()).toList());
     }
 
     private ReservationDetails copyWith(Consumer<Copy> change) {

@@ -211,7 +211,8 @@ final class StateVerification {
             switch (key[0]) {
                 case PastRecords.USER_KEY_PREFIX -> verifyPastByUser(key, record);
                 case PastRecords.ID_INDEX_PREFIX -> verifyPastById(key, record);
-                case PastRecords.PERSONAL_INPUT_INDEX_PREFIX -> Frame.verifyAndGetPayload(ColumnFamily.PAST, key, record);
+                case PastRecords.PERSONAL_INPUT_INDEX_PREFIX ->
+                    Frame.verifyAndGetPayload(ColumnFamily.PAST, key, record);
                 case AvailabilityRecords.KEY_PREFIX -> AvailabilityRecords.decode(key, record);
                 case TotalsRecords.KEY_PREFIX -> TotalsRecords.decode(key, record);
                 default -> throw new CorruptDataException("a key of the unknown kind " + key[0]);
@@ -232,7 +233,8 @@ final class StateVerification {
                         .filter(actual -> PastRecords.userOf(idKey, actual).equals(reservation.user()))
                         .isPresent(),
                 "reservation " + reservation.id() + " is not found by its number");
-        byte[] markerKey = PastRecords.key(PastRecords.PERSONAL_INPUT_INDEX_PREFIX, reservation.user(), reservation.id());
+        byte[] markerKey =
+                PastRecords.key(PastRecords.PERSONAL_INPUT_INDEX_PREFIX, reservation.user(), reservation.id());
         require(
                 !reservation.hasPersonalInput()
                         || folder.get(ColumnFamily.PAST, markerKey).isPresent(),

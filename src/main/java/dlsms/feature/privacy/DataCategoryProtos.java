@@ -129,7 +129,7 @@ final class DataCategoryProtos {
         add(
                 "reservations",
                 "reservations: seat, times, a wish for a window or quiet,"
- + " check-in and its proof, breaks, reports of an empty seat, guests and their"
+                        + " check-in and its proof, breaks, reports of an empty seat, guests and their"
                         + " answers, who of them is in the room while it is in use, approval, outcome;"
                         + " the answer to a room question, which an erasure deletes",
                 "to give out seats and rooms, and for reports",

@@ -197,7 +197,8 @@ public final class Library {
             pastReservations.remove(gone.id());
         } else if (event instanceof LibraryEvent.Changed changed && changed.cause() == Cause.USER_ERASED) {
             int erased = changed.record().number();
-            pastReservations.replaceAll((id, each) -> each.user().value() == erased ? each.withoutPersonalInput() : each);
+            pastReservations.replaceAll(
+                    (id, each) -> each.user().value() == erased ? each.withoutPersonalInput() : each);
         }
     }
 

@@ -23,6 +23,7 @@ import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.SeatReport;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.User;
@@ -91,6 +92,7 @@ class PersonalDataTest {
             Map.entry(UserSet.class, UserSet.of(new byte[] {1 << 1})),
             Map.entry(SeatId.class, new SeatId(1)),
             Map.entry(ReservationId.class, new ReservationId(1)),
+            Map.entry(SeatFeature.class, SeatFeature.QUIET),
             Map.entry(WaitlistId.class, new WaitlistId(1)),
             Map.entry(NoticeId.class, new NoticeId(1, 0)));
 

@@ -116,7 +116,9 @@ public enum Exemption {
     ALL_CANCELLED(PromiseLimit.CANCEL_ALL, "staff chose to move nobody"),
     LITTLE_TIME_LOST(PromiseLimit.LAST_MINUTES, "the user is checked in, and loses less than 15 minutes"),
     FREED_BY_THE_CHANGE(PromiseLimit.FREED_BY_THE_CHANGE, "the same change took the seat from somebody else"),
-    AREA_HAS_CONDITIONS(PromiseLimit.AREA_CONDITIONS, "the other area keeps the user out, is kept for others, or has rules for rooms");
+    AREA_HAS_CONDITIONS(
+            PromiseLimit.AREA_CONDITIONS,
+            "the other area keeps the user out, is kept for others, or has rules for rooms");
 
     private final Promise promise;
     private final String reason;

@@ -61,7 +61,10 @@ public enum PromiseLimit {
             9,
             "A similar seat is in the same library, has your seat's features, and is free for your whole time."
                     + " It may lack a window or a quiet zone, unless you asked for that."),
-    AREA_CONDITIONS(9, "An area is left out if it doesn't admit you, needs more people or an approval, or is kept for walk-ins or a draw."),
+    AREA_CONDITIONS(
+            9,
+            "An area is left out if it doesn't admit you, needs more people or an approval,"
+                    + " or is kept for walk-ins or a draw."),
     CANCEL_ALL(9, "Staff can choose to cancel all reservations instead."),
     LAST_MINUTES(9, "If you are checked in, you get no other seat for less than your last 15 minutes."),
     FREED_BY_THE_CHANGE(9, "A seat that the same change frees or adds isn't given to you.");

@@ -118,7 +118,8 @@ final class ReplacementCheck {
         DrawBook draws = observations.state.draws();
         return settings(reservation, seat, slot)
                         .anyMatch(rules -> rules.allowsOnlyWalkIns()
-                                || rules.isEnabled(BookingRule.ONLY_FOR_NOW) && slot.start().isAfter(now))
+                                || rules.isEnabled(BookingRule.ONLY_FOR_NOW)
+                                        && slot.start().isAfter(now))
                 || draws.drawTime(Scope.of(seat), day)
                         .filter(time -> time.isAfter(now) || draws.isInProgress(seat.branch(), day, now))
                         .isPresent();
@@ -154,7 +155,9 @@ final class ReplacementCheck {
                 || !hasNeededFeatures(seat, replacement.old())) {
             report("a replacement is not similar", given, seat);
         }
-        if (!given.details().requestedFeatures().containsAll(replacement.old().details().requestedFeatures())) {
+        if (!given.details()
+                .requestedFeatures()
+                .containsAll(replacement.old().details().requestedFeatures())) {
             report("a replacement forgets what its user asked for", given, seat);
         }
         if (isKeptOut(given, seat, slot) && !isKeptOut(given, own, slot)) {

@@ -63,7 +63,8 @@ public final class NewReservations {
         }
         List<String> ids = new ArrayList<>(request.features());
         for (WaitlistEntry entry : context.state().offersOf(seat)) {
-            if (entry.user().equals(request.user()) && entry.offer().orElseThrow().slot().overlaps(request.slot())) {
+            if (entry.user().equals(request.user())
+                    && entry.offer().orElseThrow().slot().overlaps(request.slot())) {
                 entry.requirements().ifPresent(wanted -> ids.addAll(wanted.features()));
             }
         }

@@ -32,8 +32,10 @@ final class Relocations {
     static Map<ReservationId, Reservation> of(RuleContext context, ReplacementSeats seats, List<SeatNeed> needs) {
         var relocations = new Relocations(context, seats);
         // Somebody who needs an accessible desk gives up a window before such a desk goes to somebody who doesn't.
-        relocations.serve(needs.stream().filter(need -> need.seat().isAccessible()).toList());
-        relocations.serve(needs.stream().filter(need -> !need.seat().isAccessible()).toList());
+        relocations.serve(
+                needs.stream().filter(need -> need.seat().isAccessible()).toList());
+        relocations.serve(
+                needs.stream().filter(need -> !need.seat().isAccessible()).toList());
         return relocations.replacements;
     }
 

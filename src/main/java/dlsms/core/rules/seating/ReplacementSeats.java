@@ -143,7 +143,7 @@ public final class ReplacementSeats {
                         .sorted(Comparator.comparing(
                                 (Pool pool) -> pool.sample,
                                 Comparator.comparing(Seat::isAccessible)
-.thenComparingLong(need::countLostFeatures)
+                                        .thenComparingLong(need::countLostFeatures)
                                         .thenComparing(seat -> !seat.area().equals(own.area()))
                                         .thenComparing(seat -> seat.features().size())
                                         .thenComparing(seat -> seat.details().people())))

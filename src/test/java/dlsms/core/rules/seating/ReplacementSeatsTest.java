@@ -117,8 +117,7 @@ class ReplacementSeatsTest {
     void ownAreaComesFirstAndAccessibleDesksLast() {
         SeatId wet = seat("Upper");
         SeatId accessible = seat("Upper", ACCESSIBLE, 1);
-        library.does(new LibraryCommand.ChangeSeat(
-                accessible, SeatChanges.equipped(WINDOW, 1), WhenReserved.REFUSE));
+        library.does(new LibraryCommand.ChangeSeat(accessible, SeatChanges.equipped(WINDOW, 1), WhenReserved.REFUSE));
         SeatId window = seat("Ground", WINDOW, 1);
         SeatId plain = seat("Ground");
         SeatId neighbour = seat("Upper");
@@ -269,7 +268,7 @@ class ReplacementSeatsTest {
                 setRules("{daily_draw: true, ahead_days_max: 1, ahead_from: '18:00'}");
                 ann.entersDraw(Library.hours(25, 27), preference);
                 library.waitUntil(library.state.draws().nextDueTime().orElseThrow());
- library.does(new DrawCommand.ServeDraw(1));
+                library.does(new DrawCommand.ServeDraw(1));
             }
             case WAITLIST -> {
                 Reservation blocking = accepted(ben.reserves(onlySeat, AFTERNOON));
@@ -306,7 +305,8 @@ class ReplacementSeatsTest {
 
         cem.reservesAny(AFTERNOON, anySeatWith("quiet"));
 
-        assertThat(library.reservations().getLast().details().requestedFeatures()).isEmpty();
+        assertThat(library.reservations().getLast().details().requestedFeatures())
+                .isEmpty();
     }
 
     @Test
