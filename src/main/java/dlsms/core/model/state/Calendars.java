@@ -118,8 +118,10 @@ public final class Calendars {
 
     /** Returns a copy in which the scope has no special hours of its own on these dates. */
     public Calendars withoutSpecialDays(Scope scope, Set<LocalDate> dates) {
+        if (dates.isEmpty()) {
+            return this;
+        }
         return get(scope)
-                .filter(own -> !dates.isEmpty())
                 .map(own -> with(own.withHours(own.hours().withSpecialDays(new TreeMap<>(), dates))))
                 .orElse(this);
     }
