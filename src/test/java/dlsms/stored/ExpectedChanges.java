@@ -27,9 +27,7 @@ final class ExpectedChanges {
             // Reports merge small groups.
             new Change(6, ".*/report\\?.* \\.groups.*"));
 
-    private static final int LAST_LEVEL_THAT_EXPORTED_IDS = 6;
-
-    /** The places that {@link LibraryContent} renames, in the releases that can. Exports now show these names. */
+    /** The places that {@link LibraryContent} renames. Up to level 6, exports showed their ids. */
     private static final Map<String, String> NAMES_BY_ID = Map.of("Main", "Main Library", "Hall", "Great Hall");
 
     /** A restore drops the queued messages, and gives the events later indexes, which are part of a notice's id. */
@@ -44,7 +42,7 @@ final class ExpectedChanges {
         CHANGES.stream()
                 .filter(change -> recording.level() <= change.lastLevel())
                 .forEach(change -> values.keySet().removeIf(key -> key.matches(change.keyPattern())));
-        if (recording.level() <= LAST_LEVEL_THAT_EXPORTED_IDS && values.values().containsAll(NAMES_BY_ID.values())) {
+        if (recording.level() >= 1) { // level 0 could not rename places
             values.replaceAll((key, value) ->
                     key.matches(".*:export.*\\.(branch|area)") ? NAMES_BY_ID.getOrDefault(value, value) : value);
         }
