@@ -57,7 +57,7 @@ final class TimingClients {
             return;
         }
         Duration before = switch (random.nextInt(4)) {
-            case 0 -> TimingInvariants.GRACE.minusMillis(random.nextLong(6_000, 30_000)); // just before the deadline
+            case 0 -> STAY_LENGTH.minusMillis(random.nextLong(6_000, 30_000)); // just before the end
             case 1 -> Duration.ofMinutes(5);
             case 2 -> Duration.ofMinutes(-10);
             default -> STAY_LENGTH.plusMinutes(30);
@@ -79,32 +79,32 @@ final class TimingClients {
                         ClientCommandGenerator.VISITOR, seat, timing.now().plus(STAY_LENGTH)),
                 answer -> {
                     if (answer instanceof Outcome.Reserved(Reservation reservation)) {
-                        onCheckedIn(reservation.id());
+                        onCheckedIn(reservation);
                     }
                 });
     }
 
     private void onReserved(Reservation reservation) {
-        Slot slot = reservation.slot();
         if (random.nextInt(3) == 0) {
-            timing.expectExpiry(reservation, slot.start().plus(TimingInvariants.GRACE));
+            timing.expectExpiry(reservation);
             return;
         }
         Instant since = timing.now();
         propose(new LibraryCommand.CheckIn(reservation.id()), answer -> {
-            timing.checkCheckInAnswer(slot, new TimingInvariants.Span(since, timing.now()), answer);
-            if (answer instanceof Outcome.CheckedIn) {
-                onCheckedIn(reservation.id());
+            timing.checkCheckInAnswer(reservation, new TimingInvariants.Span(since, timing.now()), answer);
+            if (answer instanceof Outcome.CheckedIn checkedIn) {
+                onCheckedIn(checkedIn.reservation());
             }
         });
     }
 
-    private void onCheckedIn(ReservationId id) {
+    private void onCheckedIn(Reservation reservation) {
+        ReservationId id = reservation.id();
         switch (random.nextInt(3)) {
             case 0 -> propose(new LibraryCommand.End(id), ended -> {});
             case 1 ->
                 propose(new LibraryCommand.StepAway(id), away -> propose(new LibraryCommand.CheckIn(id), back -> {}));
-            default -> {} // stays until the reservation ends
+            default -> timing.expectExpiry(reservation); // stays until the reservation ends
         }
     }
 

@@ -18,6 +18,7 @@ import dlsms.engine.raft.LogPosition;
 import dlsms.engine.raft.NodeId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -77,9 +78,16 @@ final class TimingInvariants {
         appended.put(entry.position(), now());
     }
 
-    /** Records the time at which a reservation must expire if its user takes no further action. */
-    void expectExpiry(Reservation reservation, Instant end) {
-        expiryTimes.put(reservation.id(), end);
+    /** Records that a reservation must expire, because its user takes no further action. */
+    void expectExpiry(Reservation reservation) {
+        boolean isCheckedIn = reservation.status() == Reservation.Status.CHECKED_IN;
+        expiryTimes.put(reservation.id(), isCheckedIn ? reservation.slot().end() : checkInDeadline(reservation));
+    }
+
+    /** The grace period counts from reserving if that is later than the start. */
+    private static Instant checkInDeadline(Reservation reservation) {
+        return Collections.max(List.of(reservation.slot().start(), reservation.created()))
+                .plus(GRACE);
     }
 
     /** Checks the state after entries were applied. Ignores entries that another node has already applied. */
@@ -133,13 +141,15 @@ final class TimingInvariants {
     }
 
     /** Checks the timing of the answer to a user's check-in. */
-    void checkCheckInAnswer(Slot slot, Span when, Outcome outcome) {
-        Instant latest = slot.start().plus(GRACE);
+    void checkCheckInAnswer(Reservation reservation, Span when, Outcome outcome) {
+        Slot slot = reservation.slot();
+        Instant latest = checkInDeadline(reservation);
         boolean right = switch (outcome) {
             case Outcome.Rejected rejected ->
                 switch (rejected.refusal()) {
                     case TOO_EARLY_TO_CHECK_IN -> when.mayBeBefore(slot.start());
-                    case TOO_LATE_TO_CHECK_IN, CANNOT_CHECK_IN -> when.mayBeAfter(latest);
+                    case TOO_LATE_TO_CHECK_IN, CANNOT_CHECK_IN ->
+                        when.mayBeAfter(latest) || when.mayBeAfter(slot.end());
                     default -> true;
                 };
             case Outcome.CheckedIn in -> when.mayBeAfter(slot.start()) && when.mayBeBefore(latest);
