@@ -9,7 +9,9 @@ import dlsms.core.model.state.Calendars;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A day on which a place is closed, or has shorter special hours, and which a change of special days would replace.
@@ -19,6 +21,14 @@ import java.util.Optional;
  * @param isKept whether the day stays as it is
  */
 public record ClosedDay(LocalDate date, List<OpenSpan> open, String reason, boolean isRegular, boolean isKept) {
+
+    /** Why a day has its hours: a special day, or else the week, in which it is open or closed. */
+    private record Cause(Optional<SpecialDay> special, boolean isClosed) {
+
+        static Cause of(Calendar calendar, LocalDate date) {
+            return new Cause(calendar.specialDay(date), calendar.openSpans(date).isEmpty());
+        }
+    }
 
     /**
      * Returns the closed days of a period. It keeps them, except those that it is evidently meant to change.
@@ -31,44 +41,43 @@ public record ClosedDay(LocalDate date, List<OpenSpan> open, String reason, bool
         Calendar reverted = calendars
                 .withoutSpecialDays(period.scope(), period.usualAgain())
                 .at(period.scope());
+        List<LocalDate> dates = period.dates().stream()
+                .filter(date -> !period.usualAgain().contains(date)
+                        || own.specialDay(date).isPresent())
+                .toList();
+        Map<Cause, Long> dayCounts =
+                dates.stream().collect(Collectors.groupingBy(date -> Cause.of(calendar, date), Collectors.counting()));
         List<ClosedDay> closedDays = new ArrayList<>();
-        boolean hasOtherDays = false;
-        for (LocalDate date : period.dates()) {
-            boolean isRemoved = period.usualAgain().contains(date);
-            boolean isStored = own.specialDay(date).isPresent();
-            Optional<SpecialDay> special = calendar.specialDay(date);
+        for (LocalDate date : dates) {
+            Cause cause = Cause.of(calendar, date);
             List<OpenSpan> open = calendar.openSpans(date);
-            List<OpenSpan> requested = isRemoved
+            List<OpenSpan> requested = period.usualAgain().contains(date)
                     ? reverted.openSpans(date)
                     : period.special().get(date).open();
             boolean opensLonger = !OpenSpan.covers(open, requested);
-            if (open.isEmpty() ? opensLonger || isStored : opensLonger && special.isPresent()) {
-                String reason = special.map(SpecialDay::reason).orElse("");
-                closedDays.add(new ClosedDay(date, open, reason, special.isEmpty(), true));
-            } else if (!isRemoved || isStored) {
-                hasOtherDays = true;
+            if (cause.isClosed
+                    ? opensLonger || own.specialDay(date).isPresent()
+                    : opensLonger && cause.special.isPresent()) {
+                boolean isFirst = cause.equals(Cause.of(calendar, period.dates().first()));
+                String reason = cause.special.map(SpecialDay::reason).orElse("");
+                closedDays.add(new ClosedDay(
+                        date, open, reason, cause.special.isEmpty(), !isSubject(cause, isFirst, dayCounts)));
             }
         }
-        return hasOtherDays || !isOneClosure(period, closedDays)
-                ? closedDays
-                : closedDays.stream()
-                        .map(day -> day.withKept(!day.hasSameCause(closedDays.getFirst())))
-                        .toList();
+        return closedDays;
     }
 
-    /** Returns whether the days begin and end with the same closure, and nothing between them is open for longer. */
-    private static boolean isOneClosure(SpecialDays period, List<ClosedDay> days) {
-        if (days.isEmpty()) {
-            return false;
-        }
-        ClosedDay first = days.getFirst();
-        return first.date.equals(period.dates().first())
-                && first.hasSameCause(days.getLast())
-                && days.stream().allMatch(day -> OpenSpan.covers(first.open, day.open));
-    }
-
-    private boolean hasSameCause(ClosedDay other) {
-        return isRegular == other.isRegular && reason.equals(other.reason) && open.equals(other.open);
+    /**
+     * Returns whether the days with this cause are what staff are changing. Special hours are if they make up most of
+     * the period, or its first days. A closure is only if the period begins with it and is closed throughout.
+     */
+    private static boolean isSubject(Cause cause, boolean isFirst, Map<Cause, Long> dayCounts) {
+        long count = dayCounts.get(cause);
+        boolean isCommonest = dayCounts.entrySet().stream()
+                .allMatch(other -> other.getKey().equals(cause) || other.getValue() < count);
+        return cause.isClosed
+                ? isFirst && isCommonest && dayCounts.keySet().stream().allMatch(Cause::isClosed)
+                : isCommonest || isFirst && count > 1;
     }
 
     ClosedDay withKept(boolean kept) {

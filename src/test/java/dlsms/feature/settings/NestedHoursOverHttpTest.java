@@ -107,6 +107,24 @@ class NestedHoursOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void periodReplacesItsOwnHoursHoweverItBeginsAndEnds() {
+        setWeek("", WEEKDAYS, "08:00", "22:00");
+        save(days("", 5, 13, "10:00-14:00", "Vacation", PERIOD));
+        save(days("", 5, 16, "10:00-16:00", "Vacation", PERIOD));
+        assertThat(hours("", 7)).isEqualTo("10:00-16:00 Vacation");
+        assertThat(hours("", 5)).isEqualTo("closed");
+
+        save(days("", 16, 16, "", "Holiday", ""));
+        save(usualDays(5, 16));
+        assertThat(hours("", 7)).isEqualTo("08:00-22:00");
+
+        save(days("", 14, 16, "", "Works", PERIOD));
+        save(usualDays(14, 16));
+        assertThat(hours("", 14)).isEqualTo("08:00-22:00");
+        assertThat(hours("", 16)).isEqualTo("closed Holiday");
+    }
+
+    @Test
     void reopeningTheLibraryOpensNoAreaThatIsClosedItself() {
         save(days("Hall", 0, 4, "", "Water", PERIOD));
         save(days("", 0, 1, "", "Water", PERIOD));

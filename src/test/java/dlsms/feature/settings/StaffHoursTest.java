@@ -122,6 +122,7 @@ class StaffHoursTest {
         browser.press(".day[data-date='" + date + "']");
         browser.press("dialog [value=closed]");
         browser.await("dialog .inner-places", "closed instead of 10:00");
+        browser.press("dialog .inner-places button"); // only shows the choices
         browser.fill("dialog [name=reason]", "Flood");
         set("setSpecialDays", hours.formatted("", date));
         browser.pressText("Save");
@@ -157,6 +158,8 @@ class StaffHoursTest {
         browser.await("dialog .inner-places", "stays closed");
         browser.picture(Librarian.PICTURES.resolve("staff-special-hours.png"));
         browser.press("dialog .inner-places button");
+        browser.rest();
+        browser.awaitResponses();
         browser.press("dialog .inner-places option[value=FOLLOW]");
         browser.await("dialog .inner-places", "instead of closed");
         assertThat(browser.barriers()).isEmpty();

@@ -52,12 +52,19 @@ record SeatNeed(Reservation reservation, Seat seat, Slot slot, List<String> feat
     static int compare(SeatNeed one, SeatNeed other) {
         int order = Integer.compare(other.people(), one.people());
         if (order == 0) {
+            order = Integer.compare(other.requestedComfortCount(), one.requestedComfortCount());
+        }
+        if (order == 0) {
             order = Integer.compare(other.features.size(), one.features.size());
         }
         if (order == 0) {
             order = Slot.ORDER.compare(one.slot, other.slot);
         }
         return order == 0 ? one.reservation.stayId().compareTo(other.reservation.stayId()) : order;
+    }
+
+    private int requestedComfortCount() {
+        return reservation.details().requestedFeatures().size();
     }
 
     /** Returns the need without the comforts that the user didn't ask for, or empty if the seat has no such comfort. */

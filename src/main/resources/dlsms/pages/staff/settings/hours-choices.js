@@ -10,7 +10,9 @@ import { formatDates } from './date-lists.js';
 /** @typedef {import('../common/desk.js').Schemas} Schemas */
 /** @typedef {import('../common/change-preview.js').Preview} Preview */
 
-const hoursChoices = /** @type {const} */ (['HOURS_UNSPECIFIED', 'FOLLOW', 'KEEP']);
+/** The default choice, which a request leaves out. */
+const shortened = 'SHORTEN';
+const hoursChoices = /** @type {const} */ ([shortened, 'FOLLOW', 'KEEP']);
 const allDay = '00:00-24:00';
 
 /** @param {Schemas['ClosedDay']} day */
@@ -33,7 +35,9 @@ export class HoursChoices {
 
   /** The request's field `inner_places`. */
   get innerPlaces() {
-    return [...this.hoursByArea].map(([area, hours]) => ({ branch: this.branch, area, hours }));
+    return [...this.hoursByArea]
+      .filter(([, hours]) => hours !== shortened)
+      .map(([area, hours]) => ({ branch: this.branch, area, hours }));
   }
 
   /** @param {Preview} preview */
@@ -82,7 +86,7 @@ export class HoursChoices {
     };
     const offerChoices = (/** @type {Event} */ event) => {
       const cell = /** @type {HTMLElement} */ (event.target).closest('td');
-      choose(hoursChoices[0]);
+      choose(shortened);
       requestAnimationFrame(() => cell?.querySelector('select')?.focus());
     };
     const option = (/** @type {typeof hoursChoices[number]} */ hours) =>

@@ -283,6 +283,19 @@ class ReplacementSeatsTest {
     }
 
     @Test
+    void lastQuietSeatGoesToTheUserWhoAskedForOne() {
+        Reservation picked = accepted(ann.reserves(seatWith("Upper", QUIET), AFTERNOON));
+        SeatId other = seatWith("Upper", QUIET);
+        ben.reservesAny(AFTERNOON, anySeatWith("quiet"));
+        Reservation asked = library.reservations().getLast();
+        List<SeatId> free = List.of(seat("Ground"), seatWith("Ground", QUIET));
+
+        close(picked.seat(), other);
+
+        assertThat(List.of(latest(picked).seat(), latest(asked).seat())).isEqualTo(free);
+    }
+
+    @Test
     void restOfASeatedUsersStayKeepsTheRequestedComfort() {
         SeatId wet = seatWith("Upper", QUIET);
         ann.reservesAny(Library.hours(0, 8), anySeatWith("quiet"));
