@@ -68,16 +68,17 @@ public record ClosedDay(LocalDate date, List<OpenSpan> open, String reason, bool
     }
 
     /**
-     * Returns whether the days with this cause are what staff are changing. Special hours are if they make up most of
-     * the period, or its first days. A closure is only if the period begins with it and is closed throughout.
+     * Returns whether the days with this cause are what staff are changing. Special hours are if they are the commonest
+     * among the open days. A closure is only if the period begins with it and is closed throughout.
      */
     private static boolean isSubject(Cause cause, boolean isFirst, Map<Cause, Long> dayCounts) {
         long count = dayCounts.get(cause);
         boolean isCommonest = dayCounts.entrySet().stream()
+                .filter(other -> other.getKey().isClosed == cause.isClosed)
                 .allMatch(other -> other.getKey().equals(cause) || other.getValue() < count);
         return cause.isClosed
                 ? isFirst && isCommonest && dayCounts.keySet().stream().allMatch(Cause::isClosed)
-                : isCommonest || isFirst && count > 1;
+                : isCommonest;
     }
 
     ClosedDay withKept(boolean kept) {

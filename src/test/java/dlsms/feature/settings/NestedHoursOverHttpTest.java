@@ -125,6 +125,18 @@ class NestedHoursOverHttpTest extends SingleNodeTestBase {
     }
 
     @Test
+    void periodKeepsShortDaysAtItsStartAndIsSetBackAroundALongerClosure() {
+        save(days("", 0, 1, "08:00-12:00", "Training", ""));
+        save(days("", 7, 12, "", "Christmas", ""));
+        save(days("", 0, 12, "10:00-16:00", "Vacation", PERIOD));
+        assertThat(hours("", 1)).isEqualTo("08:00-12:00 Training");
+
+        save(usualDays(0, 12));
+        assertThat(hours("", 3)).isEqualTo("08:00-22:00");
+        assertThat(hours("", 8)).isEqualTo("closed Christmas");
+    }
+
+    @Test
     void reopeningTheLibraryOpensNoAreaThatIsClosedItself() {
         save(days("Hall", 0, 4, "", "Water", PERIOD));
         save(days("", 0, 1, "", "Water", PERIOD));

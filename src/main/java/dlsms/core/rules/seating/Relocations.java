@@ -31,11 +31,11 @@ final class Relocations {
     /** Returns the new reservations by the ids of the old ones. */
     static Map<ReservationId, Reservation> of(RuleContext context, ReplacementSeats seats, List<SeatNeed> needs) {
         var relocations = new Relocations(context, seats);
-        // Somebody who needs an accessible desk gives up a window before such a desk goes to somebody who doesn't.
-        relocations.serve(
-                needs.stream().filter(need -> need.seat().isAccessible()).toList());
-        relocations.serve(
-                needs.stream().filter(need -> !need.seat().isAccessible()).toList());
+        // Somebody who needs a feature gives up a window before a seat with that feature goes to somebody who doesn't.
+        for (SeatNeed.Priority priority : SeatNeed.Priority.values()) {
+            relocations.serve(
+                    needs.stream().filter(need -> need.priority() == priority).toList());
+        }
         return relocations.replacements;
     }
 

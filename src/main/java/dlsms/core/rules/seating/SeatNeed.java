@@ -41,19 +41,23 @@ record SeatNeed(Reservation reservation, Seat seat, Slot slot, List<String> feat
             BookingRule.APPROVAL_HOURS,
             BookingRule.ONLY_FOR_NOW);
 
+    /** The groups of needs, in the order in which they are served. */
+    enum Priority {
+        ACCESSIBLE_DESK,
+        REQUESTED_COMFORT,
+        OTHER
+    }
+
     SeatNeed(Reservation reservation, Seat seat, Slot slot) {
         this(reservation, seat, slot, seat.features());
     }
 
     /**
-     * The order in which needs are served. Those that the fewest seats meet come first, then the earliest start, and
+     * The order within a priority. The needs that the fewest seats meet come first, then the earliest start, and
      * then the oldest reservation.
      */
     static int compare(SeatNeed one, SeatNeed other) {
         int order = Integer.compare(other.people(), one.people());
-        if (order == 0) {
-            order = Integer.compare(other.requestedComfortCount(), one.requestedComfortCount());
-        }
         if (order == 0) {
             order = Integer.compare(other.features.size(), one.features.size());
         }
@@ -63,8 +67,11 @@ record SeatNeed(Reservation reservation, Seat seat, Slot slot, List<String> feat
         return order == 0 ? one.reservation.stayId().compareTo(other.reservation.stayId()) : order;
     }
 
-    private int requestedComfortCount() {
-        return reservation.details().requestedFeatures().size();
+    Priority priority() {
+        if (seat.isAccessible()) {
+            return Priority.ACCESSIBLE_DESK;
+        }
+        return reservation.details().requestedFeatures().isEmpty() ? Priority.OTHER : Priority.REQUESTED_COMFORT;
     }
 
     /** Returns the need without the comforts that the user didn't ask for, or empty if the seat has no such comfort. */

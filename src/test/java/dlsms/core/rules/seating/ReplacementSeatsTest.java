@@ -285,7 +285,7 @@ class ReplacementSeatsTest {
     @Test
     void lastQuietSeatGoesToTheUserWhoAskedForOne() {
         Reservation picked = accepted(ann.reserves(seatWith("Upper", QUIET), AFTERNOON));
-        SeatId other = seatWith("Upper", QUIET);
+        SeatId other = seatWith("Upper", WINDOW, QUIET);
         ben.reservesAny(AFTERNOON, anySeatWith("quiet"));
         Reservation asked = library.reservations().getLast();
         List<SeatId> free = List.of(seat("Ground"), seatWith("Ground", QUIET));
