@@ -7,6 +7,7 @@ import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.MessagePriority;
+import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -30,6 +32,7 @@ public final class MessageQueue {
     // One time-ordered lane per channel and priority, so that bulk messages don't delay more urgent ones.
     private final Map<MessageChannel, Map<MessagePriority, NavigableSet<QueuedMessage>>> lanes =
             new EnumMap<>(MessageChannel.class);
+    private final SortedMap<UserId, SortedSet<String>> idsByRecipient = new TreeMap<>(); // without webhooks
     private final SortedMap<String, Integer> sizeByWebhook = new TreeMap<>();
     private final SortedMap<Integer, Announcement> announcements = new TreeMap<>();
     private Optional<MessageProgress> progress = Optional.empty();
@@ -58,6 +61,11 @@ public final class MessageQueue {
         byId.put(message.id(), message);
         lane(message).add(message);
         adjustWebhookCount(message, 1);
+        if (message.channel() != MessageChannel.WEBHOOK) {
+            idsByRecipient
+                    .computeIfAbsent(message.notice().user(), _ -> new TreeSet<>())
+                    .add(message.id());
+        }
     }
 
     public void restore(MessageProgress stored) {
@@ -92,6 +100,10 @@ public final class MessageQueue {
         Optional.ofNullable(byId.remove(id)).ifPresent(message -> {
             lane(message).remove(message);
             adjustWebhookCount(message, -1);
+            idsByRecipient.computeIfPresent(message.notice().user(), (_, ids) -> {
+                ids.remove(id);
+                return ids.isEmpty() ? null : ids;
+            });
         });
     }
 
@@ -112,6 +124,13 @@ public final class MessageQueue {
 
     public Optional<QueuedMessage> get(String id) {
         return Optional.ofNullable(byId.get(id));
+    }
+
+    /** Returns the emails and push notifications that wait to be sent to a user, ordered by id. */
+    public Stream<QueuedMessage> queuedFor(UserId user) {
+        return Stream.ofNullable(idsByRecipient.get(user))
+                .flatMap(SortedSet::stream)
+                .map(byId::get);
     }
 
     /** All messages, ordered by id. */
