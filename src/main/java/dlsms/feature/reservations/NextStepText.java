@@ -42,8 +42,8 @@ public record NextStepText(TimeFormatter times, boolean isRoom, Instant writtenA
     }
 
     /**
-     * Returns the text for a date of a series, whose line names the day. It has only a few words, or none for a pending
-     * room, if the whole text of the first date applies otherwise.
+     * Returns the text for a date of a series, whose line names the day. A check-in takes only a few words if
+     * the first date's conditions apply to it.
      */
     public String ofDate(NextStep step, Instant start, NextStep first) {
         var onThatDay = new NextStepText(times, isRoom, start);
@@ -53,7 +53,7 @@ public record NextStepText(TimeFormatter times, boolean isRoom, Instant writtenA
         if (step.kind() != first.kind() || step.otherwise() != first.otherwise() || step.proof() != first.proof()) {
             return onThatDay.of(step);
         }
-        return step.from().isPresent() ? onThatDay.withDeadline("next.date-check-in-by", step) : "";
+        return step.from().isPresent() ? onThatDay.withDeadline("next.date-check-in-by", step) : onThatDay.of(step);
     }
 
     private String checkIn(NextStep step) {

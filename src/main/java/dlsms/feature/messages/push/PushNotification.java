@@ -33,7 +33,7 @@ public record PushNotification(
      * The maximum length of the title and, separately, of the body. Two texts of this length fit in one push message,
      * even with multi-byte characters.
      */
-    private static final int CHARS_MAX = 300;
+    private static final int CHARS_MAX = 400;
 
     private static final Duration TEST_LIFETIME = Duration.ofMinutes(5);
     private static final String DEFAULT_PAGE = "/#mine";

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,22 +41,31 @@ public record MessageText(Language language, String subject, String advice, Stri
         if (content.loan().isPresent()) {
             return LoanText.of(content);
         }
+        return content.furtherDates().isEmpty() ? ofOneDate(content) : SeveralDatesText.of(content);
+    }
+
+    /** Returns the text without the message's further dates. */
+    static MessageText ofOneDate(MessageContent content) {
         MessageFormatter formatter = formatterFor(content);
-        Map<String, String> values = placeholderValues(content, formatter);
-        String subject = MessageKeys.subjects(content).stream()
-                .flatMap(key -> format(formatter, key, values).stream())
-                .findFirst()
-                .orElseGet(() -> formatter.format("other", values).orElseThrow());
+        Map<String, String> values = placeholderValues(content);
+        String subject = subject(content, values);
         List<String> advice = MessageKeys.advice(content).stream()
                 .flatMap(key -> format(formatter, key, values).stream())
                 .toList();
         return new MessageText(
-                        formatter.language(),
-                        subject,
-                        formatter.language().joinSentences(advice),
-                        formatNextStep(content, formatter, values),
-                        formatDetails(content, formatter, values, subject))
-                .withFurtherDates(content, formatter);
+                formatter.language(),
+                subject,
+                formatter.language().joinSentences(advice),
+                formatNextStep(content, formatter, values),
+                formatDetails(content, formatter, values, subject));
+    }
+
+    static String subject(MessageContent content, Map<String, String> values) {
+        MessageFormatter formatter = formatterFor(content);
+        return MessageKeys.subjects(content).stream()
+                .flatMap(key -> format(formatter, key, values).stream())
+                .findFirst()
+                .orElseGet(() -> formatter.format("other", values).orElseThrow());
     }
 
     private static String formatNextStep(
@@ -72,40 +80,6 @@ public record MessageText(Language language, String subject, String advice, Stri
                                         .orElseThrow(),
                                 step)
                 : stepTextFor(content).of(step);
-    }
-
-    /** Counts the further dates of a series in the subject, and lists all dates below the details. */
-    private MessageText withFurtherDates(MessageContent content, MessageFormatter formatter) {
-        if (content.furtherDates().isEmpty()) {
-            return this;
-        }
-        String count = Integer.toString(content.furtherDates().size());
-        List<String> lines = new ArrayList<>(details);
-        lines.add(formatDate(content, content));
-        content.furtherDates().forEach(date -> lines.add(formatDate(date, content)));
-        lines.add(formatter.format("series-calendar", Map.of()).orElseThrow());
-        return new MessageText(
-                language,
-                formatter
-                        .format("further-dates", Map.of("first", subject, "count", count))
-                        .orElseThrow(),
-                advice,
-                nextStep,
-                List.copyOf(lines));
-    }
-
-    /** Formats a date of a series and its deadline, with whatever else differs from the first date. */
-    private static String formatDate(MessageContent date, MessageContent first) {
-        MessageFormatter formatter = formatterFor(date);
-        Map<String, String> values = placeholderValues(date, formatter);
-        Instant start = date.notice().reservation().orElseThrow().slot().start();
-        Stream<String> otherPlace = date.location().stream()
-                .filter(place -> !first.location().equals(Optional.of(place)))
-                .flatMap(place -> Stream.of(formatLocation(place, formatter, values), SingleLine.of(place.note())));
-        String step = stepTextFor(date).ofDate(date.nextStep(), start, first.nextStep());
-        return Stream.concat(Stream.of(values.get("when"), step), otherPlace)
-                .filter(part -> !part.isEmpty())
-                .collect(Collectors.joining(" · "));
     }
 
     /** Returns the advice and the next step, for a channel that has room for only one paragraph. */
@@ -148,7 +122,7 @@ public record MessageText(Language language, String subject, String advice, Stri
                 formatterFor(content).language(), content.library().zone());
     }
 
-    private static NextStepText stepTextFor(MessageContent content) {
+    static NextStepText stepTextFor(MessageContent content) {
         return new NextStepText(
                 timesFor(content),
                 formatterFor(content).isAboutRoom(),
@@ -174,6 +148,15 @@ public record MessageText(Language language, String subject, String advice, Stri
                 .toList();
     }
 
+    /** Returns the details that describe the seat: its location and its note. */
+    static List<String> placeLines(MessageContent content) {
+        return content.location().stream()
+                .flatMap(place -> Stream.of(
+                        formatLocation(place, formatterFor(content), placeholderValues(content)),
+                        SingleLine.of(place.note())))
+                .toList();
+    }
+
     private static String formatLocation(
             MessageContent.SeatLocation place, MessageFormatter formatter, Map<String, String> values) {
         String floor = NUMBER.matcher(place.floor()).matches()
@@ -186,7 +169,8 @@ public record MessageText(Language language, String subject, String advice, Stri
                 .collect(Collectors.joining(" · "));
     }
 
-    private static Map<String, String> placeholderValues(MessageContent content, MessageFormatter formatter) {
+    static Map<String, String> placeholderValues(MessageContent content) {
+        MessageFormatter formatter = formatterFor(content);
         Map<String, String> values = new HashMap<>();
         PersonalNotice notice = content.notice();
         TimeFormatter times = timesFor(content);

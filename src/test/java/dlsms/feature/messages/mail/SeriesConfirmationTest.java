@@ -53,14 +53,14 @@ class SeriesConfirmationTest extends MessageProducerFixture {
 
         sendAll();
 
-        assertThat(mailed.subjects()).singleElement().asString().endsWith("(and 2 more)");
+        assertThat(mailed.subjects()).singleElement().asString().startsWith("Your 3 reservations");
         MimeMessage mail = mailed.received().getFirst();
         var texts = (Multipart) ((Multipart) mail.getContent()).getBodyPart(0).getContent();
         assertThat(texts.getBodyPart(0).getContent().toString().lines().filter(line -> line.contains(" – ")))
                 .hasSizeGreaterThanOrEqualTo(3)
                 .filteredOn(line -> line.contains(" · Seat "))
-                .as("the date on another seat names it")
-                .hasSize(1);
+                .as("each date names its place, because they differ")
+                .hasSize(3);
         assertCalendarHas(mail, series);
     }
 
