@@ -130,6 +130,7 @@ class ArchitectureTest {
     /** Other classes of the rules are public only because a higher layer needs them. */
     private static final Set<String> RULE_ENTRY_POINTS = Set.of(
             "LibraryRules",
+            "DeadlineRestarts",
             "Decision",
             "Preconditions",
             "BookingRuleChecks",

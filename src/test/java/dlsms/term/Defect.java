@@ -221,7 +221,8 @@ public enum Defect {
                 message.roomAnswer(),
                 message.furtherDates().stream().map(Defect::withoutStep).toList(),
                 NextStep.NOTHING,
-                message.possibleActions());
+                message.possibleActions(),
+                message.offer());
     }
 
     private static boolean movesToOtherArea(LibraryState state, Decision decision) {

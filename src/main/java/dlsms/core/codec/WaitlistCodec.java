@@ -38,7 +38,8 @@ final class WaitlistCodec {
                         .setUntil(Micros.of(offer.until()))
                         .setHeld(offer.held())
                         .setStanding(offer.isStanding())
-                        .setPassedOn(offer.isPassedOn())));
+                        .setPassedOn(offer.isPassedOn())
+                        .setExcused(offer.isExcused())));
         entry.requirements()
                 .ifPresent(needs -> record.getNeedsBuilder()
                         .addAllFeatures(needs.features())
@@ -75,7 +76,8 @@ final class WaitlistCodec {
                 new SeatId(offer.getSeatId()),
                 ValueCodec.decode(offer.getSlot()),
                 Micros.toInstant(offer.getUntil()),
-                kindOf(offer));
+                kindOf(offer),
+                offer.getExcused());
     }
 
     private static Offer.Kind kindOf(dlsms.wire.command.Offer offer) {

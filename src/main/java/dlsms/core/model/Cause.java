@@ -295,7 +295,9 @@ public enum Cause {
     OFFER_ADJUSTED,
     /** The description of a seat's report was removed, because an account was erased. The report stays open. */
     REPORT_TEXT_ERASED,
-    ACCESS_KEYS_ADOPTED;
+    ACCESS_KEYS_ADOPTED,
+    /** A deadline was postponed, because a message about it was still queued or was sent late. */
+    MESSAGE_DELAYED;
 
     /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String auditName() {

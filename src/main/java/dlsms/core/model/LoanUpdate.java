@@ -91,6 +91,13 @@ public record LoanUpdate(Step step, Optional<Application> application, Optional<
                 .orElseGet(() -> loan.orElseThrow().allocation());
     }
 
+    /** Returns whether the user has to accept a place. */
+    public boolean isOffer() {
+        return application
+                .filter(each -> each.status() == Application.Status.OFFERED)
+                .isPresent();
+    }
+
     /** Returns an offer's deadline, or an expiring loan's end. */
     public Optional<Instant> deadline() {
         return step == Step.LOAN_ENDS_SOON

@@ -10,8 +10,10 @@ import java.util.Optional;
  *
  * @param slot the period for which the seat became free
  * @param until when the offer ends or is passed on
+ * @param isExcused whether the deadline leaves the user too little time in which they can answer. The offer is then
+ *     passed on at its deadline, and doesn't use up the entry
  */
-public record Offer(SeatId seat, Slot slot, Instant until, Kind kind) {
+public record Offer(SeatId seat, Slot slot, Instant until, Kind kind, boolean isExcused) {
 
     public enum Kind {
         /** Ends at its deadline, and the next user is notified. Anybody can reserve the seat meanwhile. */
@@ -22,6 +24,10 @@ public record Offer(SeatId seat, Slot slot, Instant until, Kind kind) {
         STANDING,
         /** A standing offer whose seat is now also offered to others. */
         PASSED_ON
+    }
+
+    public Offer(SeatId seat, Slot slot, Instant until, Kind kind) {
+        this(seat, slot, until, kind, false);
     }
 
     /** Creates an offer with a deadline. */
@@ -38,6 +44,11 @@ public record Offer(SeatId seat, Slot slot, Instant until, Kind kind) {
         return kind == Kind.STANDING || isPassedOn();
     }
 
+    /** Returns whether the user keeps their entry and position if they don't answer. */
+    public boolean keepsPosition() {
+        return isStanding() || isExcused;
+    }
+
     public boolean isPassedOn() {
         return kind == Kind.PASSED_ON;
     }
@@ -48,6 +59,15 @@ public record Offer(SeatId seat, Slot slot, Instant until, Kind kind) {
     }
 
     public Offer withUntil(Instant time) {
-        return new Offer(seat, slot, time, kind);
+        return new Offer(seat, slot, time, kind, isExcused);
+    }
+
+    public Offer asExcused() {
+        return new Offer(seat, slot, until, kind, true);
+    }
+
+    /** Returns a copy that stands until the end of its time, while the seat is also offered to others. */
+    public Offer asPassedOn() {
+        return new Offer(seat, slot, slot.end(), Kind.PASSED_ON, isExcused);
     }
 }

@@ -6,7 +6,6 @@ import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -218,15 +217,14 @@ public record Party(
                 Optional.of(removal));
     }
 
-    /** Returns a copy in which no pending deadline is before {@code earliest}. */
-    public Party withDeadlinesNotBefore(Instant earliest) {
-        UnaryOperator<Instant> postpone = deadline -> deadline.isBefore(earliest) ? earliest : deadline;
+    /** Returns a copy in which the pending deadlines are not before these times. */
+    public Party withDeadlinesNotBefore(Instant confirmation, Instant approval) {
         return new Party(
                 people,
                 guests,
                 confirmationsNeeded,
-                confirmBy.map(postpone),
-                approveBy.map(postpone),
+                confirmBy.map(deadline -> deadline.isBefore(confirmation) ? confirmation : deadline),
+                approveBy.map(deadline -> deadline.isBefore(approval) ? approval : deadline),
                 approved,
                 confirmedLate,
                 present,

@@ -155,7 +155,7 @@ public record WaitlistEntry(
 
     /** Returns whether the entry has its position in the queue, and keeps it if its user does nothing. */
     public boolean isQueued() {
-        return notified.isEmpty() || offer.filter(Offer::isStanding).isPresent();
+        return notified.isEmpty() || offer.filter(Offer::keepsPosition).isPresent();
     }
 
     public boolean isDisplaced() {

@@ -275,9 +275,15 @@ public final class LibraryRules {
      * the user has yet to choose a length.
      */
     public static Optional<Slot> offeredPeriod(LibraryState state, WaitlistEntry entry, Instant now) {
+        return OfferChecks.offeredPeriod(entry, resultOfAccepting(state, entry, now));
+    }
+
+    /** Returns what a waiting user gets by accepting their offer now. */
+    public static OfferResult resultOfAccepting(LibraryState state, WaitlistEntry entry, Instant now) {
         RuleContext context = new RuleContext(state, Actor.SYSTEM, now).asUser(entry.user());
-        return OfferChecks.offeredPeriod(
-                context, entry, command -> resultOfAccepting(state, context.actor(), now, command));
+        return OfferChecks.acceptance(context, entry)
+                .map(command -> resultOfAccepting(state, context.actor(), now, command))
+                .orElseGet(OfferResult.Unusable::new);
     }
 
     private Decision decide(RuleContext context, LibraryCommand command) {
@@ -338,7 +344,9 @@ public final class LibraryRules {
         return switch (command) {
             case LibraryCommand.MessageSettingsCommand settingsCommand -> UserRules.decide(context, settingsCommand);
             case NameRetentionCommand retentionCommand -> retentionRules.decide(context, retentionCommand);
-            case MessagingCommand messages -> MessageRules.decide(context, messages);
+            case MessagingCommand messages ->
+                MessageRules.decide(context, messages)
+                        .followedBy(new DeadlineRestarts(context.state(), context.now()).after(messages));
             case PresenceCommand presenceCommand -> presenceRules.decide(context, presenceCommand);
             case PartyCommand party -> partyRules.decide(context, party);
             case ImportReservations importCommand -> reservationImport.decide(context, importCommand);

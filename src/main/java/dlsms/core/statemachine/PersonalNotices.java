@@ -370,7 +370,7 @@ public final class PersonalNotices {
     /** Returns the notice for an expired offer. Offers withdrawn by staff produce different notices. */
     private static Optional<PersonalNotice> offerExpiredNotice(
             OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id) {
-        if (changed.cause() != Cause.OFFER_OVER) {
+        if (changed.cause() != Cause.OFFER_OVER || ((WaitlistEntry) changed.record()).isQueued()) {
             return Optional.empty();
         }
         return changed.before()
@@ -398,6 +398,7 @@ public final class PersonalNotices {
             OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id) {
         return changed.before().orElse(null) instanceof Reservation before
                         && changed.after().orElse(null) instanceof Reservation after
+                        && changed.cause() != Cause.MESSAGE_DELAYED // the delayed message states the new deadline
                         && !entry.actor().user().equals(after.user())
                         && ownDeadline(after).isPresent()
                         && !ownDeadline(after).equals(ownDeadline(before))

@@ -126,6 +126,14 @@ public final class Campus {
         library.tick();
     }
 
+    /** Like {@link #waitsUntil}, but processes the deadlines every minute on the way. */
+    public void ticksUntil(String time) {
+        Instant end = at(time);
+        while (library.now().isBefore(end)) {
+            waitsUntil(library.now().plusSeconds(60));
+        }
+    }
+
     /** Reserves the seat for the student, checks in on time and advances the clock to the end of the slot. */
     public void uses(Student student, SeatId seat, Slot slot) {
         Reservation made = accepted(student.reserves(seat, slot));

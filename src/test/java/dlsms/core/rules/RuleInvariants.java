@@ -170,6 +170,7 @@ public final class RuleInvariants {
                             || changed.cause() == Cause.OFFER_OVER
                             || changed.cause() == Cause.OFFER_PASSED_ON
                             || changed.cause() == Cause.OFFER_ADJUSTED
+                            || changed.cause() == Cause.MESSAGE_DELAYED
                             || changed.cause() == Cause.OFFER_EXTENDED)
                     .map(changed -> List.of(
                             changed.record().getClass(), changed.record().number()))

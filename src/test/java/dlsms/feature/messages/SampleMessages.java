@@ -18,6 +18,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.messages.text.MessageContent;
+import dlsms.feature.messages.text.OfferTerms;
 import dlsms.feature.reservations.CalendarIds;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
@@ -74,7 +75,10 @@ public final class SampleMessages {
                 "",
                 List.of(),
                 nextStep(notice.kind()),
-                ActionLinks.linksFor(notice).stream().map(ActionLink::action).toList());
+                ActionLinks.linksFor(notice).stream().map(ActionLink::action).toList(),
+                notice.kind() == PersonalNotice.Kind.SEAT_FREE
+                        ? Optional.of(new OfferTerms(notice.until().isPresent(), false, Optional.empty()))
+                        : Optional.empty());
     }
 
     /** Returns the usual step for the kinds that are about nothing else. */

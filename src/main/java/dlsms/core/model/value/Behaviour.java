@@ -36,6 +36,8 @@ public enum Behaviour {
     NESTED_HOURS(Level.SEVEN),
     /** Commands find a place by its current name too, and two places of one parent can't have the same name. */
     PLACE_NAMES(Level.SEVEN),
+    /** The time to answer doesn't run out at night, or while the message that announces it is queued. */
+    FAIR_DEADLINES(Level.SEVEN),
     /** An erasure removes the reasons of the staff's latest changes that affected the person. */
     ANNOUNCEMENT_ERASURE(Level.SEVEN);
 

@@ -138,7 +138,8 @@ final class AllocationQueue {
     private void assignPlace(Application application, int place) {
         Award oldAward = application.award();
         if (!application.hasPlace()) {
-            Instant answerDeadline = draft.now().plus(allocation().terms().offerDuration());
+            Instant answerDeadline =
+                    PlaceOfferDeadlines.fromNow(draft.context(), allocation().terms());
             var offer = new Award(place, Optional.of(answerDeadline), 0, false);
             draft.update(Cause.PLACE_OFFERED, application, application.with(Status.OFFERED, offer));
             return;

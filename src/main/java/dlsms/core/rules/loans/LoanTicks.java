@@ -13,6 +13,7 @@ import dlsms.core.model.LoanRecord;
 import dlsms.core.model.User;
 import dlsms.core.model.state.Applications;
 import dlsms.core.model.state.LoanTask;
+import dlsms.core.rules.context.DelayedMessages;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.engine.hash.Sha256;
 import java.util.List;
@@ -148,8 +149,16 @@ public final class LoanTicks {
         applications
                 .withStatus(Status.OFFERED)
                 .filter(each -> !each.award().answerBy().orElseThrow().isAfter(draft.now()))
-                .forEach(each -> queue.removeTicket(each, Application.Why.LAPSED, ""));
+                .forEach(each -> expireOffer(queue, each));
         queue.runRound();
+    }
+
+    private void expireOffer(AllocationQueue queue, Application due) {
+        if (DelayedMessages.includeOffer(draft.context(), due)) {
+            draft.update(Cause.MESSAGE_DELAYED, due, PlaceOfferDeadlines.restart(draft.context(), due));
+        } else {
+            queue.removeTicket(due, Application.Why.LAPSED, "");
+        }
     }
 
     /** Archives the allocation before removing its applications, so that no reader sees a partial list. */

@@ -55,7 +55,7 @@ record LoanNoticeCheck(LoanUpdate update, LoanBook book) {
 
     private boolean hasSameAward(Application latest) {
         return latest.award().place() == update.place()
-                && latest.award().answerBy().equals(update.deadline());
+                && latest.award().answerBy().isPresent() == update.deadline().isPresent();
     }
 
     private Optional<Loan> currentLoan() {

@@ -1,5 +1,6 @@
 package dlsms.feature.messages.delivery;
 
+import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.NextStep;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.PlaceDetails;
@@ -10,6 +11,7 @@ import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.Permission;
+import dlsms.core.rules.DeadlineRestarts;
 import dlsms.core.rules.LibraryRules;
 import dlsms.feature.messages.links.LinkedActions;
 import dlsms.feature.messages.text.LinkFactory;
@@ -74,6 +76,7 @@ final class MessageContentLoader {
         return factory.refreshForUser(message.notice())
                 .filter(notice -> !isSuperseded(notice))
                 .map(this::withCurrentReservation)
+                .map(this::withRestartedDeadline)
                 .flatMap(notice -> loadForUser(message, user.get(), notice));
     }
 
@@ -94,6 +97,25 @@ final class MessageContentLoader {
                 .filter(original -> original.status().isOpen() && !isForFormerGuest(notice))
                 .flatMap(original -> state.reservation(original.id()))
                 .map(notice::withReservation)
+                .orElse(notice);
+    }
+
+    /** A delayed message states the deadline that the rules will set once it is sent. */
+    private PersonalNotice withRestartedDeadline(PersonalNotice notice) {
+        var restarts = new DeadlineRestarts(state, now);
+        if (notice.reservation().isPresent()) {
+            return notice.withReservation(
+                    restarts.whenTold(notice, notice.reservation().get()));
+        }
+        if (notice.loan().filter(LoanUpdate::isOffer).isPresent()) {
+            return state.loans()
+                    .applications(notice.loan().get().allocation())
+                    .of(notice.user())
+                    .map(offered -> notice.withApplication(restarts.whenTold(notice, offered)))
+                    .orElse(notice);
+        }
+        return OpenOffers.whenTold(state, notice, now)
+                .map(entry -> OpenOffers.withDeadlineOf(notice, entry))
                 .orElse(notice);
     }
 
@@ -190,7 +212,8 @@ final class MessageContentLoader {
                 seat.map(room -> roomAnswer(message, user, room)).orElse(""),
                 furtherDates,
                 step,
-                actions.stream().map(ActionLink::action).toList());
+                actions.stream().map(ActionLink::action).toList(),
+                OpenOffers.terms(state, notice, now));
         return new AddressedMessage(message, content, RecipientAddresses.addressFor(user, message));
     }
 

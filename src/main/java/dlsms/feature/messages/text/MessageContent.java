@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param furtherDates the other dates of the series that this message is about
  * @param nextStep what the recipient must do to keep the notice's reservation
  * @param possibleActions the notice's actions that would work now. Without a site address they have no links
+ * @param offer present if the notice is about an open waitlist offer
  */
 public record MessageContent(
         String id,
@@ -35,7 +36,8 @@ public record MessageContent(
         String roomAnswer,
         List<MessageContent> furtherDates,
         NextStep nextStep,
-        List<ActionLink.Action> possibleActions) {
+        List<ActionLink.Action> possibleActions,
+        Optional<OfferTerms> offer) {
 
     public MessageContent(
             String id,
@@ -45,7 +47,19 @@ public record MessageContent(
             Library library,
             List<Link> links,
             Optional<LoanMessageData> loan) {
-        this(id, notice, recipient, location, library, links, loan, "", List.of(), NextStep.NOTHING, List.of());
+        this(
+                id,
+                notice,
+                recipient,
+                location,
+                library,
+                links,
+                loan,
+                "",
+                List.of(),
+                NextStep.NOTHING,
+                List.of(),
+                Optional.empty());
     }
 
     /** The display names of a seat and its location, and the seat's note. What is missing is an empty string. */

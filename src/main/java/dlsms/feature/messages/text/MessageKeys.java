@@ -5,6 +5,7 @@ import dlsms.core.model.Party;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.integration.auth.ActionLink.Action;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -52,14 +53,33 @@ final class MessageKeys {
 
     /** Returns the keys of the sentences that precede the next step. */
     static List<String> advice(MessageContent content) {
+        if (content.notice().kind() == PersonalNotice.Kind.SEAT_FREE) {
+            return adviceForOffer(content);
+        }
         return Stream.concat(adviceForKind(content).stream(), awaited(content).stream())
                 .toList();
+    }
+
+    private static List<String> adviceForOffer(MessageContent content) {
+        List<String> keys = new ArrayList<>();
+        Optional<OfferTerms> offer = content.offer();
+        if (content.notice().until().isPresent()) {
+            keys.add(
+                    offer.filter(OfferTerms::keepsPosition).isPresent()
+                            ? "SEAT_FREE.advice-passed-on"
+                            : "SEAT_FREE.advice-until");
+        }
+        if (offer.filter(OfferTerms::isHeld).isEmpty()) {
+            keys.add("SEAT_FREE.advice-short");
+        }
+        offer.flatMap(OfferTerms::givenUp)
+                .ifPresent(own -> keys.add(own.isRoom() ? "SEAT_FREE.gives-up-room" : "SEAT_FREE.gives-up-seat"));
+        return keys;
     }
 
     private static Optional<String> adviceForKind(MessageContent content) {
         PersonalNotice notice = content.notice();
         String key = switch (notice.kind()) {
-            case SEAT_FREE -> notice.until().isPresent() ? "advice-until" : "advice-short";
             case OFFER_OVER -> "advice-entry-ended";
             case MOVED -> isRelocation(notice) ? "advice-relocated" : "advice";
             case CANCELLED -> stillCounts(notice) ? "advice-counted" : "advice";

@@ -192,6 +192,10 @@ public record MessageText(Language language, String subject, String advice, Stri
                     "reason", (_, reason) -> reason.replaceFirst("[.。]$", "")); // the advice adds its own
         }
         putIfNotBlank(values, "answer", withoutLinks(content.roomAnswer()));
+        content.offer().flatMap(OfferTerms::givenUp).ifPresent(own -> {
+            putIfNotBlank(values, "own", own.name());
+            putIfNotBlank(values, "period", formatSlot(own.slot(), times, formatter));
+        });
         notice.until().ifPresent(until -> {
             putIfNotBlank(values, "until", times.relativeTo(notice.time(), times.shownDeadline(until)));
             putIfNotBlank(values, "day", times.day(until));

@@ -103,7 +103,9 @@ class MessageAccuracyTest extends MessageProducerFixture {
 
     @Test
     void expiredOfferTriggersAnExpiryMessage() {
+        startAtNoon();
         offerToBen();
+        awaitAllSent();
         node.clock.advance(Duration.ofMinutes(16));
         awaitLetters(PersonalNotice.Kind.SEAT_FREE, PersonalNotice.Kind.OFFER_OVER);
     }

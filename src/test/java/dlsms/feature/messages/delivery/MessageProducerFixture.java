@@ -65,6 +65,13 @@ public abstract class MessageProducerFixture {
         courier = courier();
     }
 
+    /** Moves the clock to tomorrow's noon, because deadlines pause at night. */
+    void startAtNoon() {
+        Instant now = node.gateway.now();
+        firstHour = now.truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(36));
+        node.clock.advance(Duration.between(now, firstHour));
+    }
+
     /** Enables messaging. Only later events create messages. */
     public void switchOn() {
         courier.createAndSend();

@@ -1,0 +1,179 @@
+package dlsms.feature.messages.delivery;
+
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.OTHER_DESK;
+import static dlsms.core.rules.Campus.ROOM;
+import static dlsms.core.rules.Campus.accepted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.Cause;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PersonalNotice.Kind;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Role;
+import dlsms.core.model.value.Slot;
+import dlsms.core.model.value.UserId;
+import dlsms.core.rules.Campus;
+import dlsms.core.rules.LendingFixture;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Checks that no deadline runs while its email is queued, and that the email states the deadline that applies. */
+class DelayedMessagesTest {
+
+    private final Campus campus = new Campus();
+    private final StoppedMail mail = new StoppedMail(campus.library);
+
+    private Slot offerToBenThenCem(String start) {
+        Slot slot = campus.from(start, "16:00");
+        Reservation anns = accepted(campus.ann.reserves(DESK, slot));
+        campus.ben.waitsFor(DESK, slot);
+        campus.cem.waitsFor(DESK, slot);
+        campus.ann.cancels(anns);
+        return slot;
+    }
+
+    @Test
+    void offerWaitsForItsEmailAndThenRunsForTheFullTime() {
+        campus.sets("{hold_minutes: 10}");
+        offerToBenThenCem("14:00");
+        campus.ticksUntil("09:05");
+
+        assertThat(mail.send(campus.ben.id(), Kind.SEAT_FREE)).contains("accept by 09:15");
+        campus.ticksUntil("09:14");
+        assertThat(campus.cem.offeredSeats()).isEmpty();
+        campus.ticksUntil("09:15");
+        assertThat(campus.cem.offeredSeats()).containsExactly(DESK);
+    }
+
+    @Test
+    void emailThatIsMinutesLateRestartsTheDeadline() {
+        campus.sets("{hold_minutes: 10}");
+        offerToBenThenCem("08:00");
+        campus.ticksUntil("08:09");
+
+        assertThat(mail.send(campus.ben.id(), Kind.SEAT_FREE))
+                .contains("Accept by 08:19, or the offer expires")
+                .doesNotContain("isn’t held");
+        campus.ticksUntil("08:18");
+        assertThat(campus.ben.offeredSeats()).containsExactly(DESK);
+        campus.ticksUntil("08:19");
+        assertThat(campus.ben.offeredSeats()).isEmpty();
+    }
+
+    @Test
+    void seatThatCannotWaitForTheEmailIsPassedOnAndUsesUpNoEntry() {
+        campus.sets("{hold_minutes: 10}");
+        Slot slot = offerToBenThenCem("08:00");
+        campus.ticksUntil("09:00");
+
+        assertThat(campus.cem.offeredSeats()).containsExactly(DESK);
+        assertThat(mail.send(campus.ben.id(), Kind.SEAT_FREE))
+                .contains("It isn’t held for you")
+                .doesNotContainIgnoringCase("accept by");
+        accepted(campus.ben.reserves(DESK, slot.from(campus.library.now())));
+    }
+
+    @Test
+    void offerSaysThatItIsNotHeldAndWhichSeatItReplaces() {
+        campus.sets("{offer_minutes: 10, seats_at_a_time_max: 1}");
+        accepted(campus.ben.reserves(OTHER_DESK, campus.from("14:00", "16:00")));
+        offerToBenThenCem("14:00");
+
+        assertThat(mail.send(campus.ben.id(), Kind.SEAT_FREE)).contains("""
+                Accept by 08:10, or the offer expires and your waitlist entry ends. \
+                It isn’t held for you: whoever reserves first gets it. \
+                If you accept, you give up seat 2 (Monday 2 March, 14:00 – 16:00).""");
+    }
+
+    @Test
+    void offerThatEndsAtNightSaysThatTheEntryStays() {
+        campus.sets("{hold_minutes: 10}");
+        campus.ticksUntil("23:40");
+        offerToBenThenCem("2026-03-03 08:00");
+
+        assertThat(mail.send(campus.ben.id(), Kind.SEAT_FREE))
+                .contains("Accept by Tuesday 3 March, 07:00. After that it is also offered to others, but you stay");
+    }
+
+    @Test
+    void roomWaitsForTheInvitation() {
+        campus.sets("{confirmations_min: 1, confirm_minutes: 30}");
+        Reservation room = accepted(campus.ann.reserves(ROOM, campus.from("14:00", "16:00"), campus.ben));
+        campus.ticksUntil("10:10");
+
+        assertThat(mail.send(campus.ben.id(), Kind.INVITED)).contains("by 10:40");
+        campus.ticksUntil("10:39");
+        assertThat(campus.status(room)).isEqualTo(Reservation.Status.CONFIRMED);
+        campus.ticksUntil("10:40");
+        assertThat(campus.causes()).contains(Cause.NOT_CONFIRMED);
+    }
+
+    @Test
+    void roomWaitsForTheRequestToStaff() {
+        UserId manager = campus.dana.id();
+        var promotion = UserChange.NONE.role(Optional.of(Role.STAFF));
+        assertThat(campus.library.does(new LibraryCommand.ChangeUser(manager, promotion)))
+                .isNotInstanceOf(Outcome.Rejected.class);
+        campus.sets("{approval_hours: 1}");
+        Reservation room = accepted(campus.ann.reserves(ROOM, campus.from("14:00", "16:00")));
+        campus.ticksUntil("10:10");
+
+        mail.send(manager, Kind.APPROVAL_REQUESTED);
+        campus.ticksUntil("11:09");
+        assertThat(campus.status(room)).isEqualTo(Reservation.Status.CONFIRMED);
+        campus.ticksUntil("11:10");
+        assertThat(campus.causes()).contains(Cause.NOT_APPROVED);
+    }
+
+    @Test
+    void guestsWhoAreInvitedAtNightHaveUntilTheMorning() {
+        campus.sets("{confirmations_min: 1, confirm_minutes: 30}");
+        campus.ticksUntil("23:40");
+
+        accepted(campus.ann.reserves(ROOM, campus.from("2026-03-03 14:00", "16:00"), campus.ben));
+
+        assertThat(mail.send(campus.ben.id(), Kind.INVITED)).contains("by Tuesday 3 March, 08:30");
+    }
+
+    @Test
+    void checkInWaitsForTheEmailThatGivesTheSeat() {
+        var given = accepted(
+                campus.library.does(new LibraryCommand.Reserve(campus.ann.id(), DESK, campus.from("09:00", "12:00"))));
+        campus.ticksUntil("09:40");
+
+        assertThat(mail.send(campus.ann.id(), Kind.RESERVED)).contains("Check in by 09:55");
+        campus.ticksUntil("09:54");
+        assertThat(campus.status(given)).isEqualTo(Reservation.Status.CONFIRMED);
+        campus.ticksUntil("09:55");
+        assertThat(campus.causes()).contains(Cause.NO_SHOW);
+    }
+
+    @Test
+    void seatThatNobodyWasToldAboutLapsesWithoutANoShow() {
+        campus.sets("{no_shows_max: 3}");
+        campus.library.does(new LibraryCommand.Reserve(campus.ann.id(), DESK, campus.from("09:00", "10:00")));
+
+        campus.ticksUntil("11:00");
+
+        assertThat(campus.causes()).contains(Cause.CHECK_IN_IMPOSSIBLE).doesNotContain(Cause.NO_SHOW);
+    }
+
+    @Test
+    void offeredLockerWaitsForItsEmail() {
+        var term = new LendingFixture();
+        var stopped = new StoppedMail(term.library);
+        term.announce(2);
+        term.apply(1, 2);
+        term.draw();
+        term.advance(Duration.ofDays(10));
+
+        assertThat(stopped.send(new UserId(1), Kind.LOAN)).contains("reply by Tuesday 17 March, 08:00");
+        assertThat(term.count(Cause.APPLICATION_LEFT)).isZero();
+        term.advance(term.allocation().terms().offerDuration());
+        assertThat(term.count(Cause.APPLICATION_LEFT)).isOne();
+    }
+}
