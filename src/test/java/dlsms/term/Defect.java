@@ -222,7 +222,8 @@ public enum Defect {
                 message.furtherDates().stream().map(Defect::withoutStep).toList(),
                 NextStep.NOTHING,
                 message.possibleActions(),
-                message.offer());
+                message.offer(),
+                message.names());
     }
 
     private static boolean movesToOtherArea(LibraryState state, Decision decision) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dlsms.core.model.Announcement;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.MessageProgress;
+import dlsms.core.model.NoticeDetails;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Webhook;
@@ -77,6 +78,9 @@ public final class MessageCodec {
         notice.since().map(Micros::of).ifPresent(record::setSince);
         notice.period().map(ValueCodec::encode).ifPresent(record::setWanted);
         notice.loan().map(MessageCodec::encode).ifPresent(record::setLoan);
+        record.setAcceptsOffer(notice.details().acceptsOffer());
+        notice.details().countsAsNoShow().ifPresent(record::setCountsAsNoShow);
+        notice.details().guest().map(PartyCodec::encode).ifPresent(record::setGuest);
         return record.build();
     }
 
@@ -113,7 +117,11 @@ public final class MessageCodec {
                 notice.hasWanted() ? Optional.of(ValueCodec.decode(notice.getWanted())) : Optional.empty(),
                 notice.hasLoan() ? Optional.of(decode(notice.getLoan())) : Optional.empty(),
                 notice.getBranch(),
-                Optional.of(notice.getReplacesId()).filter(id -> id != 0).map(ReservationId::new));
+                Optional.of(notice.getReplacesId()).filter(id -> id != 0).map(ReservationId::new),
+                new NoticeDetails(
+                        notice.getAcceptsOffer(),
+                        notice.hasCountsAsNoShow() ? Optional.of(notice.getCountsAsNoShow()) : Optional.empty(),
+                        notice.hasGuest() ? Optional.of(PartyCodec.decode(notice.getGuest())) : Optional.empty()));
     }
 
     private static <E extends Enum<E>> E parseEnum(Class<E> type, String name) {

@@ -46,14 +46,17 @@ final class PartyCodec {
 
     private static dlsms.wire.command.Party.Builder encode(int people, List<Guest> guests) {
         var record = dlsms.wire.command.Party.newBuilder().setPeople(people);
-        for (Guest guest : guests) {
-            var added = record.addGuestsBuilder()
-                    .setUserId(guest.user().value())
-                    .setByMail(guest.byEmail())
-                    .setRevision(guest.revision());
-            guest.accepted().ifPresent(added::setAccepted);
-        }
+        guests.forEach(guest -> record.addGuests(encode(guest)));
         return record;
+    }
+
+    static dlsms.wire.command.Guest encode(Guest guest) {
+        var record = dlsms.wire.command.Guest.newBuilder()
+                .setUserId(guest.user().value())
+                .setByMail(guest.byEmail())
+                .setRevision(guest.revision());
+        guest.accepted().ifPresent(record::setAccepted);
+        return record.build();
     }
 
     static Party decode(dlsms.wire.command.Party record) {
@@ -84,13 +87,15 @@ final class PartyCodec {
     }
 
     private static List<Guest> decodeGuests(dlsms.wire.command.Party record) {
-        return record.getGuestsList().stream()
-                .map(guest -> new Guest(
-                        new UserId(guest.getUserId()),
-                        guest.getByMail(),
-                        guest.getRevision(),
-                        guest.hasAccepted() ? Optional.of(guest.getAccepted()) : Optional.empty()))
-                .toList();
+        return record.getGuestsList().stream().map(PartyCodec::decode).toList();
+    }
+
+    static Guest decode(dlsms.wire.command.Guest guest) {
+        return new Guest(
+                new UserId(guest.getUserId()),
+                guest.getByMail(),
+                guest.getRevision(),
+                guest.hasAccepted() ? Optional.of(guest.getAccepted()) : Optional.empty());
     }
 
     static void put(Command.Builder target, PartyCommand command) {

@@ -77,10 +77,13 @@ public final class MessagePreferences {
 
     /**
      * Returns the channels for a notice. Emails about loans can't be turned off, because they are receipts or set
-     * deadlines. Receipts are never sent as push notifications.
+     * deadlines. Receipts are never sent as push notifications. An accepted offer is confirmed wherever offers are sent.
      */
     public static Set<MessageChannel> channelsFor(User user, PersonalNotice notice, MessageDefaults defaults) {
-        Set<MessageChannel> chosen = channelsFor(user, notice.kind(), defaults);
+        Set<MessageChannel> chosen = new TreeSet<>(channelsFor(user, notice.kind(), defaults));
+        if (notice.details().acceptsOffer()) {
+            chosen.addAll(channelsFor(user, Group.OFFERS, defaults));
+        }
         return notice.loan()
                 .<Set<MessageChannel>>map(update ->
                         chosen.contains(MessageChannel.PHONE) && !update.step().isReceipt()

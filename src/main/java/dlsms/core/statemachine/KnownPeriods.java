@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Adds to the notice of a loss the period that the user knew. A stay that ends early is cut off at that moment, so its
+ * Adds to the notice of an ended stay the period that the user knew. A stay that ends early is cut off at that moment, so its
  * record has a period that the user has never seen.
  */
 final class KnownPeriods {
@@ -28,14 +28,11 @@ final class KnownPeriods {
     }
 
     PersonalNotice addPeriod(PersonalNotice notice) {
-        return switch (notice.kind()) {
-            case CANCELLED, OWN_CANCELLED, MEETING_CANCELLED, STAYED_AWAY ->
-                notice.reservation()
-                        .flatMap(ended -> Optional.ofNullable(slotsBefore.get(ended.id()))
-                                .filter(known -> !known.equals(ended.slot())))
-                        .map(notice::withPeriod)
-                        .orElse(notice);
-            default -> notice;
-        };
+        return notice.reservation()
+                .filter(reservation -> !reservation.status().isOpen())
+                .flatMap(ended ->
+                        Optional.ofNullable(slotsBefore.get(ended.id())).filter(known -> !known.equals(ended.slot())))
+                .map(notice::withPeriod)
+                .orElse(notice);
     }
 }

@@ -100,6 +100,9 @@ public final class PersonalNotices {
         notices.addAll(RoomNotices.of(entry, messageFilter));
         if (messageFilter.isPresent() && !notices.isEmpty()) {
             notices.replaceAll(new ReplacedReservations(entry)::addReplacedId);
+            notices.replaceAll(new EntryDetails(entry)::addDetails);
+        }
+        if (!notices.isEmpty()) {
             notices.replaceAll(new KnownPeriods(entry)::addPeriod);
         }
         return notices;

@@ -3,8 +3,6 @@ package dlsms.core.statemachine;
 import dlsms.core.model.EndedSessions;
 import dlsms.core.model.IssuedKey;
 import dlsms.core.model.LibraryEvent.Changed;
-import dlsms.core.model.MessageDefaults;
-import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.RevokedSessions;
 import dlsms.core.model.User;
 import dlsms.core.model.value.MachineAccountIds;
@@ -27,8 +25,7 @@ import java.util.stream.Collectors;
 
 /**
  * Publishes each user's rights and revoked sessions to other threads, so that requests can be authorized without
- * the main loop. Also tracks who wants messages about their own reservations, which the message thread checks for every
- * reservation. Written only by the main loop's thread.
+ * the main loop. Written only by the main loop's thread.
  */
 public final class UserAccessCache {
 
@@ -45,8 +42,6 @@ public final class UserAccessCache {
 
     /** The privileged users who sign in with a password. */
     private volatile Set<Integer> staffWithPassword = Set.of();
-
-    private volatile Set<Integer> ownActionSubscribers = Set.of();
 
     private volatile Set<Integer> staffUserNumbers = Set.of();
 
@@ -73,7 +68,6 @@ public final class UserAccessCache {
         revokedSessions = loadedRevocations;
         keysByProgram = keys;
         staffWithPassword = userNumbersMatching(users, User::isStaffWithPassword);
-        ownActionSubscribers = userNumbersMatching(users, UserAccessCache::wantsOwnActionMessages);
         staffUserNumbers = userNumbersMatching(users, UserAccessCache::isStaffPerson);
     }
 
@@ -100,11 +94,6 @@ public final class UserAccessCache {
         return keys.stream().anyMatch(IssuedKey::isAdopted) ? keys : null;
     }
 
-    private static boolean wantsOwnActionMessages(User user) {
-        return !MessagePreferences.channelsFor(user, MessagePreferences.Group.RESERVATIONS, MessageDefaults.BUILT_IN)
-                .isEmpty();
-    }
-
     void onChange(Changed change) {
         if (change.record() instanceof User user) {
             boolean exists = change.after().isPresent();
@@ -118,8 +107,6 @@ public final class UserAccessCache {
             revokedSessions.compute(user.number(), (_, _) -> exists ? revokedSessionsOrNull(user) : null);
             staffWithPassword = withUserAddedOrRemoved(staffWithPassword, user, exists && user.isStaffWithPassword());
             keysByProgram.compute(user.number(), (_, _) -> exists ? keysIfAdoptedOrNull(user) : null);
-            ownActionSubscribers =
-                    withUserAddedOrRemoved(ownActionSubscribers, user, exists && wantsOwnActionMessages(user));
             staffUserNumbers = withUserAddedOrRemoved(staffUserNumbers, user, exists && isStaffPerson(user));
             Rights rights = exists ? user.rights() : Rights.NONE;
             if (!rights.equals(rightsOf(user.id()))) {
@@ -150,11 +137,6 @@ public final class UserAccessCache {
     /** Returns whether the user is privileged and signs in with a password; see {@link User#isStaffWithPassword}. */
     public boolean isStaffWithPassword(UserId user) {
         return staffWithPassword.contains(user.value());
-    }
-
-    /** Returns whether the user has turned on messages that confirm their own reservations. */
-    public boolean wantsOwnActionMessages(UserId user) {
-        return ownActionSubscribers.contains(user.value());
     }
 
     /**

@@ -2,6 +2,8 @@ package dlsms.feature.notices;
 
 import dlsms.core.model.Loan;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.value.Slot;
 import dlsms.feature.account.Accounts;
 import dlsms.service.grpc.Convert;
 import dlsms.service.grpc.Replies;
@@ -10,6 +12,7 @@ import dlsms.wire.v1.ListNoticesResponse;
 import dlsms.wire.v1.Notice;
 import dlsms.wire.v1.NoticeServiceGrpc;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 
 /** Implements the gRPC service dlsms.v1.NoticeService. */
 public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
@@ -50,15 +53,21 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
                         notice.kind() == PersonalNotice.Kind.DRAW_SKIPPED
                                 ? message::setResumeTime
                                 : message::setEndTime);
-        notice.period()
+        shownPeriod(notice)
                 .ifPresent(period -> message.setStartTime(Convert.timestamp(period.start()))
                         .setEndTime(Convert.timestamp(period.end())));
         notice.reservation()
                 .ifPresent(reservation -> message.setReservationId(reservation.number())
                         .setInterrupted(reservation.details().interrupted())
-                        .setPending(reservation.isPending())
-                        .setStartTime(Convert.timestamp(reservation.slot().start()))
-                        .setEndTime(Convert.timestamp(reservation.slot().end())));
+                        .setPending(reservation.isPending()));
         return message.build();
+    }
+
+    /** A cancellation names the period that the user knew. Other notices name the one that the reservation now has. */
+    private static Optional<Slot> shownPeriod(PersonalNotice notice) {
+        Optional<Slot> reserved = notice.reservation().map(Reservation::slot);
+        boolean isCancellation = notice.kind() == PersonalNotice.Kind.CANCELLED
+                || notice.kind() == PersonalNotice.Kind.MEETING_CANCELLED;
+        return isCancellation ? notice.period().or(() -> reserved) : reserved.or(notice::period);
     }
 }

@@ -5,15 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.model.AccountDetails;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent.Changed;
-import dlsms.core.model.ProfileField;
 import dlsms.core.model.User;
-import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Rights;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class UserAccessCacheTest {
@@ -34,21 +31,6 @@ class UserAccessCacheTest {
 
         roles.onChange(Changed.updated(Cause.USER_REGISTERED, AS_STAFF, AS_STUDENT));
         assertThat(roles.rightsOf(DESK)).isEqualTo(Rights.of(Role.STUDENT));
-    }
-
-    @Test
-    void optInToMessagesAboutOwnReservationsTakesEffectImmediately() {
-        User wants = UserChange.NONE
-                .with(ProfileField.MESSAGES, Optional.of("reservations:mail"))
-                .applyTo(AS_STUDENT);
-        roles.load(List.of(AS_STUDENT));
-        assertThat(roles.wantsOwnActionMessages(DESK)).isFalse();
-        roles.onChange(Changed.updated(Cause.MESSAGES_CHOSEN, AS_STUDENT, wants));
-        assertThat(roles.wantsOwnActionMessages(DESK)).isTrue();
-        roles.onChange(Changed.updated(Cause.MESSAGES_CHOSEN, wants, AS_STUDENT));
-        assertThat(roles.wantsOwnActionMessages(DESK)).isFalse();
-        roles.load(List.of(wants));
-        assertThat(roles.wantsOwnActionMessages(DESK)).isTrue();
     }
 
     @Test

@@ -19,6 +19,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.OfferTerms;
+import dlsms.feature.messages.text.PartyNames;
 import dlsms.feature.reservations.CalendarIds;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
@@ -78,7 +79,8 @@ public final class SampleMessages {
                 ActionLinks.linksFor(notice).stream().map(ActionLink::action).toList(),
                 notice.kind() == PersonalNotice.Kind.SEAT_FREE
                         ? Optional.of(new OfferTerms(notice.until().isPresent(), false, Optional.empty()))
-                        : Optional.empty());
+                        : Optional.empty(),
+                PartyNames.NONE);
     }
 
     /** Returns the usual step for the kinds that are about nothing else. */

@@ -34,6 +34,8 @@ public enum Behaviour {
     UNIQUE_CARDS(Level.SEVEN),
     /** A special day only shortens the hours that a place within has of its own, and refusals give a day's hours. */
     NESTED_HOURS(Level.SEVEN),
+    /** A queued message has {@code NoticeDetails}, such as whether a released seat counted as a no-show. */
+    NOTICE_DETAILS(Level.SEVEN),
     /** Commands find a place by its current name too, and two places of one parent can't have the same name. */
     PLACE_NAMES(Level.SEVEN),
     /** The time to answer doesn't run out at night, or while the message that announces it is queued. */

@@ -18,6 +18,7 @@ import dlsms.feature.messages.text.LinkFactory;
 import dlsms.feature.messages.text.LoanMessageData;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageFormatter;
+import dlsms.feature.messages.text.PartyNames;
 import dlsms.feature.reservations.CalendarIds;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
@@ -213,7 +214,8 @@ final class MessageContentLoader {
                 furtherDates,
                 step,
                 actions.stream().map(ActionLink::action).toList(),
-                OpenOffers.terms(state, notice, now));
+                OpenOffers.terms(state, notice, now),
+                PartyNames.read(state, notice, user));
         return new AddressedMessage(message, content, RecipientAddresses.addressFor(user, message));
     }
 

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A push notification, as the service worker (worker.js) displays it.
@@ -41,10 +43,12 @@ public record PushNotification(
     public static PushNotification of(MessageContent content) {
         MessageText text = MessageText.of(content);
         PersonalNotice notice = content.notice();
-
+        String body = Stream.concat(Stream.of(text.body()), MessageText.partyLine(content).stream())
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining("\n"));
         return new PushNotification(
                 content.id(),
-                new Text(text.language(), text.subject(), text.body()),
+                new Text(text.language(), text.subject(), body),
                 topic(notice),
                 content.links().stream()
                         .findFirst()

@@ -37,7 +37,8 @@ public record MessageContent(
         List<MessageContent> furtherDates,
         NextStep nextStep,
         List<ActionLink.Action> possibleActions,
-        Optional<OfferTerms> offer) {
+        Optional<OfferTerms> offer,
+        PartyNames names) {
 
     public MessageContent(
             String id,
@@ -59,7 +60,8 @@ public record MessageContent(
                 List.of(),
                 NextStep.NOTHING,
                 List.of(),
-                Optional.empty());
+                Optional.empty(),
+                PartyNames.NONE);
     }
 
     /** The display names of a seat and its location, and the seat's note. What is missing is an empty string. */

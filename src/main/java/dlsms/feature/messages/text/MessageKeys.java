@@ -22,10 +22,17 @@ final class MessageKeys {
                 && content.nextStep().kind() == NextStep.Kind.CONFIRM) {
             return List.of("MEETING_MOVED.subject"); // the kind's own subject is about checking in
         }
+        if (isReleaseToldToGuest(notice)) {
+            return List.of("NO_SHOW.subject");
+        }
+        if (isEndedEarly(notice)) {
+            return List.of(notice.kind() == PersonalNotice.Kind.CHANGED ? "ended.subject" : "ended.subject-meeting");
+        }
         String kind = notice.kind().name();
         Optional<String> variant = switch (notice.kind()) {
             case MEETING_CANCELLED ->
                 notice.reservation().filter(room -> room.status().isOpen()).map(room -> "uninvited");
+            case GUEST_DECLINED -> Optional.of("named");
             case NEXT_STEP_CHANGED ->
                 content.nextStep().kind() == NextStep.Kind.RETURN ? Optional.of("return") : Optional.empty();
             case MOVED ->
@@ -51,13 +58,56 @@ final class MessageKeys {
                         .isPresent();
     }
 
+    /** Returns whether the notice tells a guest that the room was released because nobody came, or came back. */
+    private static boolean isReleaseToldToGuest(PersonalNotice notice) {
+        return (notice.kind() == PersonalNotice.Kind.MEETING_CANCELLED
+                        || notice.kind() == PersonalNotice.Kind.MEETING_CHANGED)
+                && notice.reservation()
+                        .filter(room -> room.status() == Reservation.Status.NO_SHOW
+                                || room.details().stay().releasedUntil().isPresent())
+                        .isPresent();
+    }
+
+    /** Returns whether the change is that the stay is over. Its text names the period that the reader knew. */
+    private static boolean isEndedEarly(PersonalNotice notice) {
+        return (notice.kind() == PersonalNotice.Kind.CHANGED || notice.kind() == PersonalNotice.Kind.MEETING_CHANGED)
+                && notice.reservation()
+                        .filter(stay -> stay.status() == Reservation.Status.COMPLETED)
+                        .isPresent();
+    }
+
+    /** Returns the key of the detail that names the host or the guests. */
+    static String party(PersonalNotice notice) {
+        return switch (notice.kind()) {
+            case APPROVAL_REQUESTED -> "requester";
+            case GUESTS_CONFIRMED -> "confirmed-guests";
+            default -> "host";
+        };
+    }
+
     /** Returns the keys of the sentences that precede the next step. */
     static List<String> advice(MessageContent content) {
         if (content.notice().kind() == PersonalNotice.Kind.SEAT_FREE) {
             return adviceForOffer(content);
         }
-        return Stream.concat(adviceForKind(content).stream(), awaited(content).stream())
+        PersonalNotice notice = content.notice();
+        if (isReleaseToldToGuest(notice)) {
+            boolean hasNobodyCome = notice.reservation().orElseThrow().status() == Reservation.Status.NO_SHOW;
+            return List.of(hasNobodyCome ? "released.nobody-came" : "released.nobody-returned", "no-show.guest");
+        }
+        if (isEndedEarly(notice)) {
+            return List.of("ended.advice");
+        }
+        return Stream.of(adviceForKind(content), forDetails(notice), awaited(content))
+                .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private static Optional<String> forDetails(PersonalNotice notice) {
+        if (notice.details().acceptsOffer() && notice.replaces().isPresent()) {
+            return Optional.of("replaces-earlier");
+        }
+        return notice.details().countsAsNoShow().map(counts -> counts ? "no-show.counted" : "no-show.not-counted");
     }
 
     private static List<String> adviceForOffer(MessageContent content) {

@@ -136,7 +136,7 @@ public record MessageText(Language language, String subject, String advice, Stri
         return Stream.of(
                         place,
                         time,
-                        formatter.format("host", values),
+                        partyLine(content),
                         MessageKeys.isRelocation(content.notice())
                                 ? Optional.<String>empty()
                                 : formatter.format("reason", values),
@@ -146,6 +146,11 @@ public record MessageText(Language language, String subject, String advice, Stri
                                 .filter(note -> !note.isEmpty()))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** Returns the detail that names the host or the guests, unless the subject does. */
+    public static Optional<String> partyLine(MessageContent content) {
+        return formatterFor(content).format(MessageKeys.party(content.notice()), placeholderValues(content));
     }
 
     /** Returns the details that describe the seat: its location and its note. */
@@ -182,11 +187,17 @@ public record MessageText(Language language, String subject, String advice, Stri
                 values,
                 switch (notice.kind()) {
                     case SEAT_FREE -> "message";
-                    case INVITED -> "host";
                     case PAUSED_HERE -> "place";
                     default -> "reason";
                 },
-                notice.kind() == PersonalNotice.Kind.INVITED ? withoutLinks(notice.reason()) : notice.reason());
+                notice.kind() == PersonalNotice.Kind.INVITED ? "" : notice.reason()); // the host's name at that time
+        putIfNotBlank(values, "host", content.names().host());
+        putIfNotBlank(values, "guests", String.join(", ", content.names().guests()));
+        notice.reservation()
+                .ifPresent(stay -> putIfNotBlank(
+                        values,
+                        "ended",
+                        times.relativeTo(notice.time(), stay.slot().end())));
         if (MessageKeys.isRelocation(notice)) {
             values.computeIfPresent(
                     "reason", (_, reason) -> reason.replaceFirst("[.。]$", "")); // the advice adds its own
@@ -212,7 +223,7 @@ public record MessageText(Language language, String subject, String advice, Stri
     }
 
     /** Removes everything from user-written text that an email client would display as a link. */
-    private static String withoutLinks(String text) {
+    static String withoutLinks(String text) {
         return LINK.matcher(text).replaceAll("…");
     }
 

@@ -58,8 +58,8 @@ const hasDrawEntry = ({ start_time: start, end_time: end }) =>
 
 /**
  * Whether the user still needs to replace the reservation that a notice is about. This is true until the reservation's
- * period is over or the user makes a new reservation in that period. An interrupted stay ends no later than its notice,
- * so for such a stay the period is extended to 24 hours after the notice.
+ * period is over or the user makes a new reservation in that period. A period that was already over at the time of the
+ * notice is extended to 24 hours after it.
  * @param {Notice} notice
  */
 function needsReplacement(notice) {

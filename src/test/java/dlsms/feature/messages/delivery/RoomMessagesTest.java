@@ -225,8 +225,11 @@ class RoomMessagesTest extends MessageProducerFixture {
 
     @Test
     void hostsNameIsNotInTheSubjectAndCarriesNoLink() {
-        var host = new Actor(ANN, Role.STUDENT, "Dr. J.R. Prize at https://a.example/x or prize.example");
-        does(host, new LibraryCommand.Reserve(ANN, SEAT, time, false, WITH_BEN));
+        var name = Optional.of("Dr. J.R. Prize at https://a.example/x or prize.example");
+        does(
+                Actor.SYSTEM,
+                new LibraryCommand.ChangeUser(ANN, UserChange.ofBasicFields(name, Optional.empty(), Optional.empty())));
+        does(student(ANN), new LibraryCommand.Reserve(ANN, SEAT, time, false, WITH_BEN));
         MessageText text = MessageText.of(letter(BEN, Kind.INVITED));
 
         assertThat(text.subject()).doesNotContain("Prize");
@@ -248,6 +251,7 @@ class RoomMessagesTest extends MessageProducerFixture {
 
         MessageText text = MessageText.of(letter(LIBRARIAN, Kind.APPROVAL_REQUESTED));
         assertThat(text.subject()).contains("needs your approval");
+        assertThat(text.details()).anyMatch(line -> line.startsWith("Requested by: "));
         assertThat(text.details()).contains("Answer to the question for rooms: Rehearsal, see …");
         assertThat(MessageText.of(letter(BEN, Kind.INVITED)).toString()).doesNotContain("Rehearsal");
     }

@@ -1,0 +1,25 @@
+package dlsms.core.model;
+
+import java.util.Optional;
+
+/**
+ * What a notice's log entry shows, but its reservation doesn't. Only emails and push notifications use it.
+ *
+ * @param acceptsOffer true if the user got the reservation, or its new end, by accepting an offer
+ * @param countsAsNoShow whether the loss of the reservation was counted against the user; empty if there is nothing to
+ *     say about that
+ * @param guest the guest who has declined, with the answer that they had given before
+ */
+public record NoticeDetails(boolean acceptsOffer, Optional<Boolean> countsAsNoShow, Optional<Guest> guest) {
+
+    public static final NoticeDetails NONE = new NoticeDetails(false, Optional.empty(), Optional.empty());
+    public static final NoticeDetails ACCEPTED_OFFER = new NoticeDetails(true, Optional.empty(), Optional.empty());
+
+    public static NoticeDetails ofLoss(boolean countsAsNoShow) {
+        return new NoticeDetails(false, Optional.of(countsAsNoShow), Optional.empty());
+    }
+
+    public static NoticeDetails ofGuest(Guest guest) {
+        return new NoticeDetails(false, Optional.empty(), Optional.of(guest));
+    }
+}
