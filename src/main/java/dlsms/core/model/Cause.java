@@ -293,6 +293,16 @@ public enum Cause {
     CLOSURE_ENDED,
     /** A standing offer ends earlier or later, because the seat's free time has changed. */
     OFFER_ADJUSTED,
+    /** The seats that a user waits for were closed. The entry is unchanged. */
+    WAIT_SEAT_CLOSED,
+    /** The seat that a user waits for lost a feature, or takes fewer people. The entry is unchanged. */
+    WAIT_SEAT_CHANGED,
+    /** No seat meets the requirements of a waitlist entry any more. The entry is unchanged. */
+    WAIT_NO_MATCH,
+    /** A repeating draw entry skips a day for which its user has another entry. */
+    DRAW_DAY_HAS_ENTRY,
+    /** The party was notified that the room now takes fewer people than it has. The reservation is unchanged. */
+    ROOM_TOO_SMALL,
     /** The description of a seat's report was removed, because an account was erased. The report stays open. */
     REPORT_TEXT_ERASED,
     ACCESS_KEYS_ADOPTED,

@@ -158,6 +158,17 @@ public record WaitlistEntry(
         return notified.isEmpty() || offer.filter(Offer::keepsPosition).isPresent();
     }
 
+    /** Returns the end of the requested period, or the requested moment. Empty if any time will do. */
+    public Optional<Instant> lastMoment() {
+        return end.or(() -> desired);
+    }
+
+    /** Returns whether the entry waits or has an offer, for a time that has not passed. */
+    public boolean isOpenAt(Instant now) {
+        return (notified.isEmpty() || offer.isPresent())
+                && lastMoment().stream().allMatch(now::isBefore);
+    }
+
     public boolean isDisplaced() {
         return kind == Kind.DISPLACED;
     }

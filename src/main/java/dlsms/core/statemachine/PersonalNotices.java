@@ -14,7 +14,6 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.NoticeId;
-import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.storage.Outbox;
 import dlsms.engine.raft.LogPosition;
@@ -139,22 +138,9 @@ public final class PersonalNotices {
             when changed.cause() == Cause.OFFER_OVER || changed.cause() == Cause.OFFER_WITHDRAWN ->
                 withdrawnOffers.contains(changed.before().orElseThrow())
                         ? Optional.empty()
-                        : offerWithdrawnNotice(entry, changed, id);
+                        : offerWithdrawnNotice(entry, changed, id).or(() -> WaitlistNotices.of(entry, changed, id));
             case LibraryEvent.Changed changed
-            when changed.cause() == Cause.WAIT_CHANGED ->
-                Optional.of(waitlistNotice(entry, changed, id, PersonalNotice.Kind.WAIT_CHANGED));
-            case LibraryEvent.Changed changed
-            when changed.cause() == Cause.WAIT_HOPELESS ->
-                Optional.of(waitlistNotice(
-                        entry,
-                        changed,
-                        id,
-                        changed.after().isPresent()
-                                ? PersonalNotice.Kind.CLOSED_THEN
-                                : PersonalNotice.Kind.WAIT_ENDED));
-            case LibraryEvent.Changed changed
-            when changed.cause() == Cause.WAITLIST_LEFT && isRemovedByOthers(entry, (WaitlistEntry) changed.record()) ->
-                Optional.of(waitlistNotice(entry, changed, id, PersonalNotice.Kind.TAKEN_OFF_WAITLIST));
+            when changed.record() instanceof WaitlistEntry -> WaitlistNotices.of(entry, changed, id);
             case LibraryEvent.Changed changed
             when changed.record() instanceof User user -> accountNotice(entry, changed, user, id);
             default -> Optional.empty();
@@ -170,7 +156,13 @@ public final class PersonalNotices {
     private static Optional<PersonalNotice> drawNotice(
             OutboxEntry entry, Cause cause, DrawEntry drawEntry, NoticeId id) {
         return switch (cause) {
-            case DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED, DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON ->
+            case DRAW_LOST,
+                    DRAW_REFUSED,
+                    DRAW_STOPPED,
+                    DRAW_CHANGED,
+                    DRAW_SKIPPED,
+                    DRAW_DAY_HAS_ENTRY,
+                    DRAW_PARTY_WON ->
                 Optional.of(new PersonalNotice(
                         id,
                         drawEntry.user(),
@@ -178,9 +170,9 @@ public final class PersonalNotices {
                         entry.stamp(),
                         Optional.empty(),
                         Optional.empty(),
-                        cause == Cause.DRAW_SKIPPED ? nextPeriodStart(entry, drawEntry, id) : Optional.empty(),
+                        skipsDay(cause) ? nextPeriodStart(entry, drawEntry, id) : Optional.empty(),
                         Optional.empty(),
-                        cause == Cause.DRAW_STOPPED ? "" : publicReason(entry),
+                        cause == Cause.DRAW_STOPPED || cause == Cause.DRAW_DAY_HAS_ENTRY ? "" : publicReason(entry),
                         Optional.of(drawEntry.criteria().slot()),
                         Optional.empty(),
                         drawEntry.area().branch(),
@@ -193,7 +185,7 @@ public final class PersonalNotices {
      * Returns the reason to show to a user whose request a log entry affects indirectly. The reason for new rules is a
      * note for the audit log, and the reason for a reservation is meant for its own user.
      */
-    private static String publicReason(OutboxEntry entry) {
+    static String publicReason(OutboxEntry entry) {
         boolean isPrivate = entry.events().getFirst() instanceof LibraryEvent.Changed first
                 && (first.cause() == Cause.BOOKING_RULES_SET
                         || first.record() instanceof Reservation
@@ -208,16 +200,23 @@ public final class PersonalNotices {
 
     /**
      * Returns the start of the next period that a repeating draw entry requests after a skipped day. Relies on the
-     * event that reschedules the draw entry directly following the event that skips the day.
+     * event that reschedules the draw entry directly following the events that skip days.
      */
     private static Optional<Instant> nextPeriodStart(OutboxEntry entry, DrawEntry skipped, NoticeId id) {
         return entry.events().stream()
                 .skip(id.number())
+                .dropWhile(event -> event instanceof LibraryEvent.Changed changed
+                        && skipsDay(changed.cause())
+                        && changed.record().number() == skipped.number())
                 .limit(1)
                 .flatMap(event -> event.recordChange().flatMap(LibraryEvent.Changed::after).stream())
                 .filter(next -> next instanceof DrawEntry && next.number() == skipped.number())
                 .map(next -> ((DrawEntry) next).criteria().slot().start())
                 .findFirst();
+    }
+
+    private static boolean skipsDay(Cause cause) {
+        return cause == Cause.DRAW_SKIPPED || cause == Cause.DRAW_DAY_HAS_ENTRY;
     }
 
     private static PersonalNotice seatFreeNotice(OutboxEntry entry, LibraryEvent.WaiterNotified notified, NoticeId id) {
@@ -333,6 +332,7 @@ public final class PersonalNotices {
             case STAYED_AWAY -> Optional.of(PersonalNotice.Kind.STAYED_AWAY);
             case TIME_ZONE_CHANGED -> Optional.of(PersonalNotice.Kind.CHANGED);
             case ACCESSIBILITY_LOST -> Optional.of(PersonalNotice.Kind.ACCESSIBILITY_LOST);
+            case ROOM_TOO_SMALL -> Optional.of(PersonalNotice.Kind.ROOM_TOO_SMALL);
             case GIVEN_AGAIN -> Optional.of(PersonalNotice.Kind.SEAT_RESTORED);
             case NO_SHOW_WITHDRAWN ->
                 reservation.isContinued() ? Optional.empty() : Optional.of(PersonalNotice.Kind.NO_SHOW_WITHDRAWN);
@@ -461,7 +461,7 @@ public final class PersonalNotices {
         var after = (WaitlistEntry) changed.record();
         boolean losesOffer =
                 before.offer().isPresent() && (after.notified().isEmpty() || changed.cause() == Cause.OFFER_WITHDRAWN);
-        if (!losesOffer || marksUnsatisfiable(entry, after)) {
+        if (!losesOffer || WaitlistNotices.hasOwnNotice(entry, after)) {
             return Optional.empty();
         }
         return before.offer()
@@ -480,16 +480,6 @@ public final class PersonalNotices {
                         Optional.empty()));
     }
 
-    /**
-     * Returns whether the same log entry also marks the waitlist entry as unsatisfiable, which produces its own notice.
-     */
-    private static boolean marksUnsatisfiable(OutboxEntry entry, WaitlistEntry waiting) {
-        return entry.events().stream()
-                .flatMap(event -> event.recordChange().stream())
-                .anyMatch(changed -> changed.cause() == Cause.WAIT_HOPELESS
-                        && changed.record().number() == waiting.number());
-    }
-
     /** Returns the offers that one log entry both makes and withdraws. Their users need not be notified. */
     static Set<WaitlistEntry> immediatelyWithdrawnOffers(OutboxEntry entry) {
         Set<WaitlistEntry> newOffers = new LinkedHashSet<>();
@@ -505,29 +495,6 @@ public final class PersonalNotices {
             }
         }
         return withdrawn;
-    }
-
-    private static boolean isRemovedByOthers(OutboxEntry entry, WaitlistEntry waitlistEntry) {
-        return waitlistEntry.isQueued() && !entry.actor().user().equals(waitlistEntry.user());
-    }
-
-    private static PersonalNotice waitlistNotice(
-            OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id, PersonalNotice.Kind kind) {
-        var waitlistEntry = (WaitlistEntry) changed.record();
-        return new PersonalNotice(
-                id,
-                waitlistEntry.user(),
-                kind,
-                entry.stamp(),
-                Optional.empty(),
-                waitlistEntry.seat(),
-                Optional.empty(),
-                Optional.empty(),
-                publicReason(entry),
-                waitlistEntry
-                        .desired()
-                        .map(from -> new Slot(from, waitlistEntry.end().orElse(from))),
-                Optional.empty());
     }
 
     private static Optional<PersonalNotice> suspensionNotice(

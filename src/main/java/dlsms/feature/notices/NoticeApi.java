@@ -51,6 +51,7 @@ public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
                 .map(Convert::timestamp)
                 .ifPresent(
                         notice.kind() == PersonalNotice.Kind.DRAW_SKIPPED
+                                        || notice.kind() == PersonalNotice.Kind.DRAW_DAY_HAS_ENTRY
                                 ? message::setResumeTime
                                 : message::setEndTime);
         shownPeriod(notice)

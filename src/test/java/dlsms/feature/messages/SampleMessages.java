@@ -131,6 +131,7 @@ public final class SampleMessages {
         };
         boolean isReserved = switch (kind) {
             case SEAT_FREE, WAITS_ON, WAIT_ENDED, LENT_SEAT_CLOSED -> false;
+            case WAIT_EXPIRED, OFFER_TIME_OVER, WAIT_SEAT_CLOSED, WAIT_SEAT_CHANGED, WAIT_NO_MATCH -> false;
             default -> isAboutSeat;
         };
         var reservation = new Reservation(
@@ -156,7 +157,7 @@ public final class SampleMessages {
         Optional<Slot> wanted = switch (kind) {
             case LENT_SEAT_CLOSED ->
                 Optional.of(new Slot(TIME.start(), TIME.end().plus(Duration.ofDays(10))));
-            case CLOSED_THEN -> Optional.of(TIME);
+            case CLOSED_THEN, WAIT_EXPIRED, OFFER_TIME_OVER, WAIT_SEAT_CHANGED, WAIT_NO_MATCH -> Optional.of(TIME);
             default -> Optional.empty();
         };
         return new PersonalNotice(
@@ -168,7 +169,11 @@ public final class SampleMessages {
                 isAboutSeat ? Optional.of(new SeatId(5)) : Optional.empty(),
                 until,
                 kind == PersonalNotice.Kind.SEAT_FREE ? Optional.of(NOW) : Optional.empty(),
-                kind == PersonalNotice.Kind.PAUSED_HERE ? "Rooms" : reason,
+                switch (kind) {
+                    case PAUSED_HERE -> "Rooms";
+                    case WAIT_SEAT_CHANGED -> "USB-C";
+                    default -> reason;
+                },
                 wanted,
                 Optional.empty());
     }

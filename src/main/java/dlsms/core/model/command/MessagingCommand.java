@@ -2,10 +2,13 @@ package dlsms.core.model.command;
 
 import dlsms.core.model.Announcement;
 import dlsms.core.model.MessageProgress;
+import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Webhook;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.NoticeId;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,7 +45,16 @@ public sealed interface MessagingCommand extends LibraryCommand.FeatureCommand, 
             implements MessagingCommand {}
 
     /** Adds a webhook, or replaces the one with the same name. */
-    record SetWebhook(Webhook webhook) implements MessagingCommand {}
+    record SetWebhook(Webhook webhook) implements MessagingCommand {
+
+        @Override
+        public Level requiredLevel() {
+            return webhook.extraKinds().stream()
+                    .map(PersonalNotice.Kind::requiredLevel)
+                    .max(Comparator.naturalOrder())
+                    .orElse(Level.OLDEST);
+        }
+    }
 
     /** Removes a webhook and its queued messages. */
     record RemoveWebhook(String name) implements MessagingCommand {}

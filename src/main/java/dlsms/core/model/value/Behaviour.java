@@ -40,6 +40,10 @@ public enum Behaviour {
     PLACE_NAMES(Level.SEVEN),
     /** The time to answer doesn't run out at night, or while the message that announces it is queued. */
     FAIR_DEADLINES(Level.SEVEN),
+    /** Users are told when a wait is over, a seat that they wait for changes, or their room becomes too small. */
+    REQUEST_NOTICES(Level.SEVEN),
+    /** The waitlist acts when a limit, a loan or a notified user's turn ends, and when an entry's time has passed. */
+    WAITLIST_TIMERS(Level.SEVEN),
     /** An erasure removes the reasons of the staff's latest changes that affected the person. */
     ANNOUNCEMENT_ERASURE(Level.SEVEN);
 

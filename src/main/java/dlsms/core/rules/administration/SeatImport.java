@@ -88,7 +88,7 @@ final class SeatImport {
         return changes.toDecision(rowsBySeat.keySet().stream()
                         .map(id -> seatsByNumber.get(id.value()))
                         .flatMap(seat -> Stream.concat(
-                                SeatChangeRules.notifyOfLostAccessibility(context, seat, moves).stream(),
+                                SeatChangeRules.notifyRemainingUsers(context, seat, moves).stream(),
                                 OfferWithdrawals.withdrawOffers(context, seat).stream()))
                         .toList())
                 .precededBy(moves)

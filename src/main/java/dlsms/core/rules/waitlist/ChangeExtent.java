@@ -13,6 +13,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.RuleContext;
 import java.time.Instant;
@@ -41,7 +42,7 @@ public final class ChangeExtent {
         switch (changed.record()) {
             case Seat seat -> {
                 Seat before = (Seat) changed.before().orElse(seat);
-                if (mayAffectAvailability(before, seat)) {
+                if (mayAffectAvailability(before, seat) || mayAffectMatching(before, seat)) {
                     add(Scope.of(before), ALL_TIME);
                     add(Scope.of(seat), ALL_TIME);
                 }
@@ -72,6 +73,13 @@ public final class ChangeExtent {
                 || !before.details().closings().equals(after.details().closings())
                 || !before.details().lent().equals(after.details().lent())
                 || before.details().retired() != after.details().retired();
+    }
+
+    private boolean mayAffectMatching(Seat before, Seat after) {
+        return context.has(Behaviour.REQUEST_NOTICES)
+                && (after.maintenance() && !before.maintenance()
+                        || after.isRoom() != before.isRoom()
+                        || after.offersLessThan(before));
     }
 
     /** Returns the waitlist entries that the change may affect. */

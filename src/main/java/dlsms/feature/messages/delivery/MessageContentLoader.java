@@ -22,12 +22,14 @@ import dlsms.feature.messages.text.PartyNames;
 import dlsms.feature.reservations.CalendarIds;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
+import dlsms.integration.language.Language;
 import dlsms.integration.language.TimeFormatter;
 import dlsms.integration.language.Translations;
 import java.net.URI;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -204,7 +206,8 @@ final class MessageContentLoader {
         var content = new MessageContent(
                 message.id(),
                 notice.withPlaceName(
-                        user, place -> state.places().detailsOf(place).displayName(language)),
+                                user, place -> state.places().detailsOf(place).displayName(language))
+                        .withFeatureNames(id -> featureName(id, user)),
                 user.withPassword(""),
                 seat.map(each -> toSeatLocation(each, language, isAboutUsingSeat(notice, step))),
                 library,
@@ -269,6 +272,18 @@ final class MessageContentLoader {
                 state.places().detailsOf(new Scope(seat.branch(), "")).displayName(language),
                 seat.isRoom(),
                 withNote ? seat.note() : "");
+    }
+
+    /** Returns a feature's name in the reader's language, or its id if the library has deleted it. */
+    private String featureName(String id, User reader) {
+        Language language = MessageFormatter.of(translations, reader).language();
+        return state.ownFeatures().all().entrySet().stream()
+                .filter(own -> own.getKey().fieldName().equals(id))
+                .map(Map.Entry::getValue)
+                .map(names -> names.translations().getOrDefault(language.tag(), names.name()))
+                .findFirst()
+                .or(() -> language.format("student", "feature." + id, Map.of()))
+                .orElse(id);
     }
 
     private Optional<PlaceDetails> details(Scope place) {

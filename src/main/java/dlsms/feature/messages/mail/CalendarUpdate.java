@@ -29,6 +29,8 @@ public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, I
                         : Optional.empty();
             case DRAW_LOST, DRAW_REFUSED, DRAW_STOPPED -> Optional.empty();
             case DRAW_CHANGED, DRAW_SKIPPED, DRAW_PARTY_WON, WAIT_CHANGED -> Optional.empty();
+            case WAIT_EXPIRED, OFFER_TIME_OVER, WAIT_SEAT_CLOSED, WAIT_SEAT_CHANGED, WAIT_NO_MATCH -> Optional.empty();
+            case DRAW_DAY_HAS_ENTRY, ROOM_TOO_SMALL -> Optional.empty();
             case GUEST_DECLINED ->
                 of(content, false).filter(update -> update.event().isTentative());
             case OWN_DECLINED -> of(content, true);

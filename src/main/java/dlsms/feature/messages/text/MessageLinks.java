@@ -92,6 +92,13 @@ public final class MessageLinks implements LinkFactory {
             case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON -> link(formatter, "mine", "/#mine");
             case DRAW_WON, DRAW_LOST, DRAW_CHANGED, DRAW_PARTY_WON, WAIT_CHANGED -> link(formatter, "mine", "/#mine");
             case DRAW_REFUSED, DRAW_STOPPED, DRAW_SKIPPED -> link(formatter, "find", "/");
+            case OFFER_TIME_OVER,
+                    WAIT_SEAT_CLOSED,
+                    WAIT_SEAT_CHANGED,
+                    WAIT_NO_MATCH,
+                    DRAW_DAY_HAS_ENTRY,
+                    ROOM_TOO_SMALL -> link(formatter, "mine", "/#mine");
+            case WAIT_EXPIRED -> link(formatter, "find", "/");
             case APPROVAL_REQUESTED -> link(formatter, "approvals", "/staff#approvals");
             case PAUSED, PAUSED_HERE, BLOCKED, PASSWORD_SET -> link(formatter, "me", "/#me");
             case ACCOUNT_ENDS -> link(formatter, "keep", "/#me");

@@ -188,6 +188,7 @@ public record MessageText(Language language, String subject, String advice, Stri
                 switch (notice.kind()) {
                     case SEAT_FREE -> "message";
                     case PAUSED_HERE -> "place";
+                    case WAIT_SEAT_CHANGED -> "features";
                     default -> "reason";
                 },
                 notice.kind() == PersonalNotice.Kind.INVITED ? "" : notice.reason()); // the host's name at that time

@@ -1,5 +1,6 @@
 /** Turns a notice into a sentence. */
 
+import { featureName } from '../api/features.js';
 import { formatDatedPeriod, formatDayAndTime, formatShortDay, shownDeadline, parseTime } from '../base/times.js';
 import { say } from '../base/words.js';
 import { suspensionText } from './suspensions.js';
@@ -41,12 +42,30 @@ export function noticeText(notice, seatValues) {
       return say('news.changed', { ...seatValues, when }) + reasonSuffix;
     case 'ACCESSIBILITY_LOST':
       return say('news.accessibility-lost', { ...seatValues, when }) + reasonSuffix;
+    case 'ROOM_TOO_SMALL':
+      return say('news.too-small', { ...seatValues, when }) + reasonSuffix;
     case 'LENT_SEAT_CLOSED':
       return say('news.lent-seat-closed', { ...seatValues, from, until }) + reasonSuffix;
     case 'WAITS_ON':
       return say('news.waits-on', seatValues) + reasonSuffix;
     case 'WAIT_ENDED':
       return (notice.seat_id ? say('news.wait-ended-seat', seatValues) : say('news.wait-no-match')) + reasonSuffix;
+    case 'WAIT_EXPIRED':
+      return say('news.wait-expired', { when: notice.start_time === notice.end_time ? from : when });
+    case 'OFFER_TIME_OVER':
+      return say('news.offer-time-over', seatValues);
+    case 'WAIT_SEAT_CLOSED': {
+      const what = notice.seat_id ? say('news.awaited-closed', seatValues) : say('news.awaited-all-closed');
+      const howLong = say(notice.end_time ? 'news.awaited-closed-when' : 'news.awaited-closed-indefinitely', { when });
+      return `${what} ${howLong}${reasonSuffix}`;
+    }
+    case 'WAIT_SEAT_CHANGED': {
+      const features = notice.reason ? notice.reason.split(',').map(featureName).join(', ') : '';
+      const how = say(features ? 'news.awaited-features' : 'news.awaited-smaller', { features });
+      return `${say('news.awaited-changed', seatValues)} ${how}`;
+    }
+    case 'WAIT_NO_MATCH':
+      return say('news.awaited-no-match') + reasonSuffix;
     case 'CLOSED_THEN':
       return say('news.closed-then', { when }) + reasonSuffix;
     case 'TAKEN_OFF_WAITLIST':
@@ -112,8 +131,9 @@ export function noticeText(notice, seatValues) {
     case 'WAIT_CHANGED':
       return say(`news.${notice.kind}`, { when }) + reasonSuffix;
     case 'DRAW_SKIPPED':
+    case 'DRAW_DAY_HAS_ENTRY':
       return (
-        say('news.DRAW_SKIPPED', { when })
+        say(`news.${notice.kind}`, { when })
         + (notice.resume_time
           ? ` ${say('news.draw-resumes', { day: formatShortDay(parseTime(notice.resume_time)) })}`
           : '')

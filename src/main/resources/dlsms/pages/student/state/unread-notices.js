@@ -32,6 +32,12 @@ const stayOf = (notice) =>
 /** @param {Notice} notice */
 const isWaiting = ({ start_time: start }) => mine.waiting.some((each) => !start || each.desired_time === start);
 
+/** Whether the user still waits for the closed seats, and no offer has shown that they are open. @type {Check} */
+const isAwaitedAndClosed = (notice, laterNotices) =>
+  (notice.end_time ? isInFuture(notice.end_time) : isRecent(notice))
+  && mine.waiting.some((each) => (each.seat_id || 0) === (notice.seat_id || 0))
+  && !laterNotices.some((each) => each.kind === 'SEAT_FREE' && (!notice.seat_id || each.seat_id === notice.seat_id));
+
 /** Whether no later notice is about the same allocation or loan. @type {Check} */
 const isLatest = (notice, laterNotices) =>
   isRecent(notice)
@@ -85,7 +91,7 @@ const relevanceChecks = [
   [['SEAT_FREE', 'INVITED', 'PLACE_OFFERED', 'KEY_OVERDUE', 'APPROVAL_REQUESTED'], () => false],
   [['RESERVED', 'MOVED', 'CHANGED', 'SEAT_RESTORED', 'DRAW_WON', 'MEETING_MOVED', 'MEETING_CHANGED'], stayOf],
   [
-    ['ACCESSIBILITY_LOST'],
+    ['ACCESSIBILITY_LOST', 'ROOM_TOO_SMALL'],
     (notice) => [...mine.reservations, ...mine.invitations].some(({ id }) => id === notice.reservation_id),
   ],
   [['REPORTED_EMPTY'], (notice) => stayOf(notice)?.reported_empty],
@@ -107,7 +113,9 @@ const relevanceChecks = [
         (each) => ['SEAT_RESTORED', 'NO_SHOW_WITHDRAWN'].includes(each.kind) && each.end_time === notice.end_time,
       ),
   ],
-  [['CLOSED_THEN', 'DRAW_LOST'], isWaiting],
+  [['CLOSED_THEN', 'DRAW_LOST', 'WAIT_NO_MATCH', 'WAIT_SEAT_CHANGED'], isWaiting],
+  [['WAIT_SEAT_CLOSED'], isAwaitedAndClosed],
+  [['WAIT_EXPIRED', 'OFFER_TIME_OVER'], (notice) => +libraryNow() - +parseTime(notice.create_time) < dayMillis],
   [
     ['WAITS_ON'],
     (notice) => isWaiting(notice) && !mine.waiting.some((each) => each.available_seat_id === notice.seat_id),
@@ -128,7 +136,7 @@ const relevanceChecks = [
   ],
   [['DRAW_CHANGED'], hasDrawEntry],
   [['DRAW_SKIPPED'], (notice) => isInFuture(notice.end_time) && !hasDrawEntry(notice)],
-  [['DRAW_PARTY_WON'], (notice) => isInFuture(notice.end_time)],
+  [['DRAW_PARTY_WON', 'DRAW_DAY_HAS_ENTRY'], (notice) => isInFuture(notice.end_time)],
   [['PAUSED'], ({ end_time: end }) => isInFuture(end) && isInFuture(user()?.paused_until_time)],
   [
     ['PAUSED_HERE'],

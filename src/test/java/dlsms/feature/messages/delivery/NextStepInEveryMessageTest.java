@@ -21,6 +21,7 @@ import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.Proof;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
+import dlsms.core.rules.SeatChanges;
 import dlsms.feature.messages.mail.CalendarUpdate;
 import dlsms.feature.messages.push.PushNotification;
 import dlsms.feature.messages.text.MessageContent;
@@ -63,6 +64,12 @@ class NextStepInEveryMessageTest {
             Kind.WAIT_ENDED,
             Kind.TAKEN_OFF_WAITLIST,
             Kind.WAIT_CHANGED,
+            Kind.WAIT_EXPIRED,
+            Kind.OFFER_TIME_OVER,
+            Kind.WAIT_SEAT_CLOSED,
+            Kind.WAIT_SEAT_CHANGED,
+            Kind.WAIT_NO_MATCH,
+            Kind.DRAW_DAY_HAS_ENTRY,
             Kind.OFFER_OVER,
             Kind.PAUSED,
             Kind.PAUSED_HERE,
@@ -165,6 +172,10 @@ class NextStepInEveryMessageTest {
             campus.ann.changesEnd(room, campus.at("15:30"));
             waitsUntil(campus, "13:45");
             campus.ann.comesWith(room, 2, campus.cem);
+        });
+        STORIES.put("A room that becomes too small", campus -> {
+            accepted(campus.ann.reserves(ROOM, campus.from("14:00", "16:00"), campus.ben, campus.cem));
+            campus.changes(ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 2));
         });
         STORIES.put("Rooms that fall through", campus -> {
             campus.sets("{confirmations_min: 1, approval_hours: 4}");
