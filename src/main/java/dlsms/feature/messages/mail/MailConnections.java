@@ -58,22 +58,42 @@ final class MailConnections implements AutoCloseable {
         return session;
     }
 
-    /** Connects and signs in, without sending an email. */
+    /** Connects and signs in, without sending an email. Replaces an idle connection, to stay within the limit. */
     void testConnection() throws MessagingException {
+        Optional.ofNullable(pollIdle()).ifPresent(idle -> close(idle.transport()));
         close(connect().transport());
     }
 
-    /** Sends an email, and blocks until the server has accepted it. */
+    /**
+     * Sends an email, and blocks until the server has accepted it. Many servers defer emails once a connection has
+     * carried a certain number, so an email that is deferred on a used connection is tried again on a new one.
+     */
     void send(Message mail, Runnable onConnected) throws MessagingException {
-        Connection connection = acquire();
-        Transport transport = connection.transport();
+        Optional<Connection> used = acquireIdle();
+        if (used.isPresent()) {
+            onConnected.run();
+            try {
+                send(mail, used.get());
+                return;
+            } catch (SendFailedException e) {
+                if (!MailFault.isDeferral(e)) {
+                    throw e;
+                }
+            }
+        }
+        Connection fresh = connect();
         onConnected.run();
+        send(mail, fresh);
+    }
+
+    private void send(Message mail, Connection connection) throws MessagingException {
+        Transport transport = connection.transport();
         boolean isUsable = false;
         try {
             transport.sendMessage(mail, mail.getAllRecipients());
             isUsable = true;
         } catch (SendFailedException e) {
-            isUsable = true; // the server did respond
+            isUsable = !MailFault.isDeferral(e);
             throw e;
         } catch (MessagingException e) {
             throw new BrokenConnectionException(e);
@@ -85,16 +105,16 @@ final class MailConnections implements AutoCloseable {
         }
     }
 
-    private Connection acquire() throws MessagingException {
+    private Optional<Connection> acquireIdle() {
         for (Connection next = pollIdle(); next != null; next = pollIdle()) {
             // A session must not outlive its token. isConnected() pings the server, which may have closed it.
             if (next.credential().equals(currentCredential())
                     && next.transport().isConnected()) {
-                return next;
+                return Optional.of(next);
             }
             close(next.transport());
         }
-        return connect();
+        return Optional.empty();
     }
 
     private Optional<String> currentCredential() {

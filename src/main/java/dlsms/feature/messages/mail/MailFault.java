@@ -91,9 +91,7 @@ record MailFault(DeliveryResult result, FaultScope scope) {
         if (failure instanceof AccessTokens.NoTokenException noToken) {
             return ofServer(noToken.getMessage(), noToken.isRefusal ? PASSWORD_RETRY_DELAY : SHORT_RETRY_DELAY);
         }
-        List<Throwable> causes = Stream.<Throwable>iterate(failure, each -> each != null, Throwable::getCause)
-                .limit(20)
-                .toList();
+        List<Throwable> causes = causes(failure);
         Optional<String> quotaResponse = causes.stream()
                 .map(MailFault::responseText)
                 .filter(OVER_QUOTA.asPredicate())
@@ -118,6 +116,21 @@ record MailFault(DeliveryResult result, FaultScope scope) {
                 .or(() -> findCause(causes, AuthenticationFailedException.class)
                         .map(each -> ofFailedSignIn(responseText(each), settings)))
                 .orElseGet(() -> ofServer(describeConnectionFailure(causes, settings), SHORT_RETRY_DELAY));
+    }
+
+    /** Returns whether the server has answered the sender, the recipient or the content with a temporary code. */
+    static boolean isDeferral(MessagingException failure) {
+        return causes(failure).stream().anyMatch(cause -> switch (cause) {
+            case SMTPAddressFailedException recipient -> recipient.getReturnCode() / 100 == TEMPORARY_CODE_CLASS;
+            case SMTPSendFailedException mail -> mail.getReturnCode() / 100 == TEMPORARY_CODE_CLASS;
+            default -> false;
+        });
+    }
+
+    private static List<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, each -> each != null, Throwable::getCause)
+                .limit(20)
+                .toList();
     }
 
     private static Optional<MailFault> ofMicrosoftRefusal(Throwable cause, MailSettings settings) {
