@@ -7,6 +7,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.statemachine.RuleChange;
 import dlsms.engine.raft.LogPosition;
 import dlsms.feature.messages.delivery.Mailroom;
+import dlsms.feature.messages.text.MessageContent;
 import dlsms.integration.language.Translations;
 import dlsms.term.judge.Step;
 import java.time.Duration;
@@ -68,7 +69,9 @@ final class MessageDelivery {
 
     private void send() {
         for (Mailroom.Letter letter : mailroom.send(service.now())) {
-            readers.get(letter.content().recipient().id()).read(letter.channel(), defect.injectInto(letter.content()));
+            for (MessageContent part : letter.content().parts()) {
+                readers.get(part.recipient().id()).read(letter.channel(), defect.injectInto(part));
+            }
         }
     }
 }

@@ -93,11 +93,11 @@ final class MessageReader implements Participant {
         }
     }
 
-    /** The dates of a series are the last lines but one. */
+    /** The dates of a series are the last lines. */
     private void readFurtherDates(List<MessageContent> dates, List<String> details, ZoneId zone) {
         for (int at = 0; at < dates.size(); at++) {
             Reservation date = dates.get(at).notice().reservation().orElseThrow();
-            String line = details.get(details.size() - 1 - dates.size() + at);
+            String line = details.get(details.size() - dates.size() + at);
             note(Source.EMAIL, line);
             attendance.learn(date, Instruction.parse(line, date.slot().start().atZone(zone), Source.EMAIL));
         }

@@ -1,6 +1,5 @@
 package dlsms.core.model;
 
-import dlsms.core.model.value.MessagePriority;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.Optional;
@@ -66,15 +65,6 @@ public record LoanUpdate(Step step, Optional<Application> application, Optional<
         /** Returns whether the step appears in the user's list of notices, which staff can read too. */
         public boolean isShownOnPages() {
             return !isBeforeDraw() && !isReceipt();
-        }
-
-        MessagePriority priority() {
-            return switch (this) {
-                case PLACE_OFFERED, PLACE_IMPROVED, PLACE_REPLACED -> MessagePriority.DEADLINE;
-                case APPLICATION_LISTED, APPLICATION_WAITS, ALLOCATION_CANCELLED, LOAN_ENDS_SOON ->
-                    MessagePriority.BULK;
-                default -> MessagePriority.NORMAL;
-            };
         }
     }
 

@@ -12,7 +12,7 @@ import java.time.Instant;
  * @param target the webhook's name or the push subscription's id; empty for email, which uses the account's address
  * @param attempts the number of failed attempts
  * @param nextAttempt the earliest time to send the message
- * @param usefulUntil the time at which the message expires
+ * @param usefulUntil the time at which the message expires, unless it {@link #needsAnswer}
  * @param problem why the last attempt failed; empty if none has failed
  */
 public record QueuedMessage(
@@ -28,9 +28,39 @@ public record QueuedMessage(
     /** The longest time between two attempts. */
     public static final Duration RETRY_DELAY_MAX = Duration.ofHours(2);
 
+    /** A webhook's receiver keeps its own records, so it shouldn't get notices about next week last. */
+    private static final Duration WEBHOOK_DELAY_MAX = Duration.ofHours(1);
+
     /** Creates a message that can be sent at once. */
     public QueuedMessage(String id, MessageChannel channel, String target, PersonalNotice notice, Instant usefulUntil) {
         this(id, channel, target, notice, 0, notice.time(), usefulUntil, "");
+    }
+
+    /** Returns the time by which the message should have been read, which is its place in the queue. */
+    public Instant readBy() {
+        Instant latest = channel == MessageChannel.WEBHOOK ? notice.time().plus(WEBHOOK_DELAY_MAX) : usefulUntil;
+        return ReadingDeadlines.of(notice).filter(latest::isAfter).orElse(latest);
+    }
+
+    /**
+     * Returns whether a person has to answer. The rules give them time until the message is sent, so it stays in the
+     * queue for as long as it is true.
+     */
+    public boolean needsAnswer() {
+        return channel != MessageChannel.WEBHOOK && ReadingDeadlines.needsAnswer(notice);
+    }
+
+    public boolean isExpiredAt(Instant time) {
+        return !needsAnswer() && !usefulUntil.isAfter(time);
+    }
+
+    /** Returns whether the message's time has passed, so that it goes after all others. */
+    public boolean isLateAt(Instant time) {
+        return !ReadingDeadlines.needsAnswer(notice) && readBy().isBefore(time);
+    }
+
+    public QueuedMessage withNotice(PersonalNotice other) {
+        return new QueuedMessage(id, channel, target, other, attempts, nextAttempt, usefulUntil, problem);
     }
 
     public QueuedMessage withFailedAttempt(Instant until, String failure) {

@@ -84,6 +84,7 @@ import dlsms.core.rules.settings.PlaceRules;
 import dlsms.core.rules.settings.Preconditions;
 import dlsms.core.rules.settings.TimeRules;
 import dlsms.core.rules.waitlist.OfferChecks;
+import dlsms.core.rules.waitlist.UnsatisfiableWaitlistEntries;
 import dlsms.core.rules.waitlist.WaitlistRules;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -284,6 +285,11 @@ public final class LibraryRules {
         return OfferChecks.acceptance(context, entry)
                 .map(command -> resultOfAccepting(state, context.actor(), now, command))
                 .orElseGet(OfferResult.Unusable::new);
+    }
+
+    /** Returns whether closures and rules let the waitlist entry get an offer. */
+    public static boolean canBeOffered(LibraryState state, WaitlistEntry entry, Instant now) {
+        return UnsatisfiableWaitlistEntries.canBeOffered(new RuleContext(state, Actor.SYSTEM, now), entry);
     }
 
     private Decision decide(RuleContext context, LibraryCommand command) {

@@ -6,7 +6,6 @@ import dlsms.core.model.MessageProgress;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.value.MessageChannel;
-import dlsms.core.model.value.MessagePriority;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.Collection;
@@ -14,7 +13,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -25,26 +24,19 @@ import java.util.stream.Stream;
 /** The queue of outgoing messages, with the position up to which notices have been processed. Not thread-safe. */
 public final class MessageQueue {
 
-    private static final Comparator<QueuedMessage> BY_NEXT_ATTEMPT =
-            Comparator.comparing(QueuedMessage::nextAttempt).thenComparing(QueuedMessage::id);
+    /** The most emails and push notifications that wait. Beyond that, the leader drops the least urgent. */
+    public static final int USER_MESSAGES_MAX = 100_000;
 
-    private final SortedMap<String, QueuedMessage> byId = new TreeMap<>();
-    // One time-ordered lane per channel and priority, so that bulk messages don't delay more urgent ones.
-    private final Map<MessageChannel, Map<MessagePriority, NavigableSet<QueuedMessage>>> lanes =
-            new EnumMap<>(MessageChannel.class);
+    private final NavigableMap<String, QueuedMessage> byId = new TreeMap<>();
+    private final Map<MessageChannel, MessageOrder> byChannel = new EnumMap<>(MessageChannel.class);
     private final SortedMap<UserId, SortedSet<String>> idsByRecipient = new TreeMap<>(); // without webhooks
     private final SortedMap<String, Integer> sizeByWebhook = new TreeMap<>();
     private final SortedMap<Integer, Announcement> announcements = new TreeMap<>();
     private Optional<MessageProgress> progress = Optional.empty();
     private List<Webhook> webhooks = List.of();
 
-    private NavigableSet<QueuedMessage> lane(QueuedMessage message) {
-        return lane(message.channel(), message.notice().priority());
-    }
-
-    private NavigableSet<QueuedMessage> lane(MessageChannel channel, MessagePriority priority) {
-        return lanes.computeIfAbsent(channel, any -> new EnumMap<>(MessagePriority.class))
-                .computeIfAbsent(priority, any -> new TreeSet<>(BY_NEXT_ATTEMPT));
+    private MessageOrder order(MessageChannel channel) {
+        return byChannel.computeIfAbsent(channel, _ -> new MessageOrder());
     }
 
     public void apply(LibraryEvent.MessagesChanged event) {
@@ -59,7 +51,7 @@ public final class MessageQueue {
     public void restore(QueuedMessage message) {
         remove(message.id());
         byId.put(message.id(), message);
-        lane(message).add(message);
+        order(message.channel()).add(message);
         adjustWebhookCount(message, 1);
         if (message.channel() != MessageChannel.WEBHOOK) {
             idsByRecipient
@@ -98,7 +90,7 @@ public final class MessageQueue {
 
     private void remove(String id) {
         Optional.ofNullable(byId.remove(id)).ifPresent(message -> {
-            lane(message).remove(message);
+            order(message.channel()).remove(message);
             adjustWebhookCount(message, -1);
             idsByRecipient.computeIfPresent(message.notice().user(), (_, ids) -> {
                 ids.remove(id);
@@ -138,46 +130,52 @@ public final class MessageQueue {
         return byId.values();
     }
 
+    /** Returns the messages whose id comes after {@code id}, ordered by id. */
+    public Stream<QueuedMessage> after(String id) {
+        return MessageOrder.stream(byId.tailMap(id, false).values());
+    }
+
     public int size() {
         return byId.size();
     }
 
-    /**
-     * The progress and the size of the queue.
-     *
-     * @param progress empty if no message was ever created
-     * @param userMessageCount the number of queued messages, excluding those to webhooks
-     */
-    public record QueueStatus(Optional<MessageProgress> progress, int userMessageCount) {}
-
-    public QueueStatus status() {
-        return new QueueStatus(progress, size() - size(MessageChannel.WEBHOOK));
-    }
-
     public int size(MessageChannel channel) {
-        return Stream.of(MessagePriority.values())
-                .mapToInt(priority -> lane(channel, priority).size())
-                .sum();
+        return order(channel).size();
+    }
+
+    /** Returns the number of emails and push notifications. */
+    public int userMessageCount() {
+        return size() - size(MessageChannel.WEBHOOK);
     }
 
     /**
-     * Returns at most {@code max} due messages of a channel, by priority and then oldest first.
+     * Returns at most {@code max} due messages of a channel, the most urgent first.
      *
      * <p>A message also counts as due if its next attempt is more than {@link QueuedMessage#RETRY_DELAY_MAX} in the
      * future. No retry delay is that long, so the clock must have been wrong when the attempt was scheduled.
      */
     public List<QueuedMessage> findDue(MessageChannel channel, Instant now, int max) {
-        return Stream.of(MessagePriority.values())
-                .flatMap(priority -> findDue(lane(channel, priority), now))
+        Instant latestValidAttempt = now.plus(QueuedMessage.RETRY_DELAY_MAX);
+        return order(channel)
+                .mostUrgentFirst(now)
+                .filter(message -> !message.nextAttempt().isAfter(now)
+                        || message.nextAttempt().isAfter(latestValidAttempt))
                 .limit(max)
                 .toList();
     }
 
-    private static Stream<QueuedMessage> findDue(NavigableSet<QueuedMessage> lane, Instant now) {
-        Instant latestValidAttempt = now.plus(QueuedMessage.RETRY_DELAY_MAX);
-        return Stream.concat(
-                lane.stream().takeWhile(message -> !message.nextAttempt().isAfter(now)),
-                lane.descendingSet().stream()
-                        .takeWhile(message -> message.nextAttempt().isAfter(latestValidAttempt)));
+    /**
+     * Returns the emails and push notifications to drop so that {@code sizeMax} remain: first those whose time has
+     * passed, then those that can wait longest, but none that needs an answer.
+     */
+    public List<QueuedMessage> findExcess(int sizeMax, Instant now) {
+        int excess = Math.max(0, userMessageCount() - sizeMax);
+        return Stream.of(MessageChannel.PHONE, MessageChannel.MAIL)
+                .flatMap(channel -> order(channel).leastUrgentFirst(now).limit(excess))
+                .sorted(Comparator.comparing((QueuedMessage message) -> message.isLateAt(now))
+                        .thenComparing(QueuedMessage::readBy)
+                        .reversed())
+                .limit(excess)
+                .toList();
     }
 }

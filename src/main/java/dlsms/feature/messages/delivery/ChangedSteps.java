@@ -19,10 +19,8 @@ import dlsms.core.model.state.Timetable;
 import dlsms.core.statemachine.RuleChange;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Finds the people whose next step has changed, because other rules or opening hours now apply to their reservation.
@@ -138,25 +136,18 @@ final class ChangedSteps {
         }
     }
 
-    /** Returns a notice for each member. The holder of a series gets one, whose message lists the dates. */
+    /** Returns a notice for each member. */
     static List<IdentifiedNotice> notices(RuleChange change, List<Reservation> affected) {
-        Set<Integer> notifiedSeries = new LinkedHashSet<>();
         return affected.stream()
-                .flatMap(reservation -> {
-                    boolean isCovered = SeriesConfirmations.isOriginalDate(reservation)
-                            && !notifiedSeries.add(
-                                    reservation.details().series().orElseThrow().value());
-                    return reservation.members().stream()
-                            .filter(member -> !(isCovered && member.equals(reservation.user())))
-                            .map(member -> new IdentifiedNotice(
-                                    PersonalNotice.of(
-                                            change.id(),
-                                            member,
-                                            PersonalNotice.Kind.NEXT_STEP_CHANGED,
-                                            change.time(),
-                                            reservation),
-                                    change.id() + "-" + reservation.id() + "-" + member));
-                })
+                .flatMap(reservation -> reservation.members().stream()
+                        .map(member -> new IdentifiedNotice(
+                                PersonalNotice.of(
+                                        change.id(),
+                                        member,
+                                        PersonalNotice.Kind.NEXT_STEP_CHANGED,
+                                        change.time(),
+                                        reservation),
+                                change.id() + "-" + reservation.id() + "-" + member)))
                 .toList();
     }
 }

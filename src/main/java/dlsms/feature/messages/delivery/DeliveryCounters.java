@@ -7,6 +7,9 @@ public interface DeliveryCounters {
 
     void recordAttempt(MessageChannel channel, DeliveryResult delivery);
 
-    /** Counts messages that are dropped because they are expired or outdated, or because their queue is full. */
+    /** Counts messages that are dropped because they are expired or outdated, or because a webhook is full. */
     default void recordDropped(MessageChannel channel, int messageCount) {}
+
+    /** Counts a message to a person that is dropped because the queue is full. */
+    default void recordShed(MessageChannel channel) {}
 }

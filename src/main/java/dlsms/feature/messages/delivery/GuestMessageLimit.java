@@ -7,12 +7,15 @@ import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.RateLimiter;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Limits the messages that a guest gets about one host's meetings, unless the guest has confirmed the meeting.
- * Otherwise a host could flood a mailbox by repeatedly changing or cancelling meetings. Thread-safe.
+ * Otherwise a host could flood a mailbox by repeatedly changing or cancelling meetings. The messages of one log
+ * entry count once, because they are sent as one email. Not thread-safe.
  */
 final class GuestMessageLimit {
 
@@ -26,6 +29,9 @@ final class GuestMessageLimit {
 
     private final RateLimiter<Key> limiter =
             new RateLimiter<>(System::nanoTime, BURST_MESSAGES_MAX, REFILL_INTERVAL, KEYS_MAX);
+
+    private final Map<Key, Boolean> decisionsInEntry = new HashMap<>();
+    private long entryIndex;
 
     /** Returns whether the message may be sent, and counts it if so. */
     boolean tryAcquire(QueuedMessage message) {
@@ -42,6 +48,14 @@ final class GuestMessageLimit {
             return true;
         }
         var key = new Key(meeting.user(), notice.user(), message.channel(), message.target());
+        if (notice.id().index() != entryIndex) {
+            entryIndex = notice.id().index();
+            decisionsInEntry.clear();
+        }
+        return decisionsInEntry.computeIfAbsent(key, this::tryAcquire);
+    }
+
+    private boolean tryAcquire(Key key) {
         if (limiter.waitMillis(key) > 0) {
             LOG.info("event=guest-message-dropped host={} guest={}", key.host(), key.guest());
             return false;

@@ -36,6 +36,9 @@ import java.util.Set;
 /** Looks up the current data needed to render each message. Reads the state, so it must run on the main loop. */
 final class MessageContentLoader {
 
+    private static final Set<ActionLink.Action> ACTIONS_FOR_SERIES =
+            Set.of(ActionLink.Action.ACCEPT_INVITATION, ActionLink.Action.DECLINE_INVITATION);
+
     private final LibraryState state;
     private final Instant now;
     private final Translations translations;
@@ -59,17 +62,23 @@ final class MessageContentLoader {
         this.linkFactory = linkFactory;
     }
 
-    /** A message with its content and its recipient's address. */
-    record AddressedMessage(QueuedMessage message, MessageContent content, String address) {}
-
     /**
-     * Loads the content of a message. Returns empty if the message is outdated or the user no longer has the address.
+     * One email, push notification or webhook request.
+     *
+     * @param messages the queued messages that it delivers
      */
-    Optional<AddressedMessage> load(QueuedMessage message) {
+    record AddressedMessage(List<QueuedMessage> messages, MessageContent content, String address) {
+
+        MessageChannel channel() {
+            return messages.getFirst().channel();
+        }
+    }
+
+    /** Returns the message with its notice as it is now, or empty if it is outdated or the user lacks the address. */
+    Optional<QueuedMessage> refresh(QueuedMessage message) {
         Optional<User> user = state.user(message.notice().user()).filter(recipient -> !recipient.isErased());
         if (message.channel() == MessageChannel.WEBHOOK) {
-            return user.map(recipient ->
-                    buildMessage(message, recipient, message.notice(), NextStep.NOTHING, List.of(), List.of()));
+            return user.map(_ -> message);
         }
         if (user.isEmpty()
                 || !RecipientAddresses.targets(user.get(), message.channel()).contains(message.target())) {
@@ -77,21 +86,40 @@ final class MessageContentLoader {
         }
         var factory = new MessageFactory(state, Set.of(message.channel()));
         return factory.refreshForUser(message.notice())
-                .filter(notice -> !isSuperseded(notice))
                 .map(this::withCurrentReservation)
                 .map(this::withRestartedDeadline)
-                .flatMap(notice -> loadForUser(message, user.get(), notice));
+                .filter(notice ->
+                        notice.kind() != PersonalNotice.Kind.NEXT_STEP_CHANGED || isWorthTelling(nextStep(notice)))
+                .map(message::withNotice);
     }
 
-    private Optional<AddressedMessage> loadForUser(QueuedMessage message, User user, PersonalNotice notice) {
+    /** Loads the content of refreshed messages that are sent as one. */
+    AddressedMessage load(List<QueuedMessage> messages) {
+        QueuedMessage first = messages.getFirst();
+        User user = state.user(first.notice().user()).orElseThrow();
+        List<MessageContent> parts = first.channel() == MessageChannel.WEBHOOK
+                ? List.of(buildMessage(first, user, first.notice(), NextStep.NOTHING, List.of(), List.of()))
+                : MessageGroups.parts(messages).stream()
+                        .map(dates -> loadPart(user, dates))
+                        .toList();
+        return new AddressedMessage(
+                messages,
+                parts.getFirst().withFurtherParts(parts.subList(1, parts.size())),
+                RecipientAddresses.addressFor(user, first));
+    }
+
+    private MessageContent loadPart(User user, List<QueuedMessage> dates) {
+        List<MessageContent> furtherDates = dates.stream()
+                .skip(1)
+                .map(date -> buildMessage(date, user, date.notice(), nextStep(date.notice()), List.of(), List.of()))
+                .toList();
+        PersonalNotice notice = dates.getFirst().notice();
         NextStep step = nextStep(notice);
-        if (notice.kind() == PersonalNotice.Kind.NEXT_STEP_CHANGED && !isWorthTelling(step)) {
-            return Optional.empty();
-        }
-        List<MessageContent> furtherDates = furtherDates(message, user);
-        // A link is for one date, so it would mislead in a message about several.
-        List<ActionLink> actions = furtherDates.isEmpty() ? possibleActions(user, notice, step) : List.of();
-        return Optional.of(buildMessage(message, user, notice, step, actions, furtherDates));
+        // Other links are for one date, so they would mislead in a text about several.
+        List<ActionLink> actions = possibleActions(user, notice, step).stream()
+                .filter(link -> furtherDates.isEmpty() || ACTIONS_FOR_SERIES.contains(link.action()))
+                .toList();
+        return buildMessage(dates.getFirst(), user, notice, step, actions, furtherDates);
     }
 
     /** A message about a reservation that is still open describes it as it is now, such as approved meanwhile. */
@@ -148,42 +176,12 @@ final class MessageContentLoader {
                 .toList();
     }
 
-    private List<MessageContent> furtherDates(QueuedMessage message, User user) {
-        if (!SeriesConfirmations.listsDates(message.notice())) {
-            return List.of();
-        }
-        return SeriesConfirmations.currentDates(state, message.notice()).stream()
-                .skip(1)
-                .map(date -> buildMessage(message, user, date, nextStep(date), List.of(), List.of())
-                        .content())
-                .toList();
-    }
-
-    /**
-     * Returns whether the reservation was cancelled or changed after the notice was created, so that a confirmation
-     * email would be misleading.
-     *
-     * <p>The final notice to a guest whose meeting was cancelled or who declined it is never superseded, because no
-     * later message would take its place.
-     */
-    private boolean isSuperseded(PersonalNotice notice) {
-        if (isForFormerGuest(notice)) {
-            return false;
-        }
-        return notice.reservation()
-                .filter(original -> original.status().isOpen())
-                .filter(original -> state.reservation(original.id())
-                        .filter(current -> current.slot().equals(original.slot()))
-                        .isEmpty())
-                .isPresent();
-    }
-
-    private static boolean isForFormerGuest(PersonalNotice notice) {
+    static boolean isForFormerGuest(PersonalNotice notice) {
         return notice.kind() == PersonalNotice.Kind.MEETING_CANCELLED
                 || notice.kind() == PersonalNotice.Kind.OWN_DECLINED;
     }
 
-    private AddressedMessage buildMessage(
+    private MessageContent buildMessage(
             QueuedMessage message,
             User user,
             PersonalNotice notice,
@@ -203,7 +201,7 @@ final class MessageContentLoader {
                         .orElse(new Scope(notice.branch(), ""))),
                 CalendarIds.from(state),
                 translations);
-        var content = new MessageContent(
+        return new MessageContent(
                 message.id(),
                 notice.withPlaceName(
                                 user, place -> state.places().detailsOf(place).displayName(language))
@@ -219,7 +217,6 @@ final class MessageContentLoader {
                 actions.stream().map(ActionLink::action).toList(),
                 OpenOffers.terms(state, notice, now),
                 PartyNames.read(state, notice, user));
-        return new AddressedMessage(message, content, RecipientAddresses.addressFor(user, message));
     }
 
     /**

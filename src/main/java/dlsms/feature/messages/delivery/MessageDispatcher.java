@@ -5,8 +5,11 @@ import dlsms.core.model.Webhook;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.state.LibraryState;
+import dlsms.core.model.state.MessageQueue;
 import dlsms.core.model.value.MessageChannel;
+import dlsms.feature.messages.delivery.MessageContentLoader.AddressedMessage;
 import dlsms.feature.messages.text.LinkFactory;
+import dlsms.integration.language.Translations;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
@@ -16,9 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +29,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +45,7 @@ public final class MessageDispatcher implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MessageDispatcher.class);
 
-    private static final int EXPIRED_PER_ROUND_MAX = 100;
+    private static final int SWEPT_PER_ROUND_MAX = 100;
 
     /** The delay before the first retry. It doubles with each further attempt. */
     private static final Duration RETRY_DELAY_MIN = Duration.ofMinutes(1);
@@ -59,9 +62,10 @@ public final class MessageDispatcher implements AutoCloseable {
     private final ExecutorService executor =
             Executors.newCachedThreadPool(Threads.named("sender").factory());
     private final BlockingQueue<Attempt> finishedAttempts = new LinkedBlockingQueue<>();
-    private final Map<MessageChannel, Set<String>> inFlightIds = new EnumMap<>(MessageChannel.class);
+    private final List<AddressedMessage> inFlight = new ArrayList<>();
     private final Map<String, Instant> lastSuccessByWebhook = new HashMap<>(); // last success, by webhook name
     private final Instant startedAt;
+    private String lastSweptId = "";
 
     /**
      * @param siteUrl the base URL of the web pages
@@ -79,40 +83,107 @@ public final class MessageDispatcher implements AutoCloseable {
         this.linkFactory = linkFactory;
         this.counters = counters;
         this.startedAt = gateway.now();
-        senders.keySet().forEach(channel -> inFlightIds.put(channel, new HashSet<>()));
     }
 
-    private record Attempt(QueuedMessage message, String address, DeliveryResult delivery) {}
+    private record Attempt(AddressedMessage addressed, DeliveryResult delivery) {
+
+        QueuedMessage message() {
+            return addressed.messages().getFirst();
+        }
+    }
 
     Set<MessageChannel> channels() {
         return senders.keySet();
     }
 
+    /** See {@link MessageSender#takeOver}. */
+    void takeOver() {
+        senders.values().forEach(MessageSender::takeOver);
+    }
+
+    Set<String> inFlightIds() {
+        return inFlight.stream()
+                .flatMap(each -> each.messages().stream())
+                .map(QueuedMessage::id)
+                .collect(Collectors.toSet());
+    }
+
     /** Stores the results of finished attempts, and starts the next attempts. */
     void dispatch() {
         storeResults();
-        if (!senders.isEmpty()) {
-            gateway.translations(); // the first call reads the language files, which must not stall the main loop
-        }
-        Instant now = gateway.now();
-        List<DueMessage> dueMessages = read(state -> Stream.of(MessageChannel.values())
-                .flatMap(channel -> isAvailable(channel)
-                        ? findDueMessages(state, channel, now)
-                        : findExpiredMessages(state, channel, now))
+        Set<String> inFlightIds = inFlightIds();
+        List<DueMessages.Selection> selections = readDue((_, due) -> Stream.of(MessageChannel.values())
+                .filter(this::isAvailable)
+                .map(channel -> due.select(channel, inFlightIds, timeLeft -> capacity(channel, timeLeft)))
                 .toList());
-        List<String> obsoleteIds = new ArrayList<>();
-        for (DueMessage dueMessage : dueMessages) {
-            if (dueMessage.addressedMessage().isEmpty()) {
-                obsoleteIds.add(dueMessage.message().id());
-                counters.recordDropped(dueMessage.message().channel(), 1);
-            } else if (inFlightIds
-                    .get(dueMessage.message().channel())
-                    .add(dueMessage.message().id())) {
-                executor.execute(() -> send(dueMessage.addressedMessage().get()));
-            }
+        for (DueMessages.Selection selection : selections) {
+            inFlight.addAll(selection.toSend());
+            selection.toSend().forEach(addressed -> executor.execute(() -> send(addressed)));
         }
-        if (!obsoleteIds.isEmpty()) {
-            propose(new MessagingCommand.SettleMessages(List.of(), obsoleteIds, List.of()));
+        drop(selections.stream().flatMap(each -> each.obsolete().stream()).toList());
+    }
+
+    /** Runs the query on the main loop, while the producer's thread waits. */
+    private <R> R readDue(BiFunction<MessageQueue, DueMessages, R> query) {
+        // The first call reads the language files, which must not stall the main loop.
+        Translations translations = gateway.translations();
+        Instant now = gateway.now();
+        return read(state -> query.apply(
+                state.messages(),
+                new DueMessages(state, now, new MessageContentLoader(state, now, translations, siteUrl, linkFactory))));
+    }
+
+    private int capacity(MessageChannel channel, Duration timeLeft) {
+        long underWay =
+                inFlight.stream().filter(each -> each.channel() == channel).count();
+        return senders.get(channel).sendsAllowedNow(timeLeft) - (int) underWay;
+    }
+
+    /** Checks the next few messages, so that obsolete ones leave the queue while it is long or nothing can be sent. */
+    void sweep() {
+        record Swept(List<QueuedMessage> obsolete, String lastId) {}
+        Set<String> inFlightIds = inFlightIds();
+        Instant now = gateway.now();
+        Swept swept = readDue((queue, due) -> {
+            List<QueuedMessage> next =
+                    queue.after(lastSweptId).limit(SWEPT_PER_ROUND_MAX).toList();
+            return new Swept(
+                    next.stream()
+                            .filter(message -> !inFlightIds.contains(message.id()))
+                            .filter(message -> due.isObsolete(message) || canNeverBeSent(message, now))
+                            .toList(),
+                    next.size() < SWEPT_PER_ROUND_MAX ? "" : next.getLast().id());
+        });
+        lastSweptId = swept.lastId();
+        drop(swept.obsolete());
+    }
+
+    /** Without this, an offer for a channel that has been switched off would hold its seat. */
+    private boolean canNeverBeSent(QueuedMessage message, Instant now) {
+        return !senders.containsKey(message.channel()) && !message.usefulUntil().isAfter(now);
+    }
+
+    /** Drops messages that are obsolete or replaced. */
+    void drop(List<QueuedMessage> messages) {
+        remove(messages);
+        messages.forEach(message -> counters.recordDropped(message.channel(), 1));
+    }
+
+    /** Drops the least urgent messages if more than {@code sizeMax} wait. */
+    void shed(int sizeMax) {
+        Instant now = gateway.now();
+        List<QueuedMessage> excess = read(state -> state.messages().findExcess(sizeMax, now));
+        if (!excess.isEmpty()) {
+            remove(excess);
+            LOG.warn("event=message-queue-full messages={}", excess.size());
+            excess.forEach(message -> counters.recordShed(message.channel()));
+        }
+    }
+
+    private void remove(List<QueuedMessage> messages) {
+        if (!messages.isEmpty()) {
+            List<String> ids = messages.stream().map(QueuedMessage::id).toList();
+            propose(new MessagingCommand.SettleMessages(List.of(), ids, List.of()));
         }
     }
 
@@ -124,29 +195,6 @@ public final class MessageDispatcher implements AutoCloseable {
     void recordSkipped(String webhook, int messageCount) {
         LOG.warn("event=webhook-full name={} messages={}", webhook, messageCount);
         counters.recordDropped(MessageChannel.WEBHOOK, messageCount);
-    }
-
-    /** @param addressedMessage empty if the message is obsolete */
-    private record DueMessage(
-            QueuedMessage message, Optional<MessageContentLoader.AddressedMessage> addressedMessage) {}
-
-    /** Returns the channel's messages to send now. Runs on the main loop while the producer's thread waits. */
-    private Stream<DueMessage> findDueMessages(LibraryState state, MessageChannel channel, Instant now) {
-        var contentLoader = new MessageContentLoader(state, now, gateway.translations(), siteUrl, linkFactory);
-        Set<String> sendingIds = inFlightIds.get(channel);
-        int max = senders.get(channel).sendsAllowedNow();
-        return state.messages().findDue(channel, now, max + sendingIds.size()).stream()
-                .filter(message -> !sendingIds.contains(message.id()))
-                .limit(Math.max(0, max - sendingIds.size()))
-                .map(message -> new DueMessage(
-                        message, message.usefulUntil().isAfter(now) ? contentLoader.load(message) : Optional.empty()));
-    }
-
-    /** Finds the expired messages of a channel that is disabled or whose server is down. */
-    private static Stream<DueMessage> findExpiredMessages(LibraryState state, MessageChannel channel, Instant now) {
-        return state.messages().findDue(channel, now, EXPIRED_PER_ROUND_MAX).stream()
-                .filter(message -> !message.usefulUntil().isAfter(now))
-                .map(message -> new DueMessage(message, Optional.empty()));
     }
 
     /** Waits until a sender finishes an attempt or {@code endNanos} is reached. Returns whether an attempt finished. */
@@ -163,16 +211,16 @@ public final class MessageDispatcher implements AutoCloseable {
         }
     }
 
-    private void send(MessageContentLoader.AddressedMessage addressed) {
+    private void send(AddressedMessage addressed) {
         DeliveryResult delivery;
         try {
-            delivery = senders.get(addressed.message().channel()).send(addressed.content(), addressed.address());
+            delivery = senders.get(addressed.channel()).send(addressed.content(), addressed.address());
         } catch (RuntimeException e) {
-            LOG.error("event=message-failed id={}", addressed.message().id(), e);
+            LOG.error("event=message-failed id={}", addressed.content().id(), e);
             delivery = new DeliveryResult.TemporaryFailure(
                     "the node failed: " + e.getClass().getSimpleName(), RETRY_DELAY_MIN);
         }
-        finishedAttempts.add(new Attempt(addressed.message(), addressed.address(), delivery));
+        finishedAttempts.add(new Attempt(addressed, delivery));
     }
 
     private void storeResults() {
@@ -186,10 +234,9 @@ public final class MessageDispatcher implements AutoCloseable {
         List<MessagingCommand.Postponed> postponed = new ArrayList<>();
         for (Attempt attempt : finished) {
             List<String> settledIds = attempt.delivery() instanceof DeliveryResult.Sent ? sent : droppedIds;
-            scheduleRetry(attempt)
-                    .ifPresentOrElse(
-                            postponed::add,
-                            () -> settledIds.add(attempt.message().id()));
+            for (QueuedMessage message : attempt.addressed().messages()) {
+                scheduleRetry(attempt, message).ifPresentOrElse(postponed::add, () -> settledIds.add(message.id()));
+            }
         }
         try {
             finished.forEach(this::markIfAddressUnknown);
@@ -199,9 +246,7 @@ public final class MessageDispatcher implements AutoCloseable {
             throw e;
         }
         finished.forEach(attempt -> {
-            inFlightIds
-                    .get(attempt.message().channel())
-                    .remove(attempt.message().id());
+            inFlight.removeIf(each -> each == attempt.addressed());
             recordMetrics(attempt, droppedIds);
         });
         finished.stream()
@@ -222,13 +267,13 @@ public final class MessageDispatcher implements AutoCloseable {
     private void markIfAddressUnknown(Attempt attempt) {
         if (attempt.delivery() instanceof DeliveryResult.PermanentFailure permanentFailure
                 && permanentFailure.isUnknownAddress()) {
-            propose(new LibraryCommand.MarkAddress(attempt.message().notice().user(), attempt.address(), true));
+            propose(new LibraryCommand.MarkAddress(
+                    attempt.message().notice().user(), attempt.addressed().address(), true));
         }
     }
 
     /** Schedules a retry. Returns empty if the message was sent, failed permanently, or would arrive too late. */
-    private Optional<MessagingCommand.Postponed> scheduleRetry(Attempt attempt) {
-        QueuedMessage message = attempt.message();
+    private Optional<MessagingCommand.Postponed> scheduleRetry(Attempt attempt, QueuedMessage message) {
         return switch (attempt.delivery()) {
             case DeliveryResult.Sent sent -> Optional.empty();
             case DeliveryResult.PermanentFailure(String problem, boolean isUnknownAddress) -> {
@@ -242,7 +287,7 @@ public final class MessageDispatcher implements AutoCloseable {
             case DeliveryResult.TemporaryFailure(String problem, Duration delay) -> {
                 // Don't back off if the server is down: the message must be ready as soon as the server recovers.
                 Instant until = gateway.now().plus(isAvailable(message.channel()) ? backoff(message, delay) : delay);
-                if (until.isAfter(message.usefulUntil())) {
+                if (message.isExpiredAt(until)) {
                     LOG.warn("event=message-too-late id={} problem={}", message.id(), problem);
                     yield Optional.empty();
                 }
@@ -251,12 +296,14 @@ public final class MessageDispatcher implements AutoCloseable {
         };
     }
 
-    /** Returns an exponential backoff, capped so that another attempt is possible before the message expires. */
+    /** Returns an exponential backoff, capped so that another attempt is possible while the message is useful. */
     private Duration backoff(QueuedMessage message, Duration minDelay) {
         Duration exponential = RETRY_DELAY_MIN.multipliedBy(1L << Math.min(message.attempts(), BACKOFF_DOUBLINGS_MAX));
-        Duration halfRemainingLifetime =
-                Duration.between(gateway.now(), message.usefulUntil()).dividedBy(2);
-        return Stream.of(exponential, halfRemainingLifetime, QueuedMessage.RETRY_DELAY_MAX)
+        Instant now = gateway.now();
+        Instant target = message.readBy().isAfter(now) ? message.readBy() : message.usefulUntil();
+        // A message that needs an answer outlives its time, and is then retried less and less often.
+        Duration halfDistance = Duration.between(now, target).abs().dividedBy(2);
+        return Stream.of(exponential, halfDistance, QueuedMessage.RETRY_DELAY_MAX)
                 .min(Comparator.naturalOrder())
                 .filter(delay -> delay.compareTo(minDelay) > 0)
                 .orElse(minDelay);

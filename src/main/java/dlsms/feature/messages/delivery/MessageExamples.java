@@ -193,9 +193,9 @@ public final class MessageExamples {
         }
 
         private void add(Group topic, PersonalNotice notice) {
-            new MessageContentLoader(state, notice.time(), gateway.translations(), siteUrl, links)
-                    .load(new QueuedMessage("example", MessageChannel.MAIL, "", notice, slot.end()))
-                    .map(MessageContentLoader.AddressedMessage::content)
+            var loader = new MessageContentLoader(state, notice.time(), gateway.translations(), siteUrl, links);
+            loader.refresh(new QueuedMessage("example", MessageChannel.MAIL, "", notice, slot.end()))
+                    .map(message -> loader.load(List.of(message)).content())
                     .ifPresent(content -> examples.add(new Example(
                             topic,
                             MessageText.of(content),

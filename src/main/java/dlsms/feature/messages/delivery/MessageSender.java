@@ -1,6 +1,7 @@
 package dlsms.feature.messages.delivery;
 
 import dlsms.feature.messages.text.MessageContent;
+import java.time.Duration;
 
 /** Sends messages through one channel. Thread-safe. */
 public interface MessageSender {
@@ -10,10 +11,17 @@ public interface MessageSender {
         return 100;
     }
 
-    /** Returns how many messages may be under way now. The others stay in the queue, in the order of priority. */
-    default int sendsAllowedNow() {
+    /**
+     * Returns how many messages may be under way now. The others stay in the queue.
+     *
+     * @param timeLeft how long the messages could wait. A longer time never allows more
+     */
+    default int sendsAllowedNow(Duration timeLeft) {
         return concurrentSendsMax();
     }
+
+    /** Called when this node begins to send, if another leader or an earlier process may have sent until now. */
+    default void takeOver() {}
 
     /** Returns whether the channel's server failed recently, so that sending should not be attempted now. */
     default boolean isDown() {

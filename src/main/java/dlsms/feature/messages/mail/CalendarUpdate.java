@@ -11,10 +11,25 @@ import dlsms.feature.reservations.PersonalCalendars;
 import dlsms.integration.language.Language;
 import dlsms.integration.sheet.calendar.CalendarFile;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The calendar update that is attached to a message. Calendar feeds contain the same events. */
 public record CalendarUpdate(boolean isCancellation, CalendarFile.Event event, Instant time) {
+
+    /** Returns the updates of all parts and dates of an email, the last one for each calendar entry. */
+    public static List<CalendarUpdate> allOf(MessageContent email) {
+        Map<String, CalendarUpdate> byEntry = new LinkedHashMap<>();
+        email.parts().stream()
+                .flatMap(part -> part.dates().stream())
+                .sorted(Comparator.comparing(date -> date.notice().id()))
+                .flatMap(date -> of(date).stream())
+                .forEach(update -> byEntry.put(update.event().id(), update));
+        return List.copyOf(byEntry.values());
+    }
 
     /** Returns the calendar update for a message, or empty if the message does not affect the calendar. */
     public static Optional<CalendarUpdate> of(MessageContent content) {

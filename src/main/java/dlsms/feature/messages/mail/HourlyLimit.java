@@ -1,48 +1,70 @@
 package dlsms.feature.messages.mail;
 
-import dlsms.core.model.value.MessagePriority;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Limits the number of emails sent in any hour. Urgent emails may use the whole limit, reminders 95% of it, ordinary
- * emails 90%, and bulk emails 70%. As a result, the offer of a free seat (urgent) goes out even while thousands of
- * users are reminded or notified of a closure, and an allocation's offers (ordinary) can overtake bulk emails.
- * Thread-safe.
+ * Limits the number of emails sent in any hour. The longer an email can wait, the more room it leaves for those that
+ * will have less time. So an offer goes out after thousands of reminders, and they go out after thousands of emails
+ * about next week. Thread-safe.
  */
 final class HourlyLimit {
 
-    private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
+    private static final Logger LOG = LoggerFactory.getLogger(HourlyLimit.class);
 
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration QUARTER_HOUR = Duration.ofMinutes(15);
+
+    private final int perHour;
     private final LongSupplier nanoClock;
-    // A ring buffer of the most recent send times. The oldest is at index {@code sentCount % length}.
-    private final long[] sendTimesNanos;
-    private long sentCount;
+    private final Deque<Long> sendTimesNanos = new ArrayDeque<>(); // of the last hour, oldest first
+    private long nextLogNanos;
 
     HourlyLimit(int perHour, LongSupplier nanoClock) {
-        this.sendTimesNanos = new long[perHour];
+        this.perHour = perHour;
         this.nanoClock = nanoClock;
+        this.nextLogNanos = nanoClock.getAsLong();
     }
 
-    /** Acquires a permit for one email and returns zero, or returns how long to wait for a permit. */
-    synchronized Duration tryAcquire(MessagePriority priority) {
+    /** Returns how many more emails may be sent now that could wait for {@code timeLeft}. */
+    synchronized int available(Duration timeLeft) {
         long now = nanoClock.getAsLong();
-        int tenth = sendTimesNanos.length / 10;
-        int reservedPermits = switch (priority) {
-            case URGENT -> 0;
-            case REMINDER -> tenth / 2;
-            case DEADLINE, NORMAL -> tenth;
-            case BULK -> 3 * tenth;
-        };
-        if (sentCount >= sendTimesNanos.length - reservedPermits) {
-            long waitNanos =
-                    sendTimesNanos[(int) ((sentCount + reservedPermits) % sendTimesNanos.length)] + HOUR_NANOS - now;
-            if (waitNanos > 0) {
-                return Duration.ofNanos(waitNanos);
-            }
+        while (!sendTimesNanos.isEmpty() && now - sendTimesNanos.getFirst() >= HOUR.toNanos()) {
+            sendTimesNanos.removeFirst();
         }
-        sendTimesNanos[(int) (sentCount % sendTimesNanos.length)] = now;
-        sentCount++;
-        return Duration.ZERO;
+        int available = Math.max(0, perHour - reserve(timeLeft) - sendTimesNanos.size());
+        if (available == 0 && now - nextLogNanos >= 0) {
+            nextLogNanos = now + HOUR.toNanos();
+            LOG.info("event=mail-limit-reached per_hour={}", perHour);
+        }
+        return available;
+    }
+
+    private int reserve(Duration timeLeft) {
+        int tenth = perHour / 10;
+        if (!timeLeft.isPositive()) {
+            return 0;
+        }
+        if (timeLeft.compareTo(QUARTER_HOUR) <= 0) {
+            return tenth / 2;
+        }
+        return timeLeft.compareTo(HOUR) <= 0 ? tenth : 3 * tenth;
+    }
+
+    synchronized void record() {
+        sendTimesNanos.addLast(nanoClock.getAsLong());
+    }
+
+    /** Counts an email that is not queued, unless it would take the room of those that are due within minutes. */
+    synchronized boolean tryAcquire() {
+        boolean isAllowed = available(HOUR) > 0;
+        if (isAllowed) {
+            record();
+        }
+        return isAllowed;
     }
 }

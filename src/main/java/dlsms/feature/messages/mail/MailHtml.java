@@ -14,13 +14,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Renders the HTML of an email: one column and one button. It uses only tables and inline styles, as Outlook requires.
+ * Renders the HTML of an email: one column, and one button in each section. It uses only tables and inline styles, as Outlook requires.
  * Clients that support a dark mode use it if the reader prefers.
  */
 final class MailHtml {
 
     private static final String TEMPLATE = readTemplate();
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{([a-z]+)}");
+    private static final String HEADING = "<h1 class=\"ink\" style=\"margin:0 0 12px;font-size:20px;line-height:1.3;"
+            + "font-weight:600;color:#17202e\">%s</h1>\n";
+    private static final String SEPARATOR = "<hr style=\"margin:24px 0;border:0;border-top:1px solid #b3bdcc\">\n";
     private static final String PARAGRAPH =
             "<p class=\"%s\" style=\"margin:0 0 8px;font-size:16px;line-height:1.45;color:%s\">%s</p>\n";
     private static final String LINK = "<a class=\"link\" href=\"%s\" style=\"color:#1d4f91\">%s</a>";
@@ -40,7 +43,7 @@ final class MailHtml {
     private MailHtml() {}
 
     /** @param footer the library's name, and a link to the page with the message settings */
-    static String render(MessageText text, List<MessageContent.Link> links, List<MessageContent.Link> footer) {
+    static String render(MailText text, List<MessageContent.Link> footer) {
         Map<String, String> values = Map.of(
                 "language",
                 text.language().tag(),
@@ -52,20 +55,24 @@ final class MailHtml {
                 customParagraph(text),
                 "subject",
                 Html.escape(text.subject()),
-                "paragraphs",
-                paragraphs(text),
-                "button",
-                links.stream().limit(1).map(each -> link(BUTTON, each)).collect(Collectors.joining()),
-                "links",
-                links.stream()
-                        .skip(1)
-                        .map(each -> PARAGRAPH.formatted("ink", "#17202e", link(LINK, each)))
-                        .collect(Collectors.joining()),
+                "sections",
+                text.sections().stream().map(MailHtml::section).collect(Collectors.joining(SEPARATOR)),
                 "footer",
                 footer.stream()
                         .map(each -> each.url().toString().isEmpty() ? Html.escape(each.label()) : link(LINK, each))
                         .collect(Collectors.joining(" · ")));
         return PLACEHOLDER.matcher(TEMPLATE).replaceAll(each -> Matcher.quoteReplacement(values.get(each.group(1))));
+    }
+
+    private static String section(MailText.Section section) {
+        var html =
+                new StringBuilder(HEADING.formatted(Html.escape(section.text().subject())));
+        html.append(paragraphs(section.text()));
+        section.links().stream().limit(1).forEach(each -> html.append(link(BUTTON, each)));
+        section.links().stream()
+                .skip(1)
+                .forEach(each -> html.append(PARAGRAPH.formatted("ink", "#17202e", link(LINK, each))));
+        return html.toString();
     }
 
     private static String paragraphs(MessageText text) {
@@ -81,7 +88,7 @@ final class MailHtml {
         return html.toString();
     }
 
-    private static String customParagraph(MessageText text) {
+    private static String customParagraph(MailText text) {
         String lines = text.customParagraph().stream().map(Html::escape).collect(Collectors.joining("<br>"));
         return lines.isEmpty() ? "" : PARAGRAPH.formatted("soft", "#566072", lines);
     }

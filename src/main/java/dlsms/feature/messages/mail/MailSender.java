@@ -1,6 +1,5 @@
 package dlsms.feature.messages.mail;
 
-import dlsms.core.model.value.MessagePriority;
 import dlsms.feature.messages.delivery.DeliveryResult;
 import dlsms.feature.messages.delivery.DeliveryResult.PermanentFailure;
 import dlsms.feature.messages.delivery.DeliveryResult.Sent;
@@ -42,12 +41,6 @@ import org.slf4j.LoggerFactory;
 public final class MailSender implements MessageSender, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MailSender.class);
-
-    /** The maximum number of concurrent connections. Google allows ten, and Postfix fifty by default. */
-    private static final int CONNECTIONS_MAX = 8;
-
-    /** Microsoft 365 lets a mailbox send on three connections at a time. */
-    private static final int OAUTH_CONNECTIONS_MAX = 3;
 
     /** How long to wait for the server's response. Must be below the 30-second limit of {@link MessageSender#send}. */
     private static final Duration SEND_TIMEOUT = Duration.ofSeconds(25);
@@ -110,13 +103,19 @@ public final class MailSender implements MessageSender, AutoCloseable {
 
     @Override
     public int concurrentSendsMax() {
-        return settings.oauthClient().isPresent() ? OAUTH_CONNECTIONS_MAX : CONNECTIONS_MAX;
+        return settings.connectionsMax();
     }
 
     @Override
-    public int sendsAllowedNow() {
-        return Math.min(
-                concurrentSendsMax(), minuteLimit.map(MinuteLimit::available).orElse(Integer.MAX_VALUE));
+    public int sendsAllowedNow(Duration timeLeft) {
+        int thisMinute = minuteLimit.map(MinuteLimit::available).orElse(Integer.MAX_VALUE);
+        return Math.min(concurrentSendsMax(), Math.min(thisMinute, hourlyLimit.available(timeLeft)));
+    }
+
+    /** Waits for a minute if the server has a limit per minute. By then, the former leader's connections are closed. */
+    @Override
+    public void takeOver() {
+        minuteLimit.ifPresent(MinuteLimit::exhaust);
     }
 
     @Override
@@ -133,10 +132,10 @@ public final class MailSender implements MessageSender, AutoCloseable {
         if (runningAttempt != null) {
             return await(content.id(), runningAttempt);
         }
-        return circuitBreaker
-                .currentFailure()
-                .<DeliveryResult>map(each -> each)
-                .orElseGet(() -> sendWithinLimit(content, target));
+        return circuitBreaker.currentFailure().<DeliveryResult>map(each -> each).orElseGet(() -> {
+            hourlyLimit.record();
+            return startAndAwaitAttempt(content.id(), target, () -> buildMessage(content, target));
+        });
     }
 
     /**
@@ -159,12 +158,17 @@ public final class MailSender implements MessageSender, AutoCloseable {
     }
 
     private Optional<TemporaryFailure> signIn() {
+        if (!connectionPermits.tryAcquire()) {
+            return Optional.empty(); // the emails that are under way will show any problem
+        }
         try {
             connections.testConnection();
             return Optional.empty();
         } catch (MessagingException e) {
             return Optional.of(
                     beginOutage((TemporaryFailure) MailFault.of(e, settings).result()));
+        } finally {
+            connectionPermits.release();
         }
     }
 
@@ -201,17 +205,7 @@ public final class MailSender implements MessageSender, AutoCloseable {
      * unauthenticated callers can trigger.
      */
     boolean tryAcquirePermit() {
-        return hourlyLimit.tryAcquire(MessagePriority.NORMAL).isZero();
-    }
-
-    private DeliveryResult sendWithinLimit(MessageContent content, String target) {
-        Duration wait = hourlyLimit.tryAcquire(content.notice().priority());
-        return wait.isZero()
-                ? startAndAwaitAttempt(content.id(), target, () -> buildMessage(content, target))
-                : new TemporaryFailure(
-                        "This node has sent " + settings.mailsPerHour()
-                                + " mails in an hour, as many as --mail-per-hour" + " allows",
-                        wait);
+        return hourlyLimit.tryAcquire();
     }
 
     private MimeMessage buildMessage(MessageContent content, String target) throws MessagingException {
@@ -231,7 +225,6 @@ public final class MailSender implements MessageSender, AutoCloseable {
     private record Attempt(String target, AtomicBoolean hasConnected, FutureTask<DeliveryResult> task) {}
 
     private DeliveryResult startAndAwaitAttempt(String id, String target, MailSupplier mailSupplier) {
-        minuteLimit.ifPresent(MinuteLimit::record);
         var hasConnected = new AtomicBoolean();
         var task = new FutureTask<>(() -> attemptDelivery(mailSupplier, target, () -> hasConnected.set(true)));
         Threads.named("sender").start(task);
@@ -290,6 +283,8 @@ public final class MailSender implements MessageSender, AutoCloseable {
                 case SERVER -> beginOutage((TemporaryFailure) fault.result());
             };
         } finally {
+            // The server's minute runs from the email's arrival, which can be seconds after the attempt began.
+            minuteLimit.ifPresent(MinuteLimit::record);
             connectionPermits.release();
         }
     }

@@ -36,6 +36,10 @@ public record MailSettings(
         Optional<String> operatorAddress,
         Optional<OAuthClient> oauthClient) {
 
+    /** Google allows ten connections, and Postfix fifty by default. */
+    private static final int CONNECTIONS_MAX = 8;
+
+    private static final int MICROSOFT_CONNECTIONS_MAX = 3;
     private static final int MICROSOFT_MAILS_PER_MINUTE = 30;
 
     /** Matches the servers of Microsoft's mailboxes, but not those of its connectors, which have no such limit. */
@@ -213,9 +217,18 @@ public record MailSettings(
 
     /** Returns the maximum number of emails in any minute, or empty if there is no limit. */
     public Optional<Integer> effectiveMailsPerMinute() {
-        boolean isMicrosoftMailbox = oauthClient.isPresent()
+        return mailsPerMinute.or(
+                () -> isMicrosoftMailbox() ? Optional.of(MICROSOFT_MAILS_PER_MINUTE) : Optional.empty());
+    }
+
+    /** Returns the maximum number of concurrent connections. */
+    int connectionsMax() {
+        return isMicrosoftMailbox() ? MICROSOFT_CONNECTIONS_MAX : CONNECTIONS_MAX;
+    }
+
+    private boolean isMicrosoftMailbox() {
+        return oauthClient.isPresent()
                 || MICROSOFT_MAILBOX_HOST.matcher(server.host()).matches();
-        return mailsPerMinute.or(() -> isMicrosoftMailbox ? Optional.of(MICROSOFT_MAILS_PER_MINUTE) : Optional.empty());
     }
 
     /** Parses one email address, with or without a name. */

@@ -44,7 +44,7 @@ final class MailWriter {
 
     /** @throws MessagingException if the target is not a valid email address */
     MimeMessage write(MessageContent content, String target) throws MessagingException {
-        MessageText text = MessageText.of(content);
+        MailText text = MailText.of(content);
         List<MessageContent.Link> footer = footer(content);
         MimeMessage mail = newMail(content.id(), target, text);
         mail.setFrom(sender(content.library().name()));
@@ -52,12 +52,9 @@ final class MailWriter {
             mail.setHeader("List-Unsubscribe", "<" + settingsUrl(content.library()) + ">");
         }
         var parts = new MimeMultipart("alternative");
-        parts.addBodyPart(textPart(plainText(text, content.links(), footer), "text/plain"));
-        parts.addBodyPart(textPart(MailHtml.render(text, content.links(), footer), "text/html"));
-        mail.setContent(
-                content.furtherDates().isEmpty()
-                        ? withCalendarUpdate(parts, content, target)
-                        : withAttachedSeries(parts, content));
+        parts.addBodyPart(textPart(plainText(text, footer), "text/plain"));
+        parts.addBodyPart(textPart(MailHtml.render(text, footer), "text/html"));
+        mail.setContent(withCalendarUpdates(parts, content, target));
         mail.saveChanges();
         return mail;
     }
@@ -67,15 +64,16 @@ final class MailWriter {
      *
      * @param id a unique id for the Message-ID header
      */
-    MimeMessage writeShortMail(String id, String target, MessageText text) throws MessagingException {
+    MimeMessage writeShortMail(String id, String target, MessageText shortText) throws MessagingException {
+        var text = new MailText(shortText.subject(), List.of(new MailText.Section(shortText, List.of())));
         MimeMessage mail = newMail(id, target, text);
         mail.setFrom(from);
-        mail.setText(plainText(text, List.of(), List.of()), UTF_8);
+        mail.setText(plainText(text, List.of()), UTF_8);
         mail.saveChanges();
         return mail;
     }
 
-    private MimeMessage newMail(String id, String target, MessageText text) throws MessagingException {
+    private MimeMessage newMail(String id, String target, MailText text) throws MessagingException {
         String host = from.getAddress().substring(from.getAddress().lastIndexOf('@'));
         var mail = new MimeMessage(session) {
             @Override
@@ -137,15 +135,8 @@ final class MailWriter {
         return URI.create(library.siteUrl().replaceFirst("/+$", "") + "/#me");
     }
 
-    private static String plainText(
-            MessageText text, List<MessageContent.Link> links, List<MessageContent.Link> footer) {
-        String body = Stream.concat(Stream.of(text.subject(), text.advice(), text.nextStep()), text.details().stream())
-                .map(text.language()::withDirectionMark)
-                .filter(each -> !each.isEmpty())
-                .collect(Collectors.joining("\n"));
-        String linkLines = links.stream()
-                .map(each -> "\n" + each.label() + ":\n" + each.url() + "\n")
-                .collect(Collectors.joining());
+    private static String plainText(MailText text, List<MessageContent.Link> footer) {
+        String sections = text.sections().stream().map(MailWriter::plainText).collect(Collectors.joining("\n\n"));
         // A line "-- " starts a signature, which email clients show in grey.
         String signature = footer.stream()
                 .map(each -> (each.label() + " " + each.url()).strip())
@@ -153,8 +144,21 @@ final class MailWriter {
         String customParagraph = text.customParagraph().stream()
                 .map(text.language()::withDirectionMark)
                 .collect(Collectors.joining("\n"));
-        return body + "\n" + linkLines + (customParagraph.isEmpty() ? "" : "\n" + customParagraph + "\n")
+        return sections
+                + (customParagraph.isEmpty() ? "" : "\n" + customParagraph + "\n")
                 + (signature.isEmpty() ? "" : "\n-- \n" + signature + "\n");
+    }
+
+    private static String plainText(MailText.Section section) {
+        MessageText text = section.text();
+        String body = Stream.concat(Stream.of(text.subject(), text.advice(), text.nextStep()), text.details().stream())
+                .map(text.language()::withDirectionMark)
+                .filter(each -> !each.isEmpty())
+                .collect(Collectors.joining("\n"));
+        String linkLines = section.links().stream()
+                .map(each -> "\n" + each.label() + ":\n" + each.url() + "\n")
+                .collect(Collectors.joining());
+        return body + "\n" + linkLines;
     }
 
     private static MimeBodyPart textPart(String text, String type) throws MessagingException {
@@ -163,27 +167,44 @@ final class MailWriter {
         return part;
     }
 
-    private MimeMultipart withCalendarUpdate(MimeMultipart alternatives, MessageContent content, String target)
+    /**
+     * Adds one update as an invitation or cancellation, which mail programs apply by themselves. Several are attached:
+     * the current entries in one file, and each cancellation in its own, because it can name only one (RFC 5546, 3.2.5).
+     */
+    private MimeMultipart withCalendarUpdates(MimeMultipart alternatives, MessageContent content, String target)
             throws MessagingException {
-        Optional<CalendarUpdate> update = CalendarUpdate.of(content);
-        if (update.isPresent()) {
-            alternatives.addBodyPart(
-                    calendarPart(update.get().method(), update.get().toCalendarFile(from.getAddress(), target)));
+        List<CalendarUpdate> updates = CalendarUpdate.allOf(content);
+        if (updates.size() <= 1) {
+            for (CalendarUpdate update : updates) {
+                alternatives.addBodyPart(calendarPart(update, target));
+            }
+            return alternatives;
         }
-        return alternatives;
-    }
-
-    private MimeMultipart withAttachedSeries(MimeMultipart alternatives, MessageContent content)
-            throws MessagingException {
-        List<CalendarFile.Event> events = Stream.concat(Stream.of(content), content.furtherDates().stream())
-                .map(date -> CalendarUpdate.of(date).orElseThrow().event())
-                .toList();
         var body = new MimeBodyPart();
         body.setContent(alternatives);
-        MimeBodyPart file = calendarPart(
-                "PUBLISH", CalendarFile.publication(events, content.notice().time(), from.getAddress()));
-        file.setFileName("reservations.ics");
-        return new MimeMultipart("mixed", body, file);
+        var mixed = new MimeMultipart("mixed", body);
+        List<CalendarFile.Event> events = updates.stream()
+                .filter(update -> !update.isCancellation())
+                .map(CalendarUpdate::event)
+                .toList();
+        if (!events.isEmpty()) {
+            MimeBodyPart file = calendarPart(
+                    "PUBLISH", CalendarFile.publication(events, content.notice().time(), from.getAddress()));
+            file.setFileName("reservations.ics");
+            mixed.addBodyPart(file);
+        }
+        List<CalendarUpdate> cancellations =
+                updates.stream().filter(CalendarUpdate::isCancellation).toList();
+        for (int i = 0; i < cancellations.size(); i++) {
+            MimeBodyPart file = calendarPart(cancellations.get(i), target);
+            file.setFileName("cancellation-" + (i + 1) + ".ics");
+            mixed.addBodyPart(file);
+        }
+        return mixed;
+    }
+
+    private MimeBodyPart calendarPart(CalendarUpdate update, String target) throws MessagingException {
+        return calendarPart(update.method(), update.toCalendarFile(from.getAddress(), target));
     }
 
     private static MimeBodyPart calendarPart(String method, byte[] file) throws MessagingException {

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tracks a mail server that delivers a fixed number of emails in any minute, and queues the rest in the order of their
- * arrival. Emails that wait on our side instead keep their priorities. Thread-safe.
+ * arrival. Emails that wait on our side instead keep their order of urgency. Thread-safe.
  */
 final class MinuteLimit {
 
@@ -37,6 +37,15 @@ final class MinuteLimit {
             deliveryNanos.removeFirst();
         }
         return perMinute - deliveryNanos.size();
+    }
+
+    /** Lets no email go for a minute, because it is unknown how many the server has just received. */
+    synchronized void exhaust() {
+        long now = nanoClock.getAsLong();
+        deliveryNanos.removeIf(delivery -> delivery - now < 0);
+        while (deliveryNanos.size() < perMinute) {
+            deliveryNanos.addFirst(now);
+        }
     }
 
     /** Counts an email. One that exceeds the limit, because a person is waiting for it, uses up the next minute's. */

@@ -3,6 +3,7 @@ package dlsms.feature.messages.push;
 import com.google.gson.JsonObject;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.ReadingDeadlines;
 import dlsms.feature.messages.delivery.MessageFactory;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageFormatter;
@@ -37,6 +38,9 @@ public record PushNotification(
      */
     private static final int CHARS_MAX = 400;
 
+    /** A notification wakes a phone that is saving power if it must be read within this time. */
+    private static final Duration URGENT_WITHIN = Duration.ofHours(1);
+
     private static final Duration TEST_LIFETIME = Duration.ofMinutes(5);
     private static final String DEFAULT_PAGE = "/#mine";
 
@@ -55,7 +59,9 @@ public record PushNotification(
                         .map(link -> path(link.url()))
                         .orElse(DEFAULT_PAGE),
                 MessageFactory.expiresAt(notice),
-                notice.isUrgent());
+                ReadingDeadlines.of(notice)
+                        .filter(notice.time().plus(URGENT_WITHIN)::isAfter)
+                        .isPresent());
     }
 
     /** Returns a URL's path and fragment. The host is omitted, because the browser may use another host name. */

@@ -10,6 +10,7 @@ import java.net.URI;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A message with all the data that its text needs, read from the state at the time of sending.
@@ -24,6 +25,7 @@ import java.util.Optional;
  * @param nextStep what the recipient must do to keep the notice's reservation
  * @param possibleActions the notice's actions that would work now. Without a site address they have no links
  * @param offer present if the notice is about an open waitlist offer
+ * @param furtherParts the rest of what one action has done to the recipient, for the same email
  */
 public record MessageContent(
         String id,
@@ -38,7 +40,40 @@ public record MessageContent(
         NextStep nextStep,
         List<ActionLink.Action> possibleActions,
         Optional<OfferTerms> offer,
-        PartyNames names) {
+        PartyNames names,
+        List<MessageContent> furtherParts) {
+
+    /** Creates a message with one part. */
+    public MessageContent(
+            String id,
+            PersonalNotice notice,
+            User recipient,
+            Optional<SeatLocation> location,
+            Library library,
+            List<Link> links,
+            Optional<LoanMessageData> loan,
+            String roomAnswer,
+            List<MessageContent> furtherDates,
+            NextStep nextStep,
+            List<ActionLink.Action> possibleActions,
+            Optional<OfferTerms> offer,
+            PartyNames names) {
+        this(
+                id,
+                notice,
+                recipient,
+                location,
+                library,
+                links,
+                loan,
+                roomAnswer,
+                furtherDates,
+                nextStep,
+                possibleActions,
+                offer,
+                names,
+                List.of());
+    }
 
     public MessageContent(
             String id,
@@ -62,6 +97,34 @@ public record MessageContent(
                 List.of(),
                 Optional.empty(),
                 PartyNames.NONE);
+    }
+
+    public MessageContent withFurtherParts(List<MessageContent> parts) {
+        return new MessageContent(
+                id,
+                notice,
+                recipient,
+                location,
+                library,
+                links,
+                loan,
+                roomAnswer,
+                furtherDates,
+                nextStep,
+                possibleActions,
+                offer,
+                names,
+                parts);
+    }
+
+    /** Returns this part and the further ones. Each has its own text and links. */
+    public List<MessageContent> parts() {
+        return Stream.concat(Stream.of(this), furtherParts.stream()).toList();
+    }
+
+    /** Returns this date and the further ones. */
+    public List<MessageContent> dates() {
+        return Stream.concat(Stream.of(this), furtherDates.stream()).toList();
     }
 
     /** The display names of a seat and its location, and the seat's note. What is missing is an empty string. */

@@ -25,8 +25,7 @@ final class SeveralDatesText {
 
     private SeveralDatesText(MessageContent content) {
         first = content;
-        dates = Stream.concat(Stream.of(content), content.furtherDates().stream())
-                .toList();
+        dates = content.dates();
         formatter = MessageText.formatterFor(content);
         hasCommonPlace = isCommon(MessageContent::location);
         hasCommonSubject = hasCommonPlace && isCommon(this::subjectAtFirstTime);
@@ -44,7 +43,6 @@ final class SeveralDatesText {
             lines.removeAll(MessageText.placeLines(first));
         }
         dates.forEach(date -> lines.add(line(date)));
-        lines.add(format("series-calendar", Map.of()));
         return new MessageText(
                 formatter.language(),
                 subject(ofFirst),

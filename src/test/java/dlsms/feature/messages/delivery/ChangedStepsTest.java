@@ -15,7 +15,6 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.MessageChannel;
-import dlsms.core.model.value.MessagePriority;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Student;
 import dlsms.feature.messages.SampleMessages;
@@ -96,18 +95,16 @@ class ChangedStepsTest {
 
         assertThat(mailbox.of(ann, CHANGED)).hasSize(1);
         assertThat(mailbox.text(ann, CHANGED)).contains("Tuesday 10 March, 10:00 – 12:00 · no check-in needed");
-        assertThat(mailbox.of(ann, CHANGED).getFirst().notice().priority()).isEqualTo(MessagePriority.BULK);
-        assertThat(mailbox.of(campus.cem, CHANGED).getFirst().notice().priority())
-                .isEqualTo(MessagePriority.REMINDER);
+        assertThat(mailbox.of(campus.cem, CHANGED)).hasSize(1);
     }
 
     @Test
     void dateOfASeriesWithOtherRulesHasItsWholeStep() {
-        ann.reservesSeveral(DESK, campus.from("2026-03-03 10:00", "12:00"), campus.from("2026-03-10 10:00", "12:00"));
-
         campus.sets("{first_day: '2026-03-10', last_day: '2026-03-10', presence: 'desk', no_shows_max: 1}");
 
-        assertThat(mailbox.text(ann, CHANGED))
+        ann.reservesSeveral(DESK, campus.from("2026-03-03 10:00", "12:00"), campus.from("2026-03-10 10:00", "12:00"));
+
+        assertThat(mailbox.text(ann, Kind.OWN_RESERVED))
                 .contains("Tuesday 3 March, 10:00 – 12:00 · check in by 10:15")
                 .contains("Tuesday 10 March, 10:00 – 12:00 · Check in by 10:15, or the seat will be released. Missing"
                         + " this deadline counts as a no-show. Check in at the library desk or the gate.");

@@ -13,6 +13,7 @@ import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Student;
+import dlsms.feature.messages.mail.MailText;
 import dlsms.integration.language.Translations;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -87,7 +88,14 @@ class CheckedStatementsTest {
         ann.reservesSeveral(DESK, campus.from("2026-03-03 10:00", "12:00"), campus.from("2026-03-10 11:00", "12:00"));
 
         assertThat(mailbox.text(ann, Kind.OWN_RESERVED))
-                .contains("Tuesday 10 March, 11:00 – 12:00 · check in by 11:15", "Import the attached file");
+                .contains("Tuesday 10 March, 11:00 – 12:00 · check in by 11:15");
+        assertThat(MailText.of(mailbox.emails.getLast())
+                        .sections()
+                        .getLast()
+                        .text()
+                        .details()
+                        .getLast())
+                .contains("Import the attached file");
         assertThat(mailbox.buttons(ann, Kind.OWN_RESERVED)).containsExactly("My seats");
     }
 

@@ -17,7 +17,7 @@ import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class GuestMessageLimitTest {
@@ -27,6 +27,10 @@ class GuestMessageLimitTest {
     private final GuestMessageLimit limit = new GuestMessageLimit();
 
     private long admitted(int host, Guest guest) {
+        return admitted(host, guest, 1);
+    }
+
+    private long admitted(int host, Guest guest, int noticesPerEntry) {
         Instant now = Instant.EPOCH;
         var room = new Reservation(
                 new ReservationId(1),
@@ -38,11 +42,17 @@ class GuestMessageLimitTest {
                 Optional.empty(),
                 Optional.empty(),
                 ReservationDetails.DEFAULT.with(Party.NONE.with(2, List.of(guest), now)));
-        var notice = PersonalNotice.of(new NoticeId(1, 0), GUEST, PersonalNotice.Kind.MEETING_CHANGED, now, room);
-        return Stream.generate(() -> new QueuedMessage("id", MessageChannel.MAIL, "", notice, now))
-                .limit(30)
+        return IntStream.range(0, 30)
+                .mapToObj(at -> new NoticeId(1 + at / noticesPerEntry, at))
+                .map(id -> PersonalNotice.of(id, GUEST, PersonalNotice.Kind.MEETING_CHANGED, now, room))
+                .map(notice -> new QueuedMessage("id", MessageChannel.MAIL, "", notice, now))
                 .filter(limit::tryAcquire)
                 .count();
+    }
+
+    @Test
+    void datesOfOneEmailCountOnce() {
+        assertThat(admitted(1, Guest.invited(GUEST, false), 30)).isEqualTo(30);
     }
 
     @Test

@@ -5,6 +5,7 @@ import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.MessageChannel;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Student;
 import dlsms.feature.messages.text.MessageContent;
@@ -22,10 +23,12 @@ final class Mailbox {
 
     private static final String ALL_BY_MAIL = "offers:mail reminders:mail changes:mail reservations:mail account:mail";
 
-    final List<MessageContent> all = new ArrayList<>();
+    final List<MessageContent> emails = new ArrayList<>();
+    final List<MessageContent> all = new ArrayList<>(); // the parts of the emails
     private final Campus campus;
     private final Mailroom mailroom;
     private Consumer<MessageContent> listener = message -> {};
+    private boolean isHeld;
 
     Mailbox(Campus campus) {
         this(campus, "en", Translations.bundled());
@@ -52,9 +55,25 @@ final class Mailbox {
         if (!entry.events().isEmpty()) {
             mailroom.record(entry);
         }
-        mailroom.send(campus.library.now()).stream()
+        mailroom.queue(campus.library.now());
+        if (!isHeld) {
+            sendQueued(Integer.MAX_VALUE);
+        }
+    }
+
+    /** Leaves the emails in the queue from now on. */
+    void hold() {
+        isHeld = true;
+    }
+
+    /** Sends the most urgent emails that wait. */
+    List<MessageContent> sendQueued(int emailsMax) {
+        List<MessageContent> sent = mailroom.sendQueued(MessageChannel.MAIL, campus.library.now(), emailsMax).stream()
                 .map(Mailroom.Letter::content)
-                .forEach(listener.andThen(all::add));
+                .toList();
+        emails.addAll(sent);
+        sent.stream().flatMap(email -> email.parts().stream()).forEach(listener.andThen(all::add));
+        return sent;
     }
 
     List<MessageContent> of(Student student, PersonalNotice.Kind kind) {

@@ -1,6 +1,7 @@
 package dlsms.feature.messages.delivery;
 
 import dlsms.core.codec.OutboxEntry;
+import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.state.LibraryState;
@@ -22,7 +23,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Creates emails and push notifications as a leader does, for tests that have only a state. Everything but the queue,
+ * Creates emails and push notifications as a leader does, for tests that have only a state. Everything but the log,
  * the threads and the senders is production code.
  */
 public final class Mailroom {
@@ -51,19 +52,46 @@ public final class Mailroom {
         unread.add(entry);
     }
 
-    /** Returns the messages for the entries and reminders since the last call. */
+    /** Queues the messages for the entries and reminders since the last call, and sends all that wait. */
     public List<Letter> send(Instant now) {
+        queue(now);
+        return Stream.of(MessageChannel.MAIL, MessageChannel.PHONE)
+                .flatMap(channel -> sendQueued(channel, now, Integer.MAX_VALUE).stream())
+                .toList();
+    }
+
+    /** Queues the messages for the entries and reminders since the last call. */
+    public void queue(Instant now) {
         var factory = new MessageFactory(state, CHANNELS);
-        var loader = new MessageContentLoader(state, now, translations, Optional.of(SITE), links);
-        List<QueuedMessage> messages = Stream.concat(unread.stream().flatMap(this::notices), reminders(now))
+        List<QueuedMessage> created = Stream.concat(unread.stream().flatMap(this::notices), reminders(now))
                 .flatMap(each -> factory.create(each.notice(), each.id()))
                 .toList();
         unread.clear();
-        return messages.stream()
-                .filter(message -> message.usefulUntil().isAfter(now))
-                .flatMap(message -> loader.load(message).stream())
-                .map(loaded -> new Letter(loaded.message().channel(), loaded.content()))
-                .toList();
+        var messages = Replacements.of(state.messages(), created, Set.of());
+        change(messages.added(), messages.replaced());
+    }
+
+    /** Sends the most urgent letters of a channel, and drops the obsolete messages before them. */
+    public List<Letter> sendQueued(MessageChannel channel, Instant now, int lettersMax) {
+        var due = new DueMessages(
+                state, now, new MessageContentLoader(state, now, translations, Optional.of(SITE), links));
+        List<Letter> letters = new ArrayList<>();
+        DueMessages.Selection selection;
+        do {
+            int capacity = lettersMax - letters.size();
+            selection = due.select(channel, Set.of(), _ -> capacity);
+            change(List.of(), selection.obsolete());
+            for (MessageContentLoader.AddressedMessage each : selection.toSend()) {
+                letters.add(new Letter(channel, each.content()));
+                change(List.of(), each.messages());
+            }
+        } while (!selection.toSend().isEmpty() || !selection.obsolete().isEmpty());
+        return letters;
+    }
+
+    private void change(List<QueuedMessage> added, List<QueuedMessage> removed) {
+        List<String> removedIds = removed.stream().map(QueuedMessage::id).toList();
+        state.messages().apply(new LibraryEvent.MessagesChanged(Optional.empty(), added, removedIds));
     }
 
     private Stream<IdentifiedNotice> notices(OutboxEntry entry) {

@@ -233,7 +233,7 @@ class MessageProducerTest extends MessageProducerFixture {
         reserve(BEN, inHours(26));
         reserve(new UserId(1), inHours(27)); // This user has no email address.
         switchOn();
-        IntStream.range(0, 3).forEach(each -> mail.failOnce(Duration.ofMinutes(5)));
+        IntStream.range(0, 2).forEach(each -> mail.failOnce(Duration.ofMinutes(5)));
         closeDays(2);
         awaitPostponed(3, 1);
         awaitAnnounced(3, 0, 2);

@@ -11,6 +11,7 @@ import dlsms.core.model.RuleTerms;
 import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LoanCommand;
+import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageText;
 import dlsms.feature.notices.NoticeList;
 import dlsms.service.Call;
@@ -46,6 +47,7 @@ class RenamedPlaceMessagesTest extends MessageProducerFixture {
         awaitAllSent();
 
         assertThat(mail.letters)
+                .flatMap(MessageContent::parts)
                 .map(letter -> MessageText.of(letter).subject())
                 .anyMatch(subject -> subject.contains("reserve in Great Hall"));
         var notices = new NoticeList(node.gateway, node.personalNotices());

@@ -56,7 +56,8 @@ final class StoppedMail {
                 .orElseThrow();
         var loader = new MessageContentLoader(
                 library.state, library.now(), Translations.bundled(), Optional.empty(), (_, _, _) -> List.of());
-        String text = Mailbox.text(loader.load(message).orElseThrow().content());
+        String text = Mailbox.text(
+                loader.load(List.of(loader.refresh(message).orElseThrow())).content());
         library.does(new MessagingCommand.SettleMessages(List.of(message.id()), List.of(), List.of()));
         return text;
     }

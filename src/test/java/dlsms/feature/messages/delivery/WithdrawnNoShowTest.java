@@ -42,11 +42,13 @@ class WithdrawnNoShowTest extends MessageProducerFixture {
         mail.letters.clear();
     }
 
-    /** The messages of one log entry are sent in parallel. */
+    /** Waits for the one email of a log entry. */
     private void awaitInAnyOrder(Kind... kinds) {
         await().untilAsserted(() -> {
             courier.createAndSend();
             assertThat(mail.letters)
+                    .hasSize(1)
+                    .flatMap(MessageContent::parts)
                     .extracting(letter -> letter.notice().kind())
                     .containsExactlyInAnyOrder(kinds);
         });
@@ -63,7 +65,7 @@ class WithdrawnNoShowTest extends MessageProducerFixture {
         reportDelayedScan();
 
         awaitInAnyOrder(Kind.PAUSE_LIFTED, Kind.SEAT_RESTORED);
-        MessageContent restored = mail.letters.stream()
+        MessageContent restored = mail.letters.getFirst().parts().stream()
                 .filter(letter -> letter.notice().kind() == Kind.SEAT_RESTORED)
                 .findFirst()
                 .orElseThrow();

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests email delivery against a server that imitates the behaviour of university mail servers. */
 class MailSenderTest {
@@ -387,12 +388,40 @@ class MailSenderTest {
             for (int i = 1; i <= 9; i++) {
                 assertThat(sender.send(closedDay(i), "ann@uni.example")).isEqualTo(new Sent());
             }
-            assertThat(problem(sender.send(closedDay(10), "ann@uni.example"))).contains("--mail-per-hour");
+            assertThat(sender.sendsAllowedNow(Duration.ofHours(1))).isZero();
+            assertThat(sender.sendsAllowedNow(Duration.ZERO)).isOne();
             assertThat(sender.send(SampleMessages.offer(11), "ann@uni.example")).isEqualTo(new Sent());
-            assertThat(((TemporaryFailure) sender.send(SampleMessages.offer(12), "ann@uni.example")).retryDelay())
-                    .isEqualTo(Duration.ofHours(1));
+            assertThat(sender.sendsAllowedNow(Duration.ZERO)).isZero();
             nanos.addAndGet(Duration.ofHours(1).toNanos());
-            assertThat(sender.send(closedDay(10), "ann@uni.example")).isEqualTo(new Sent());
+            assertThat(sender.sendsAllowedNow(Duration.ofDays(1))).isEqualTo(7);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MAIL", "RCPT", "."})
+    void emailThatIsDeferredOnAUsedConnectionIsSentOnANewOne(String deferredCommand) {
+        server.answer(line -> line.startsWith(deferredCommand) && server.mails().size() >= 2 * server.connections()
+                ? "451 4.7.0 too many messages on this connection"
+                : null);
+        try (MailSender sender = sender()) {
+            for (int i = 1; i <= 7; i++) {
+                assertThat(sender.send(SampleMessages.offer(i), "ann@uni.example"))
+                        .isEqualTo(new Sent());
+            }
+        }
+        assertThat(server.mails()).hasSize(7);
+        assertThat(server.connections()).isEqualTo(4);
+    }
+
+    @Test
+    void checkOfTheServerTakesThePlaceOfAnIdleConnection() {
+        try (MailSender sender = sender()) {
+            sender.send(SampleMessages.offer(1), "ann@uni.example");
+
+            assertThat(sender.checkServer().join()).isEmpty();
+
+            await().untilAsserted(() ->
+                    assertThat(server.commands()).filteredOn("QUIT"::equals).hasSize(2));
         }
     }
 
