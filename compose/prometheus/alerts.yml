@@ -104,6 +104,13 @@ groups:
         annotations:
           summary: "Messages by {{ $labels.channel }} wait, and none was sent for an hour"
           runbook: docs/running/messages.md#troubleshooting-email
+      - alert: MessageQueueFull
+        expr: sum(increase(dlsms_messages_total{result="shed"}[1h])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The message queue is full, so the least urgent messages are dropped"
+          runbook: docs/runbook.md#message-queue-full
       - alert: WebhookOff
         expr: max(dlsms_webhooks_off) > 0
         for: 10m

@@ -173,6 +173,18 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning}
             exp_annotations: {summary: "A webhook was switched off, because it accepts no messages", runbook: "docs/running/messages.md#webhooks"}
+  - name: a full queue sheds emails for a moment
+    interval: 1m
+    input_series:
+      - {series: 'dlsms_messages_total{node="n1", channel="mail", result="shed"}', values: "0x10 4910x170"}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: MessageQueueFull}
+      - eval_time: 20m
+        alertname: MessageQueueFull
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "The message queue is full, so the least urgent messages are dropped", runbook: "docs/runbook.md#message-queue-full"}
+      - {eval_time: 2h, alertname: MessageQueueFull}
   - name: a greylisted mail waits while others are sent
     interval: 1m
     input_series:

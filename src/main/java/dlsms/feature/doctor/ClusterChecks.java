@@ -3,6 +3,7 @@ package dlsms.feature.doctor;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.User;
 import dlsms.core.model.Webhook;
+import dlsms.core.model.state.MessageQueue;
 import dlsms.core.model.value.MachineAccountIds;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.service.Call;
@@ -20,6 +21,9 @@ final class ClusterChecks {
 
     static final Finding NO_LEADER = CheckTopic.NODES.problem(
             "There is no leader. If this lasts, check the network between the nodes.", Remedy.RESTORE_QUORUM);
+
+    /** Below the limit, so that the finding lasts while a queue that has shed messages begins to drain. */
+    private static final int FULL_QUEUE_MESSAGES = MessageQueue.USER_MESSAGES_MAX / 10 * 9;
 
     private ClusterChecks() {}
 
@@ -80,11 +84,20 @@ final class ClusterChecks {
     }
 
     /**
-     * Reports disabled webhooks and failed messages. A failed message is only a warning, because a single full mailbox
-     * or unreachable phone can cause it.
+     * Reports a full queue, disabled webhooks and failed messages. A failed message is only a warning, because a single
+     * full mailbox or unreachable phone can cause it.
      */
     static List<Finding> messages(List<QueuedMessage> queue, List<Webhook> webhooks) {
         var findings = new ArrayList<Finding>();
+        long userMessages = queue.stream()
+                .filter(message -> message.channel() != MessageChannel.WEBHOOK)
+                .count();
+        if (userMessages >= FULL_QUEUE_MESSAGES) {
+            findings.add(CheckTopic.MESSAGES.problem(
+                    "The message queue is full or nearly full: " + userMessages + " emails and push notifications wait."
+                            + " Above " + MessageQueue.USER_MESSAGES_MAX + ", the least urgent are dropped.",
+                    Remedy.DRAIN_MESSAGE_QUEUE));
+        }
         webhooks.stream()
                 .filter(webhook -> !webhook.isEnabled())
                 .forEach(webhook -> findings.add(CheckTopic.MESSAGES.problem(

@@ -36,6 +36,7 @@ public enum Remedy {
     SCHEDULE_BACKUPS("running/backups.md"),
     SET_OPERATOR_EMAIL("runbook.md#daily-checks"),
     ADD_WEBHOOK_AGAIN("running/messages.md#webhooks"),
+    DRAIN_MESSAGE_QUEUE("runbook.md#message-queue-full"),
     TRUST_PROXY("running/install.md#nginx");
 
     private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_./:-]+");

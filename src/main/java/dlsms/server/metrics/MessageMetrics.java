@@ -18,6 +18,7 @@ public final class MessageMetrics implements DeliveryCounters {
     private static final String POSTPONED = "postponed";
     private static final String REFUSED = "refused";
     private static final String DROPPED = "dropped";
+    private static final String SHED = "shed";
 
     private final MeterRegistry registry;
 
@@ -28,7 +29,7 @@ public final class MessageMetrics implements DeliveryCounters {
         Gauge.builder("dlsms.webhooks.off", machine::disabledWebhookCount).register(registry);
         List.of(BounceReader.BounceKind.values()).forEach(this::counterFor);
         for (MessageChannel channel : MessageChannel.values()) {
-            List.of(SENT, POSTPONED, REFUSED, DROPPED).forEach(result -> counterFor(channel, result));
+            List.of(SENT, POSTPONED, REFUSED, DROPPED, SHED).forEach(result -> counterFor(channel, result));
         }
     }
 
@@ -45,6 +46,11 @@ public final class MessageMetrics implements DeliveryCounters {
     @Override
     public void recordDropped(MessageChannel channel, int messageCount) {
         counterFor(channel, DROPPED).increment(messageCount);
+    }
+
+    @Override
+    public void recordShed(MessageChannel channel) {
+        counterFor(channel, SHED).increment();
     }
 
     public void recordBounce(BounceReader.BounceKind bounceKind) {
