@@ -97,7 +97,7 @@ public final class StudentFixture implements AutoCloseable {
                 Headers.prototype.get = function (name) {
                   return name.toLowerCase() === 'date' ? new Date().toUTCString() : header.call(this, name);
                 };""".formatted(ahead.toMillis());
-        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", "{" + script + "}"));
     }
 
     public void open(String path) {

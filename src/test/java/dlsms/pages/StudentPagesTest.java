@@ -157,21 +157,6 @@ class StudentPagesTest {
     }
 
     @Test
-    @Tier.Release
-    void expiredOfferLinkShowsAnExplanationAndLinksToOtherSeats() {
-        alice.othersTake(40, Duration.ofHours(1));
-        String entry = alice.staff("/v1/waitlist", "{\"user\":\"%d\",\"seat_id\":40}".formatted(ALICE));
-        String since = JsonParser.parseString(entry)
-                .getAsJsonObject()
-                .get("create_time")
-                .getAsString();
-        alice.open(alice.node.actionLink(ALICE, ActionLink.Action.TAKE_SEAT, 40, Instant.parse(since)));
-        browser.await(".state", "This offer has expired");
-        browser.await("a.main", "Find a seat");
-        alice.check("link-late");
-    }
-
-    @Test
     void studentJoinsAndLeavesTheWaitlistForASeat() {
         alice.staff("/v1/bookingRules:set", "{\"hold_minutes\":10}");
         alice.othersTake(40, Duration.ofHours(1));

@@ -4,6 +4,7 @@ import dlsms.core.hours.Calendar;
 import dlsms.core.model.Actor;
 import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.BookingDay;
+import dlsms.core.model.BookingRules;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NextStep;
 import dlsms.core.model.OfferResult;
@@ -250,6 +251,11 @@ public final class LibraryRules {
         return first.datesUntil(last.plusDays(1))
                 .map(new BookingDays(state, scope)::on)
                 .toList();
+    }
+
+    /** Returns the booking rules that apply to a user's reservation of a seat with this start. */
+    public static BookingRules rulesFor(LibraryState state, Seat seat, UserId user, Instant start) {
+        return new RuleContext(state, Actor.SYSTEM, start).rules(seat, user);
     }
 
     /** Returns how much is left of the user's current quotas of time at a seat. */

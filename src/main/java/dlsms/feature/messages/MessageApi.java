@@ -15,7 +15,6 @@ import dlsms.feature.account.SignInFlow;
 import dlsms.feature.messages.delivery.MessageExamples;
 import dlsms.feature.messages.links.LinkedActions;
 import dlsms.feature.messages.push.PushSubscriptions;
-import dlsms.feature.reservations.ReservationProtos;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Inputs;
@@ -280,40 +279,11 @@ public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase 
 
     @Override
     public void getActionLink(GetActionLinkRequest request, StreamObserver<ActionLink> to) {
-        Replies.send(to, incoming -> links.preview(incoming.read(), request.getLink()), MessageApi::toMessage);
+        Replies.send(to, incoming -> links.preview(incoming.read(), request.getLink()), LinkProtos::of);
     }
 
     @Override
     public void useActionLink(UseActionLinkRequest request, StreamObserver<ActionLink> to) {
-        Replies.send(to, incoming -> links.perform(incoming.call(""), request.getLink()), MessageApi::toMessage);
-    }
-
-    private static ActionLink toMessage(LinkedActions.LinkedAction linkedAction) {
-        var message = ActionLink.newBuilder()
-                .setAction(ActionLink.Action.valueOf(linkedAction.action().name()))
-                .setState(ActionLink.State.valueOf(linkedAction.state().name()))
-                .setWholeSeries(linkedAction.isForWholeSeries())
-                .setCountsAsNoShow(linkedAction.countsAsNoShow());
-        linkedAction.nextStep().map(ReservationProtos::of).ifPresent(message::setNextStep);
-        linkedAction
-                .refused()
-                .ifPresent(problem -> message.setReason(problem.reason())
-                        .setText(problem.text())
-                        .putAllDetails(problem.isoDetails()));
-        linkedAction
-                .place()
-                .ifPresent(place -> message.setSeat(place.seat())
-                        .setGroupRoom(place.isRoom())
-                        .setSeatNote(place.note())
-                        .setTimeZone(place.timeZone())
-                        .setArea(place.area().displayName())
-                        .setBranch(place.branch().displayName())
-                        .putAllAreaNames(place.area().translatedNames())
-                        .putAllBranchNames(place.branch().translatedNames()));
-        linkedAction
-                .slot()
-                .ifPresent(slot -> message.setStartTime(Convert.timestamp(slot.start()))
-                        .setEndTime(Convert.timestamp(slot.end())));
-        return message.build();
+        Replies.send(to, incoming -> links.perform(incoming.call(""), request.getLink()), LinkProtos::of);
     }
 }

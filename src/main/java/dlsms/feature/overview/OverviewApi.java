@@ -152,6 +152,12 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
             each.entry().seat().ifPresent(seat -> addLabel(message, seats, seat));
             each.entry().offer().ifPresent(offer -> addLabel(message, seats, offer.seat()));
         }
+        snapshot.offeredSeats()
+                .forEach(each -> message.addOfferedSeatsBuilder()
+                        .setWaitlistEntryId(each.entry().value())
+                        .setArea(each.seat().area())
+                        .setPeople(each.seat().details().people())
+                        .setBookingRules(BookingRulesApi.message(each.rules())));
         for (PersonalNotice each : found.notices().orElse(List.of())) {
             message.addNotices(NoticeApi.notice(each));
             each.seat().ifPresent(seat -> addLabel(message, seats, seat));

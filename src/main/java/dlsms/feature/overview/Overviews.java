@@ -3,16 +3,20 @@ package dlsms.feature.overview;
 import dlsms.core.model.Actor;
 import dlsms.core.model.Allocation;
 import dlsms.core.model.Application;
+import dlsms.core.model.BookingRules;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.PublicNotice;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Scope;
+import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.LoanBook;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
+import dlsms.core.rules.LibraryRules;
 import dlsms.feature.notices.NoticeList;
 import dlsms.feature.reservations.AgendaSortKey;
 import dlsms.feature.reservations.DailyDraws;
@@ -68,11 +72,26 @@ public final class Overviews {
             List<Reservations.Detail> reservations,
             List<Reservations.Detail> invitations,
             List<Waitlist.EntryView> waitlistEntries,
+            List<OfferedSeat> offeredSeats,
             DailyDraws.UserEntries draws,
             LoanHints loans,
             List<PlaceView> ownPlaces,
             Optional<PlaceView> place,
             List<PublicNotice> publicNotices) {}
+
+    /** @param rules those of the seat's area on the offered day */
+    record OfferedSeat(WaitlistId entry, Seat seat, BookingRules rules) {
+
+        static Optional<OfferedSeat> of(LibraryState state, WaitlistEntry entry) {
+            return entry.offer().map(offer -> {
+                Seat seat = state.seat(offer.seat()).orElseThrow();
+                return new OfferedSeat(
+                        entry.id(),
+                        seat,
+                        LibraryRules.rulesFor(state, seat, entry.user(), entry.startIn(offer.slot())));
+            });
+        }
+    }
 
     /** @param notices empty if loading them would delay the response */
     record OverviewData(UserState snapshot, Optional<List<PersonalNotice>> notices, boolean outdated) {}
@@ -171,8 +190,20 @@ public final class Overviews {
         var loans = LoanHints.of(state.loans(), user.id(), now);
         DailyDraws.UserEntries draws = DailyDraws.userEntries(state, Actor.of(user), user.id());
         List<Reservations.Detail> invitations = Rooms.invitations(state, Actor.of(user), user.id());
+        List<OfferedSeat> offered = waiting.stream()
+                .flatMap(each -> OfferedSeat.of(state, each.entry()).stream())
+                .toList();
         return new UserState(
-                reader, reservations, invitations, waiting, draws, loans, ownPlaces, place, views.noticesAt(now));
+                reader,
+                reservations,
+                invitations,
+                waiting,
+                offered,
+                draws,
+                loans,
+                ownPlaces,
+                place,
+                views.noticesAt(now));
     }
 
     private PlaceViewCache currentViews(LibraryState state) {

@@ -144,12 +144,15 @@ public final class ReservationProtos {
         return message.build();
     }
 
+    public static Guest.Answer answerOf(dlsms.core.model.Guest guest) {
+        return guest.accepted()
+                .map(accepted -> accepted ? Guest.Answer.CONFIRMED : Guest.Answer.DECLINED)
+                .orElse(Guest.Answer.INVITED);
+    }
+
     /** Converts a guest. Until the guest confirms, the host sees only the ID or address that the host entered. */
     private static Guest toGuestProto(Reservations.Detail detail, dlsms.core.model.Guest guest) {
-        var message = Guest.newBuilder()
-                .setAnswer(guest.accepted()
-                        .map(accepted -> accepted ? Guest.Answer.CONFIRMED : Guest.Answer.DECLINED)
-                        .orElse(Guest.Answer.INVITED));
+        var message = Guest.newBuilder().setAnswer(answerOf(guest));
         detail.guests().stream()
                 .filter(account -> account.id().equals(guest.user()))
                 .findFirst()

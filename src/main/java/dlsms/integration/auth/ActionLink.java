@@ -2,6 +2,7 @@ package dlsms.integration.auth;
 
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.UserId;
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -13,6 +14,19 @@ import java.time.Instant;
  * @param expiresAt the link's expiry time
  */
 public record ActionLink(Action action, UserId user, int target, Instant targetTime, Instant expiresAt) {
+
+    /** How long a link stays valid after its action is no longer possible, so that the page can explain why. */
+    static final Duration GRACE_PERIOD = Duration.ofDays(1);
+
+    /** Returns whether the link comes from an offer, so that its target is a seat. */
+    public boolean isAboutWaitlist() {
+        return action == Action.TAKE_SEAT || action == Action.LEAVE_WAITLIST;
+    }
+
+    /** Returns the end that the reservation or the offered period had when the message was written. */
+    public Instant subjectEnd() {
+        return expiresAt.minus(GRACE_PERIOD);
+    }
 
     /**
      * Returns whether this link applies to a whole series. The link in an invitation to a series targets the first

@@ -3,11 +3,11 @@ package dlsms.integration.auth;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.User;
 import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.integration.auth.ActionLink.Action;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,9 +26,6 @@ public final class ActionLinks {
 
     /** The path prefix of the page that describes a link's action and has the button to perform it. */
     public static final String PATH_PREFIX = "/do/";
-
-    /** How long a link stays valid after its action is no longer possible, so that the page can explain why. */
-    private static final Duration GRACE_PERIOD = Duration.ofDays(1);
 
     private static final int SIGNATURE_BYTES = 16;
     private static final int RADIX = 36;
@@ -60,8 +57,14 @@ public final class ActionLinks {
         };
     }
 
+    /** The links outlast the offered period, because a deadline can be postponed, and an offer becomes a stay. */
     private static List<ActionLink> offerLinks(PersonalNotice notice) {
-        Instant expiresAt = notice.until().orElse(notice.time()).plus(GRACE_PERIOD);
+        Instant deadline = notice.until().orElse(notice.time());
+        Instant expiresAt = notice.period()
+                .map(Slot::end)
+                .filter(deadline::isBefore)
+                .orElse(deadline)
+                .plus(ActionLink.GRACE_PERIOD);
         return notice.since().stream()
                 .flatMap(sinceTime -> Stream.of(Action.TAKE_SEAT, Action.LEAVE_WAITLIST)
                         .map(action -> new ActionLink(
@@ -81,7 +84,7 @@ public final class ActionLinks {
                                 notice.user(),
                                 notice.isForSeries() ? reservation.stayId().value() : reservation.number(),
                                 reservation.slot().end(),
-                                reservation.slot().end().plus(GRACE_PERIOD))))
+                                reservation.slot().end().plus(ActionLink.GRACE_PERIOD))))
                 .toList();
     }
 

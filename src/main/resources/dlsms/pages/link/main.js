@@ -5,37 +5,23 @@
 
 import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../shared/api/api.js';
-import { refusalText } from '../shared/api/refusals.js';
-import { formatEnd, parseTime, useZone, formatTimeOrDate } from '../shared/base/times.js';
+import { useZone } from '../shared/base/times.js';
 import { localName, say } from '../shared/base/words.js';
-import { textContext, isTaken } from '../shared/domain/availability.js';
-import { nextStepText } from '../shared/domain/next-step.js';
 import { nameAndLogo, legalLinks, loadLibrary } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
+import { wordingOf } from './wording.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ActionLink']} ActionLink */
 
 const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 const path = `/v1/actionLinks/${location.pathname.split('/').pop()}`;
 
-/** The text keys for each action: the prompt, the button label and the confirmation. */
-const texts = /** @type {const} */ ({
-  TAKE_SEAT: ['link.free', 'link.take', 'link.yours'],
-  CHECK_IN: ['link.yours', 'mine.check-in', 'link.there'],
-  GIVE_BACK: ['link.yours', 'link.give-back', 'link.given-back'],
-  STAY_LONGER: ['link.longer', 'link.stay', 'link.yours'],
-  LEAVE_WAITLIST: ['link.waits', 'waiting.stop', 'waiting.said-over'],
-  ACCEPT_INVITATION: ['link.invited', 'invitation.accept', 'invitation.accepted'],
-  DECLINE_INVITATION: ['link.invited', 'invitation.decline', 'invitation.declined'],
-});
-
-/** Whether a refusal means that an offer ended before its link was opened. @param {string} [reason] */
-const isOfferOver = (reason) => isTaken({ reason }) || reason === 'WAITLIST_ENTRY_UNKNOWN';
-
 /** @type {ActionLink | undefined} */
 let link;
 let refusalMessage = '';
 let isBusy = false;
+/** Whether `link` is the response to a press of the button. */
+let isAfterPress = false;
 
 /**
  * Fetches the link's description, or performs its action if `methodSuffix` is given.
@@ -50,6 +36,7 @@ async function requestLink(methodSuffix) {
   try {
     // Send no credentials: the signed-in user may not be the recipient of the link.
     link = await ask(path + (methodSuffix ?? ''), methodSuffix ? { verb: 'POST', body: {}, token: '' } : { token: '' });
+    isAfterPress = Boolean(methodSuffix);
     useZone(link?.time_zone || undefined);
     refusalMessage = '';
   } catch (error) {
@@ -57,6 +44,9 @@ async function requestLink(methodSuffix) {
       throw error;
     }
     refusalMessage = error.message;
+    if (error.reason === 'LINK_OVER') {
+      link = undefined;
+    }
     error.afterOutage(() => requestLink());
   } finally {
     isBusy = false;
@@ -73,65 +63,37 @@ function renderPage() {
       ${nameAndLogo()}
       ${link ? linkView(link) : title()}
       ${refusalMessage ? html`<p class="alert" role="alert">${refusalMessage}</p>` : nothing}
-      ${refusalMessage && !link ? html`<a class="main" href="/">${say('mine.find')}</a>` : nothing}
+      ${refusalMessage && !link ? html`<a class="main" href="/#mine">${say('mine.title')}</a>` : nothing}
       ${legalLinks()}
     </main>`,
     root,
   );
 }
 
-const title = () => html`<h1 class="title">${say('seats.title')}</h1>`;
+const title = (text = say('seats.title')) => html`<h1 class="title">${text}</h1>`;
 
 /** @param {ActionLink} shown */
-function linkView({ action, state, reason, text, details, whole_series: isForSeries, ...seat }) {
-  const [promptKey, buttonKey, confirmationKey] = texts[/** @type {keyof typeof texts} */ (action)];
-  /** @type {import('../shared/base/words.js').Values} */
-  const values = seat.start_time
-    ? {
-        from: formatTimeOrDate(parseTime(seat.start_time)),
-        until: formatEnd(parseTime(seat.end_time), parseTime(seat.start_time)),
-      }
-    : {};
-  const context = textContext(seat.group_room);
-  values.context = context;
-  const stepText = nextStepText(seat.next_step ?? {}, context);
-  const step = stepText ? html`<p class="next-step">${stepText}</p>` : nothing;
-  const isKept = action !== 'GIVE_BACK' && action !== 'DECLINE_INVITATION';
-  const place = [localName(seat.branch_names) ?? seat.branch, localName(seat.area_names) ?? seat.area]
+function linkView(shown) {
+  const isDone = shown.state === 'DONE';
+  const { headline, lines, warning, step, button, onward } = wordingOf(shown, isDone && isAfterPress);
+  const place = [localName(shown.branch_names) ?? shown.branch, localName(shown.area_names) ?? shown.area]
     .filter(Boolean)
     .join(' · ');
   return html`
     ${place ? html`<small>${place}</small>` : nothing}
-    ${seat.seat ? html`<h1>${seat.seat}</h1>` : title()}
+    ${shown.seat ? html`<h1>${shown.seat}</h1>` : title(shown.waiting && say('link.waitlist'))}
+    <div class="facts" role="status">
+      <p class="state ${isDone ? 'free' : ''}">${headline}</p>
+      ${lines.filter(Boolean).map((line) => html`<p>${line}</p>`)}
+      ${warning ? html`<p><b>${warning}</b></p>` : nothing}
+      ${step ? html`<p class="next-step">${step}</p>` : nothing}
+    </div>
     ${
-      state === 'POSSIBLE'
-        ? html`
-      <p class="state">${say(promptKey, values)}</p>
-      ${isForSeries ? html`<p>${say('link.whole-series')}</p>` : nothing}
-      ${step}
-      <button class="main wide" ?disabled=${isBusy} @click=${() =>
-        requestLink(':use')}>${say(seat.counts_as_no_show ? 'rule.cancel-as-missed' : buttonKey, values)}</button>`
-        : state === 'DONE'
-          ? html`
-      <p class="state free" role="status">${say(confirmationKey, values)}</p>
-      ${step}
-      ${isKept && seat.seat_note ? html`<p>${seat.seat_note}</p>` : nothing}
-      <a class="main" href="/#mine">${say('mine.title')}</a>`
-          : html`
-      <p class="state" role="status">${
-        action === 'TAKE_SEAT' && isOfferOver(reason)
-          ? say('link.offer-over')
-          : refusalText({ reason, detail: text, details })
-      }</p>
-      ${step}
-      ${
-        reason === 'TERMS_NOT_ACCEPTED'
-          ? html`<a class="main" href="/#mine">${say('link.terms')}</a>`
-          : stepText
-            ? html`<a class="main" href="/#mine">${say('mine.title')}</a>`
-            : html`<a class="main" href="/">${say('mine.find')}</a>`
-      }`
-    }`;
+      button
+        ? html`<button class="main wide" ?disabled=${isBusy} @click=${() => requestLink(':use')}>${button}</button>`
+        : nothing
+    }
+    ${onward ? html`<a class="main" href=${onward.path}>${onward.label}</a>` : nothing}`;
 }
 
 requestLink();

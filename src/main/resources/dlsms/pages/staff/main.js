@@ -38,6 +38,7 @@ import * as feedback from './common/feedback.js';
 import { zoneNotice } from './common/time-zone.js';
 import { hasFailedWith, isLoaded } from './common/view-state.js';
 import { setPersonOpener } from './reservations/find.js';
+import { openLinkedRequest } from './reservations/linked-request.js';
 import { attentionCount } from './reservations/needs.js';
 import { todayPage } from './reservations/today.js';
 import { firstStepsPage, refreshSteps, refreshStepsAfterAction, stepList, stepsLink } from './settings/first-steps.js';
@@ -241,6 +242,9 @@ async function showRequestedPage() {
   refreshCapacity();
   refreshHealth();
   refreshRetentionReminder();
+  if (may('desk')) {
+    await openLinkedRequest();
+  }
 }
 
 setRenderer(() => {

@@ -20,6 +20,7 @@ import { undoBar } from './reservations/undo.js';
 import { closeSheet } from './seats/dock.js';
 import { seatsTab, updatePlan } from './seats/seats.js';
 import * as feedback from './state/feedback.js';
+import { linkedPlace } from './state/linked-view.js';
 import { loadFirstView, loadFirstViewWithRetries, refreshMine } from './state/load.js';
 import { loanAttentionCount } from './state/loan-data.js';
 import * as mine from './state/mine.js';
@@ -156,7 +157,9 @@ async function startBackgroundWork() {
 // Startup ------------------------------------------------------------------------------------------------------------
 
 window.addEventListener('popstate', () => {
-  if (!leaveSheet()) {
+  if (linkedPlace()) {
+    location.reload(); // a notification has led an open page to another place, and its data is out of date
+  } else if (!leaveSheet()) {
     handleScanUrl();
     openFromUrl();
   }

@@ -308,4 +308,23 @@ class CasSignInTest {
             assertThat(campus.visits).hasSize(2); // the second visit gets the ticket that identifies the session
         }
     }
+
+    @Test
+    @NeedsBrowser
+    void linkInAMessageOutlastsTheSignIn() {
+        try (var browser = new Browser(390, 800)) {
+            browser.open(node.uri("/#seats?branch=Science+Library&area=Reading+Room"));
+            browser.press("a[href^='/sign-in/cas']");
+            browser.awaitThat("return document.querySelector('select.area')?.value === 'Reading Room'");
+
+            for (String page : List.of("/#me", "/staff#approvals/12")) {
+                browser.open(node.uri("/icon.svg"));
+                browser.run("localStorage.clear()");
+                browser.open(node.uri(page));
+                browser.find("a[href^='/sign-in/cas']");
+                browser.awaitNavigation(() -> browser.press("a[href^='/sign-in/cas']"));
+                browser.awaitThat("return location.pathname + location.search + location.hash === '" + page + "'");
+            }
+        }
+    }
 }

@@ -105,7 +105,7 @@ class TermsPageTest {
         publish("Keep quiet.");
         alice.open(alice.node.actionLink(WebNode.ALICE, ActionLink.Action.TAKE_SEAT, 1, Instant.parse(created)));
         browser.await(".state", "terms of use first");
-        browser.find("a.main[href='/#mine']");
+        browser.find("a.main[href^='/#mine']");
     }
 
     @Test

@@ -256,6 +256,11 @@ class MessagesOverHttpTest extends SingleNodeTestBase {
         assertThat(state(use(take))).isEqualTo("DONE");
         assertThat(state(preview(take))).isEqualTo("DONE");
         assertThat(reservationsOfBob()).isEqualTo(1);
+
+        node.send(post(node.by(BOB, "/v1/reservations/" + (taken + 1) + ":cancel"), "{}"));
+        JsonObject usedUp = use(take);
+        assertThat(state(usedUp)).isEqualTo("REFUSED");
+        assertThat(usedUp.getAsJsonObject("stay").get("status").getAsString()).isEqualTo("CANCELLED");
     }
 
     @Test

@@ -87,7 +87,7 @@ public final class SampleLoanMessages {
                 reader,
                 Optional.empty(),
                 SampleMessages.LIBRARY,
-                links.create(reader, notice, ActionLinks.linksFor(notice)),
+                links.create(reader, notice, facts.scope(), ActionLinks.linksFor(notice)),
                 Optional.of(facts));
     }
 

@@ -192,13 +192,14 @@ final class MessageContentLoader {
         Optional<Seat> seat = notice.seat().flatMap(state::seat);
         Optional<LoanMessageData> loan =
                 notice.loan().map(update -> LoanMessageData.of(state, update, language, notice.time()));
+        Scope scope = seat.map(Scope::of)
+                .or(() -> loan.map(LoanMessageData::scope))
+                .or(() -> waitlistBranch(notice))
+                .orElse(new Scope(notice.branch(), ""));
         var library = new MessageContent.Library(
                 details(Scope.ALL).map(PlaceDetails::name).orElse(""),
                 siteUrl.map(URI::toString).orElse(""),
-                zone(seat.map(Scope::of)
-                        .or(() -> loan.map(LoanMessageData::scope))
-                        .or(() -> waitlistBranch(notice))
-                        .orElse(new Scope(notice.branch(), ""))),
+                zone(scope),
                 CalendarIds.from(state),
                 translations);
         return new MessageContent(
@@ -209,7 +210,7 @@ final class MessageContentLoader {
                 user.withPassword(""),
                 seat.map(each -> toSeatLocation(each, language, isAboutUsingSeat(notice, step))),
                 library,
-                linkFactory.create(user, notice, actions),
+                linkFactory.create(user, notice, scope, actions),
                 loan,
                 seat.map(room -> roomAnswer(message, user, room)).orElse(""),
                 furtherDates,

@@ -1,6 +1,7 @@
 package dlsms.feature.messages.text;
 
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Scope;
 import dlsms.core.model.User;
 import dlsms.integration.auth.ActionLink;
 import java.util.List;
@@ -9,8 +10,12 @@ import java.util.List;
 public interface LinkFactory {
 
     /** For a library without a site address. */
-    LinkFactory NONE = (recipient, notice, possibleActions) -> List.of();
+    LinkFactory NONE = (recipient, notice, place, possibleActions) -> List.of();
 
-    /** @param possibleActions the notice's actions that would work now */
-    List<MessageContent.Link> create(User recipient, PersonalNotice notice, List<ActionLink> possibleActions);
+    /**
+     * @param place the branch or area that the notice is about; {@link Scope#ALL} if there is none
+     * @param possibleActions the notice's actions that would work now
+     */
+    List<MessageContent.Link> create(
+            User recipient, PersonalNotice notice, Scope place, List<ActionLink> possibleActions);
 }

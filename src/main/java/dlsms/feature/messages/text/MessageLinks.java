@@ -2,7 +2,10 @@ package dlsms.feature.messages.text;
 
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.Scope;
 import dlsms.core.model.User;
+import dlsms.core.model.value.Slot;
 import dlsms.integration.auth.ActionLink;
 import dlsms.integration.auth.ActionLinks;
 import dlsms.integration.language.Translations;
@@ -28,15 +31,16 @@ public final class MessageLinks implements LinkFactory {
     }
 
     @Override
-    public List<MessageContent.Link> create(User recipient, PersonalNotice notice, List<ActionLink> possibleActions) {
+    public List<MessageContent.Link> create(
+            User recipient, PersonalNotice notice, Scope place, List<ActionLink> possibleActions) {
         MessageFormatter formatter = MessageFormatter.of(translations.get(), recipient);
         List<MessageContent.Link> links = new ArrayList<>();
         possibleActions.forEach(
                 action -> links.add(link(formatter, action.action().name(), actions.path(action, recipient))));
         if (!leadsWithAction(notice, possibleActions)) {
-            links.addFirst(pageLink(formatter, notice.kind()));
+            links.addFirst(pageLink(formatter, notice, place));
         } else if (notice.isForSeries()) {
-            links.add(pageLink(formatter, notice.kind()));
+            links.add(pageLink(formatter, notice, place));
         }
         notice.loan().flatMap(update -> drawLink(formatter, update)).ifPresent(links::add);
         return List.copyOf(links);
@@ -54,15 +58,15 @@ public final class MessageLinks implements LinkFactory {
                 };
     }
 
-    private MessageContent.Link pageLink(MessageFormatter formatter, PersonalNotice.Kind kind) {
-        return switch (kind) {
+    private MessageContent.Link pageLink(MessageFormatter formatter, PersonalNotice notice, Scope place) {
+        return switch (notice.kind()) {
             case RESERVED,
                     MOVED,
                     CHANGED,
                     SEAT_RESTORED,
+                    SEAT_FREE,
                     WAITS_ON,
                     CLOSED_THEN,
-                    LENT_SEAT_CLOSED,
                     ACCESSIBILITY_LOST,
                     EARLY_REMINDER,
                     NEXT_STEP_CHANGED,
@@ -75,9 +79,8 @@ public final class MessageLinks implements LinkFactory {
                     OWN_DECLINED,
                     OWN_CHECKED_IN,
                     OWN_CHECKED_OUT,
-                    OWN_CANCELLED -> link(formatter, "mine", "/#mine");
-            case SEAT_FREE,
-                    OFFER_OVER,
+                    OWN_CANCELLED -> mineLink(formatter, notice, place);
+            case OFFER_OVER,
                     WAIT_ENDED,
                     TAKEN_OFF_WAITLIST,
                     CANCELLED,
@@ -85,25 +88,42 @@ public final class MessageLinks implements LinkFactory {
                     STAYED_AWAY,
                     NO_SHOW_WITHDRAWN,
                     PAUSE_LIFTED,
-                    UNBLOCKED -> link(formatter, "find", "/");
+                    UNBLOCKED -> findLink(formatter, notice, place);
             case INVITED, MEETING_MOVED, GUEST_DECLINED, GUESTS_CONFIRMED, APPROVED, REPORTED_EMPTY ->
-                link(formatter, "mine", "/#mine");
-            case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> link(formatter, "find", "/");
-            case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON -> link(formatter, "mine", "/#mine");
-            case DRAW_WON, DRAW_LOST, DRAW_CHANGED, DRAW_PARTY_WON, WAIT_CHANGED -> link(formatter, "mine", "/#mine");
-            case DRAW_REFUSED, DRAW_STOPPED, DRAW_SKIPPED -> link(formatter, "find", "/");
+                mineLink(formatter, notice, place);
+            case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> findLink(formatter, notice, place);
+            case MEETING_CHANGED, MEETING_CONFIRMED, MEETING_SOON -> mineLink(formatter, notice, place);
+            case DRAW_WON, DRAW_LOST, DRAW_CHANGED, DRAW_PARTY_WON, WAIT_CHANGED -> mineLink(formatter, notice, place);
+            case DRAW_REFUSED, DRAW_STOPPED, DRAW_SKIPPED -> findLink(formatter, notice, place);
             case OFFER_TIME_OVER,
                     WAIT_SEAT_CLOSED,
                     WAIT_SEAT_CHANGED,
                     WAIT_NO_MATCH,
                     DRAW_DAY_HAS_ENTRY,
-                    ROOM_TOO_SMALL -> link(formatter, "mine", "/#mine");
-            case WAIT_EXPIRED -> link(formatter, "find", "/");
-            case APPROVAL_REQUESTED -> link(formatter, "approvals", "/staff#approvals");
-            case PAUSED, PAUSED_HERE, BLOCKED, PASSWORD_SET -> link(formatter, "me", "/#me");
-            case ACCOUNT_ENDS -> link(formatter, "keep", "/#me");
-            case LOAN -> link(formatter, "loans", "/#loans");
+                    ROOM_TOO_SMALL -> mineLink(formatter, notice, place);
+            case WAIT_EXPIRED -> findLink(formatter, notice, place);
+            case APPROVAL_REQUESTED ->
+                link(
+                        formatter,
+                        "approvals",
+                        PagePaths.approval(notice.reservation().orElseThrow().id()));
+            case PAUSED, PAUSED_HERE, BLOCKED, PASSWORD_SET -> link(formatter, "me", PagePaths.ACCOUNT);
+            case ACCOUNT_ENDS -> link(formatter, "keep", PagePaths.ACCOUNT);
+            case LOAN, LENT_SEAT_CLOSED -> link(formatter, "loans", PagePaths.loans(place));
         };
+    }
+
+    private MessageContent.Link mineLink(MessageFormatter formatter, PersonalNotice notice, Scope place) {
+        String path = notice.reservation()
+                .filter(reservation -> !notice.isForSeries())
+                .map(reservation -> PagePaths.stay(reservation.stayId(), place))
+                .orElseGet(() -> PagePaths.mine(place));
+        return link(formatter, "mine", path);
+    }
+
+    private MessageContent.Link findLink(MessageFormatter formatter, PersonalNotice notice, Scope place) {
+        Optional<Slot> period = notice.period().or(() -> notice.reservation().map(Reservation::slot));
+        return link(formatter, "find", PagePaths.seats(place, period));
     }
 
     /** Returns the link to the draw. The ticket code is in the URL fragment, which browsers never send to a server. */

@@ -5,6 +5,7 @@ import { ask } from '../../shared/api/api.js';
 import {
   accountLinkForm,
   needsAccountLink,
+  saveReturnFragment,
   signInMethods,
   signInWith,
   universityLinks,
@@ -44,7 +45,11 @@ export function signInPage(enter) {
       <h1>${say('staff.desk')}</h1>
       ${methods?.needs_first_account && methods.passwords ? firstAccountCard(methods) : nothing}
       ${errorAlert()}
-      ${methods?.university ? universityLinks(methods) : nothing}
+      ${
+        methods?.university
+          ? html`<p class="university" @click=${() => saveReturnFragment(location.hash)}>${universityLinks(methods)}</p>`
+          : nothing
+      }
       ${
         needsAccountLink()
           ? accountLinkForm(submit)

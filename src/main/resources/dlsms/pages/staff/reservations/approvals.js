@@ -20,7 +20,7 @@ import {
 export const approvalItems = () => groupBySeries(currentAttention().approvals ?? []).map(approvalItem);
 
 /** @param {Reservation} each */
-const seatOf = (each) => sayOfSeat('staff.seat-in', each.seat_id, { area: areaName(each.area) });
+export const seatOf = (each) => sayOfSeat('staff.seat-in', each.seat_id, { area: areaName(each.area) });
 
 /**
  * Groups the reservations by series. Each group is ordered by start.
@@ -36,25 +36,27 @@ function groupBySeries(reservations) {
 }
 
 /** @param {Reservation[]} series */
-const approvalItem = ([each, ...restOfSeries]) => html`
-  <li class="approvals">
+const approvalItem = (series) => html`
+  <li class="approvals">${requestDetails(series)}<div class="row">${decisionButtons(series)}</div></li>`;
+
+/** @param {Reservation[]} series */
+export const requestDetails = ([each, ...restOfSeries]) => html`
     <h3>${seatOf(each)}</h3>
     <p>${periodText(each)}</p>
     ${restOfSeries.map(
       (occurrence) => html`
-      <button class="name" @click=${() => openReservation(occurrence)}>${describeOccurrence(
+      <button type="button" class="name" @click=${() => openReservation(occurrence)}>${describeOccurrence(
         occurrence,
         each,
       )}</button>`,
     )}
-    <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
+    <button type="button" class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
     ${roomAnswer(each)}${partyDetails(each)}
-    <p class="small">${say('staff.decide-until', { time: dayAndDeadline(each.party?.approval_deadline) })}</p>
-    <div class="row">${decisionButton(each, restOfSeries, true)}${decisionButton(
-      each,
-      restOfSeries,
-      false,
-    )}</div></li>`;
+    <p class="small">${say('staff.decide-until', { time: dayAndDeadline(each.party?.approval_deadline) })}</p>`;
+
+/** @param {Reservation[]} series */
+export const decisionButtons = ([each, ...restOfSeries]) =>
+  html`${decisionButton(each, restOfSeries, true)}${decisionButton(each, restOfSeries, false)}`;
 
 /** @param {Reservation} occurrence @param {Reservation} first */
 const describeOccurrence = (occurrence, first) =>
@@ -82,5 +84,6 @@ function decisionButton(each, restOfSeries, isApproval) {
         },
       },
     );
-  return html`<button aria-label="${text}: ${each.user_name}" @click=${() => showDialog(dialog)}>${text}</button>`;
+  return html`<button type="button" aria-label="${text}: ${each.user_name}"
+    @click=${() => showDialog(dialog)}>${text}</button>`;
 }

@@ -67,7 +67,7 @@ export const dayAndTime = (text) => formatDayAndTime(parseTime(text));
 export const dayAndDeadline = (text) => dayAndTime(shownDeadline(parseTime(text)).toISOString());
 
 /** @param {Reservation} reservation */
-const awaitsApproval = (reservation) => isActive(reservation) && Boolean(reservation.party?.approval_deadline);
+export const awaitsApproval = (reservation) => isActive(reservation) && Boolean(reservation.party?.approval_deadline);
 
 /**
  * @param {Reservation} reservation

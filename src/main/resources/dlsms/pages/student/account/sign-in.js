@@ -11,7 +11,6 @@ import {
   universityLinks,
 } from '../../shared/api/session.js';
 import { say } from '../../shared/base/words.js';
-import { linkedRoom } from '../../shared/domain/room-link.js';
 import { nameAndLogo, languageButtons, legalLinks } from '../../shared/ui/library.js';
 import { createPasswordReset } from '../../shared/ui/password-reset.js';
 import { attempt } from '../actions/attempt.js';
@@ -105,8 +104,7 @@ export function signInPage(notice) {
       methods?.university
         ? html`
       ${staySignedInBox(methods)}
-      <p class="university" @click=${() =>
-        saveReturnFragment(['loans', 'mine'].includes(route.tab) || linkedRoom() ? location.hash : '')}>
+      <p class="university" @click=${() => saveReturnFragment(route.tab === 'here' ? '' : location.hash)}>
         ${universityLinks(methods, location.pathname, wantsToStaySignedIn)}</p>
       ${
         methods.passwords && !isPasswordFormOpen

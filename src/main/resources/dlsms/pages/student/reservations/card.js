@@ -102,7 +102,7 @@ const datesAfter = (first) =>
   sameBatch(first).filter((each, _, all) => all[0] === first && isLaterDate(each) && groupOf(each)[0] === each);
 
 /** @param {Reservation} first */
-const seriesCard = (first) => reservationCard(first, datesAfter(first));
+export const seriesCard = (first) => reservationCard(first, datesAfter(first));
 
 /** Renders one card for each stay or series. @param {Reservation[]} reservations */
 export const reservationCards = (reservations) => firstOfEach(reservations).map(seriesCard);

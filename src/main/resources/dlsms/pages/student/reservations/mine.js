@@ -7,17 +7,18 @@ import { say } from '../../shared/base/words.js';
 import { hasOffer } from '../../shared/domain/availability.js';
 import { noticeText } from '../../shared/domain/notice-texts.js';
 import { idsOfClosureNotices } from '../state/closures.js';
+import { isOfLinkedStay, linkedStayId } from '../state/linked-view.js';
 import { loadAreaNames, noticesMax } from '../state/load.js';
 import { loanRows, loansRead } from '../state/loan-data.js';
 import * as mine from '../state/mine.js';
 import { seatAndArea, seatTextValues, rememberSeatName, locationText, areaName } from '../state/names.js';
-import { goToTab, linkedStayId } from '../state/navigation.js';
+import { goToTab } from '../state/navigation.js';
 import * as place from '../state/place.js';
 import { createReader, loadingStatus } from '../state/reads.js';
 import * as route from '../state/route.js';
 import * as session from '../state/session.js';
 import { markRead, currentNotices, lastReadTime, noticesUnreadSince } from '../state/unread-notices.js';
-import { offlineNotice, reservationCard, cardsAndRows } from './card.js';
+import { offlineNotice, seriesCard, cardsAndRows } from './card.js';
 import { awaitResults, drawEntryRows } from './draw-entries.js';
 import { invitationList } from './invitations.js';
 import { rowList } from './rows.js';
@@ -70,24 +71,21 @@ const pastReservationsRequest = () =>
 
 /** Renders only the stay that the URL names. Returns undefined if the user has no such stay. */
 function linkedStayView() {
-  const isLinked = (/** @type {Reservation} */ each) => (each.first_id || each.id) === linkedStayId();
-  const cards = [
-    ...mine.reservations.filter(isLinked).map((each) => reservationCard(each)),
-    ...invitationList(isLinked),
-  ];
-  const pastReservations = (pastReservationsRequest().value ?? []).filter(isLinked);
-  return cards.length || pastReservations.length
+  const cards = [...mine.reservations.filter(isOfLinkedStay).map(seriesCard), ...invitationList(isOfLinkedStay)];
+  const past = pastReservationsRequest();
+  const ended = (past.value ?? []).filter((each) => isOfLinkedStay(each) && !each.continued);
+  return cards.length || ended.length || !(past.isLoaded || past.problem || mine.cachedAt)
     ? html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
       ${offlineNotice()}
-      ${cards.length ? cards : html`<ul class="plain">${pastReservations.map(pastReservation)}</ul>`}
+      ${cards.length ? cards : html`<ul class="plain">${ended.map(pastReservation)}</ul>${loadingStatus(past)}`}
       <button class="wide" @click=${() => goToTab('mine')}>${say('mine.all')}</button>
     </main>`
     : undefined;
 }
 
-export const mySeatsTab = () => linkedStayView() ?? allStaysView();
+export const mySeatsTab = () => (linkedStayId() ? linkedStayView() : undefined) ?? allStaysView();
 
 function allStaysView() {
   awaitResults();
@@ -112,6 +110,7 @@ function allStaysView() {
     <main class="reads">
       <h1>${say('mine.title')}</h1>
       ${offlineNotice()}
+      ${linkedStayId() && !mine.cachedAt ? html`<p role="status">${say('mine.linked-gone')}</p>` : nothing}
       ${unreadList(unreadNotices.slice(0, 1))}
       ${waitlistCards(mine.waiting.filter(hasOffer))}
       ${cards}

@@ -28,7 +28,7 @@ const answerTextKeys = /** @type {const} */ ({
 
 /**
  * The rules that need several people don't apply to a seat for one.
- * @param {Seat | undefined} seat @param {BookingRules} rules
+ * @param {{people?: number} | undefined} seat @param {BookingRules} rules
  */
 export const peopleMin = (seat, rules) =>
   seat?.people === 1 ? 1 : Math.max(rules.people_min ?? 1, (rules.confirmations_min ?? 0) + 1);
@@ -77,7 +77,7 @@ function updatePeopleCount(event) {
 /**
  * Renders the form for the number of people, the guests, and the answer to the question in the `room_question` rule.
  * The fields keep their input across renders.
- * @param {{seat: Seat | undefined, rules: BookingRules, known?: People}} room
+ * @param {{seat: {people?: number} | undefined, rules: BookingRules, known?: People}} room
  * @param {unknown} button its label
  * @param {(people: People) => void} send
  */

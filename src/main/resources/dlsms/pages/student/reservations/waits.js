@@ -21,7 +21,7 @@ import * as place from '../state/place.js';
 import { refusalSlot } from '../state/refusal.js';
 import { notBeforeNow, requestedPeriod } from '../state/requested-period.js';
 import { disabledOfflineNote } from './card.js';
-import { asksForPeople, peopleForm } from './party.js';
+import { peopleForm, peopleMin } from './party.js';
 import { entryRow } from './rows.js';
 
 /** @typedef {import('../state/types.js').WaitlistEntry} WaitlistEntry */
@@ -105,8 +105,9 @@ function offerCard(entry) {
     ? { from: notBeforeNow(parseTime(entry.offered_start_time)), until: parseTime(entry.offered_end_time) }
     : { from, until };
   const seat = seatTextValues(id);
-  const room = place.live?.seats.get(id);
-  const rules = rulesAt(room ?? entry);
+  const offeredSeat = mine.overview?.offered_seats?.find((each) => each.waitlist_entry_id === entry.id);
+  const room = offeredSeat ?? place.live?.seats.get(id);
+  const rules = offeredSeat?.booking_rules ?? rulesAt({ ...entry, area: room?.area });
   const answerBy = entry.offer_end_time;
   const deadlineText =
     answerBy && say('waiting.answer-by', { time: formatDeadline(answerBy), left: formatTimeLeft(parseTime(answerBy)) });
@@ -117,10 +118,10 @@ function offerCard(entry) {
           ? say('waiting.offer-later', { ...seat, when: formatPeriod(offered.from, offered.until) })
           : say('waiting.offer', { ...seat, time: formatEnd(offered.until) })
       }</h2>
-        ${locationLine(entry)}
+        ${locationLine({ ...entry, area: room?.area ?? entry.area })}
         <small>${deadlineText} ${entry.held ? nothing : say('waiting.not-held')}</small></div>
       ${
-        seat.context || asksForPeople(room, rules)
+        seat.context || peopleMin(room, rules) > 1
           ? peopleForm({ seat: room, rules }, say('waiting.take', seat), (people) =>
               reserve({ id }, from, until, people),
             )

@@ -13,6 +13,7 @@ import { slotAt } from '../../shared/domain/slots.js';
 import { rememberLanguage, useLibraryExceptLogo } from '../../shared/ui/library.js';
 import { useDays } from './days.js';
 import * as feedback from './feedback.js';
+import { forgetLinkedPlace, isOfLinkedStay, linkedPlace } from './linked-view.js';
 import * as mine from './mine.js';
 import {
   rememberSeatName,
@@ -73,6 +74,10 @@ let runningEnterCalls = 0;
 export async function loadFirstView() {
   const link = linkedRoom();
   const room = link && (await selectLinkedRoom(link));
+  const linked = linkedPlace();
+  if (linked) {
+    selectLinkedPlace(linked);
+  }
   const lastBranch = localStorage.getItem(lastBranchKey) ?? '';
   const isShown = Boolean(place.live && place.openPeriods);
   const restoredArea = selection.start || room ? place.area : ''; // restored after a reload, or linked
@@ -81,8 +86,8 @@ export async function loadFirstView() {
     if (lastBranch && !route.desk && !place.live) {
       watchBranch(lastBranch, restoredArea);
     }
-    const { user, place: loaded } = await load(
-      isShown
+    const { user, place: loaded } = await loadAtLinkedStay(
+      isShown || linked
         ? { branch: place.branch, area: place.area }
         : {
             branch: lastBranch,
@@ -103,6 +108,8 @@ export async function loadFirstView() {
     }
     if (link) {
       finishRoomLink(link, room);
+    } else if (linkedPlace()) {
+      forgetLinkedPlace();
     }
     session.setUser(user);
     markSignedIn();
@@ -112,6 +119,28 @@ export async function loadFirstView() {
     runningEnterCalls -= 1;
   }
   onSeatsChanged();
+}
+
+/** @param {NonNullable<ReturnType<typeof linkedPlace>>} linked */
+function selectLinkedPlace({ branch, area, from, until }) {
+  watchBranch(branch, area);
+  const isLater = from && from > libraryNow();
+  selection.chooseStart(isLater ? from : undefined);
+  if (isLater && until && until > from) {
+    selection.chooseMinutes((+until - +from) / 60_000);
+  }
+}
+
+/**
+ * Like {@link load}, but prefers the branch of the stay that the address names. A calendar entry's link has no place.
+ * @type {typeof askOverview}
+ */
+async function loadAtLinkedStay(query, needsLatest) {
+  const overview = await load(query, needsLatest);
+  const stay = [...overview.reservations, ...overview.invitations].find(isOfLinkedStay);
+  return stay && stay.branch !== overview.place?.branch
+    ? load({ branch: stay.branch, area: stay.area }, false)
+    : overview;
 }
 
 /** @typedef {NonNullable<ReturnType<typeof linkedRoom>>} RoomLink */

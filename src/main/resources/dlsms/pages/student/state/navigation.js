@@ -1,6 +1,7 @@
 /** Moves between the views, and keeps the browser's address equal to the open one. */
 
 import * as feedback from './feedback.js';
+import { linkedStayId, linkedView } from './linked-view.js';
 import { show } from './render.js';
 import * as route from './route.js';
 import * as selection from './selection.js';
@@ -27,14 +28,11 @@ export function goToTab(tab) {
   show();
 }
 
-/** Returns the stay id from the URL fragment, as used by links in calendar events, or 0. */
-export const linkedStayId = () => Number(location.hash.match(/^#mine\/(\d+)$/)?.[1] ?? 0);
-
 /** Opens the page for the current URL. */
 export function openFromUrl() {
   leaveCurrentPage();
   const desk = location.pathname.match(/^\/s\/(\d+)$/);
-  const tab = linkedStayId() ? 'mine' : location.hash.slice(1);
+  const tab = linkedStayId() ? 'mine' : linkedView();
   route.setView(
     tab === 'mine' || tab === 'scan' || tab === 'me' || tab === 'here' || tab === 'loans' ? tab : 'seats',
     desk ? Number(desk[1]) : undefined,

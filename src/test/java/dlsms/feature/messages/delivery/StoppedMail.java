@@ -12,6 +12,7 @@ import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Library;
 import dlsms.core.statemachine.PersonalNotices;
+import dlsms.feature.messages.text.LinkFactory;
 import dlsms.integration.language.Translations;
 import java.util.List;
 import java.util.Optional;
@@ -55,7 +56,7 @@ final class StoppedMail {
                         one.notice().time().compareTo(other.notice().time()))
                 .orElseThrow();
         var loader = new MessageContentLoader(
-                library.state, library.now(), Translations.bundled(), Optional.empty(), (_, _, _) -> List.of());
+                library.state, library.now(), Translations.bundled(), Optional.empty(), LinkFactory.NONE);
         String text = Mailbox.text(
                 loader.load(List.of(loader.refresh(message).orElseThrow())).content());
         library.does(new MessagingCommand.SettleMessages(List.of(message.id()), List.of(), List.of()));

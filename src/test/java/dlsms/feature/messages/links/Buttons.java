@@ -20,7 +20,7 @@ public final class Buttons {
     private Buttons() {}
 
     /** @param command what pressing the page's button proposes; empty if the page has no button */
-    public record LinkPage(LinkedActions.LinkedAction shown, Optional<LibraryCommand> command) {
+    public record LinkPage(LinkedAction shown, Optional<LibraryCommand> command) {
 
         /** Returns the step that the page shows once its command has had this outcome. */
         public NextStep stepAfter(LibraryState state, Outcome outcome, UserId user) {
@@ -41,8 +41,11 @@ public final class Buttons {
     /** Returns the link's page, or empty if its reservation is no longer in the state. */
     public static Optional<LinkPage> open(LibraryState state, ActionLink link, Instant now) {
         User user = state.user(link.user()).orElseThrow();
-        return new LinkPlanner(state, link, user, now, CallerAddress.UNKNOWN)
-                .plan(Optional.empty())
-                .map(plan -> new LinkPage(plan.linkedAction(), plan.command()));
+        var context = new LinkContext(state, link, user, now, CallerAddress.UNKNOWN, List.of());
+        if (context.needsHistory() && !link.isAboutWaitlist()) {
+            return Optional.empty();
+        }
+        LinkPlan plan = context.plan();
+        return Optional.of(new LinkPage(plan.linkedAction(), plan.command()));
     }
 }

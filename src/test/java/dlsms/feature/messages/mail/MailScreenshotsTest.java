@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.browser.Browser;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Scope;
 import dlsms.core.model.User;
 import dlsms.feature.messages.SampleLoanMessages;
 import dlsms.feature.messages.SampleMessages;
@@ -73,7 +74,7 @@ class MailScreenshotsTest {
                 reader,
                 Optional.of(SampleMessages.PLACE),
                 SampleMessages.LIBRARY,
-                links.create(reader, notice, ActionLinks.linksFor(notice)),
+                links.create(reader, notice, Scope.ALL, ActionLinks.linksFor(notice)),
                 Optional.empty());
     }
 
