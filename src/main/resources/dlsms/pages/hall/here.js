@@ -8,6 +8,7 @@ import { ask, Problem } from '../shared/api/api.js';
 import { formatDay, libraryNow, parseTime } from '../shared/base/times.js';
 import { say } from '../shared/base/words.js';
 import '../shared/ui/prompts.js';
+import { deviceNotices, reloadNoticesIfDue } from './notices.js';
 import { reloadIfChanged } from './version.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ScreenCode']} ScreenCode */
@@ -90,6 +91,7 @@ async function refresh() {
   refreshTimer = setTimeout(refresh, delayMillis);
   show();
   fetchFreeCounts();
+  reloadNoticesIfDue();
 }
 
 /** @returns {Promise<Partial<typeof state>>} */
@@ -155,6 +157,7 @@ function header() {
             }</p>`
           : nothing
       }
+      ${deviceNotices(code?.branch)}
     </header>`;
 }
 

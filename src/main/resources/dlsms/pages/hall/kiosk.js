@@ -10,8 +10,10 @@ import { abandonRequests, ask, Problem } from '../shared/api/api.js';
 import { refusalText } from '../shared/api/refusals.js';
 import { discardStoredSession, signInMethods, universityLinks } from '../shared/api/session.js';
 import { language, say, switchLanguage } from '../shared/base/words.js';
+import { findPlace } from '../shared/domain/places.js';
 import { languageButtons } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
+import { deviceNotices, hasBranchNotices, reloadNoticesIfDue } from './notices.js';
 import { ScanDetector } from './scanner.js';
 import { isServerReachable, reloadIfChanged } from './version.js';
 import { KioskVisit } from './visit.js';
@@ -43,6 +45,8 @@ export class Kiosk {
   constructor(root, branch) {
     this.root = root;
     this.branch = branch;
+    /** The id of that branch, which is looked up only when a branch has a notice. */
+    this.branchId = '';
     /** @type {KioskVisit | undefined} */
     this.visit = undefined;
     this.notice = '';
@@ -83,6 +87,7 @@ export class Kiosk {
     this.notice = parameters.has('refused') ? refusalText({ reason: parameters.get('refused') ?? '' }) : '';
     this.show();
     this.focus();
+    this.reloadNotices();
     this.hasCookie = true;
     discardStoredSession();
     if (parameters.has('signed-in')) {
@@ -118,6 +123,19 @@ export class Kiosk {
     } else if (this.visit) {
       this.show();
     }
+    this.reloadNotices();
+  }
+
+  async reloadNotices() {
+    if (!(await reloadNoticesIfDue())) {
+      return;
+    }
+    if (hasBranchNotices()) {
+      /** @type {{branches: import('../shared/domain/places.js').Place[]}} */
+      const { branches } = await ask('/v1/free', { token: '' }).catch(() => ({ branches: [] }));
+      this.branchId = (findPlace(branches, this.branch) ?? branches[0])?.id ?? this.branchId;
+    }
+    this.show();
   }
 
   /**
@@ -186,6 +204,7 @@ export class Kiosk {
     return html`
       <main>
         <h1>${say('kiosk-title')}</h1>
+        ${deviceNotices(this.branchId)}
         ${methods?.university ? html`<p class="university">${universityLinks(methods, '/hall?kiosk')}</p>` : nothing}
         <form novalidate autocomplete="off" @submit=${(/** @type {SubmitEvent} */ event) => this.signIn(event)}>
           <label>${say('kiosk-id')} <input name="student_id" autocomplete="off" autocapitalize="off" spellcheck="false"
@@ -212,6 +231,7 @@ export class Kiosk {
       <main>
         <h1>${say('kiosk-title')}</h1>
         <p class="who"><bdi>${visit.userName}</bdi></p>
+        ${deviceNotices(this.branchId)}
         ${visit.view(this.isBusy, (work) => this.attempt(work))}
         ${this.errorAlert()}
         <button class="wide done" @click=${() => this.resetVisit()}>${say('kiosk-done')}</button>

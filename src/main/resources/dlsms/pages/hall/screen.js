@@ -8,12 +8,12 @@ import { formatClock, isoDate, libraryNow, formatShortDay, formatEnd } from '../
 import { say } from '../shared/base/words.js';
 import { findPlace } from '../shared/domain/places.js';
 import { nameAndLogo, languageButtons, loadLibrary } from '../shared/ui/library.js';
-import { noticeBanners } from '../shared/ui/public-notices.js';
 import { hasAccount, isKeyRefused, isSetUp, askAsScreen, createAccount, useKey } from './account.js';
 import { areaCards } from './areas.js';
 import { freeSeatSummary } from './free.js';
 import { OpeningHours } from './hours.js';
 import { layOutPlan } from './layout.js';
+import { deviceNotices, reloadNoticesIfDue } from './notices.js';
 import { planView } from './plan.js';
 import { ScreenSeats, sleep } from './seats.js';
 
@@ -23,7 +23,6 @@ import { ScreenSeats, sleep } from './seats.js';
 const tickMillis = 1_000;
 const retryMillis = 5_000;
 const reloadMillis = 15 * 60_000;
-const publicNoticesReloadMillis = 60_000;
 
 /** After this time without an update, the screen warns that the seat data may be stale. */
 const staleMillis = 60_000;
@@ -42,8 +41,6 @@ export class Screen {
     this.branches = [];
     /** @type {Area[]} */
     this.areas = [];
-    /** @type {import('../shared/ui/public-notices.js').PublicNotice[]} */
-    this.publicNotices = [];
     root.classList.add('wall');
     root.classList.toggle('light', urlParameters.has('light'));
   }
@@ -95,14 +92,9 @@ export class Screen {
     await loadOwnFeatures(askAsScreen);
   }
 
-  async loadPublicNotices() {
-    this.publicNoticesLoadedAt = Date.now();
-    this.publicNotices = (await askAsScreen('/v1/publicNotices')).public_notices;
-  }
-
   tick() {
-    if (this.seats && Date.now() - (this.publicNoticesLoadedAt ?? 0) > publicNoticesReloadMillis) {
-      this.loadPublicNotices().catch(() => {}); // the loaded notices stay until their end
+    if (this.seats) {
+      reloadNoticesIfDue(askAsScreen);
     }
     this.reloadAreasIfDue();
     this.show();
@@ -201,7 +193,7 @@ export class Screen {
     const isStale = this.isStale();
     const seatDataTime = isStale ? new Date(now.getTime() - (this.seats?.silentMillis() ?? 0)) : now;
     const textValues = { time: formatTimeWithDay(seatDataTime, now) };
-    const banners = noticeBanners(this.publicNotices, ['', this.branch?.id ?? '']);
+    const banners = deviceNotices(this.branch?.id);
     const isWithinHours = Boolean(hours.nextClosing(area?.id ?? '', now));
     const isOpen = freeSeatSummary(shownSeats, seatDataTime, isWithinHours).kind !== 'closed';
     const hoursText = isWithinHours && !isOpen ? say('hall-closed') : this.openingText(area?.id ?? '', now);

@@ -59,9 +59,14 @@ class ScreenCodeBrowserTest {
     @Test
     void scannedCodeChecksInEvenIfSignInTakesMinutes() throws Exception {
         int id = reserve(ALICE, FIRST_SEAT);
+        alice.staff(
+                "/v1/publicNotices:set",
+                "{\"branch\":\"Engineering Library\",\"text\":\"No lift\",\"end_time\":\"%s\"}"
+                        .formatted(node.testNode.clock.now().plusSeconds(3_600)));
         alice.open("/hall/here.html#key=" + key);
         browser.resize(1280, 720);
         browser.await("h1", area);
+        browser.await(".public-notice", "No lift");
         browser.await(".free-now", "seats free");
         assertThat(browser.ask("return location.hash")).isEqualTo("");
         alice.check("presence-screen");

@@ -2,6 +2,7 @@
 
 import { html } from '../../lib/lit-html.js';
 import { libraryNow, parseTime } from '../base/times.js';
+import { linkedText } from './linked-text.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['PublicNotice']} PublicNotice */
 
@@ -13,6 +14,12 @@ import { libraryNow, parseTime } from '../base/times.js';
 export const noticesOf = (notices, branches) =>
   (notices ?? []).filter((each) => branches.includes(each.branch) && parseTime(each.end_time) > libraryNow());
 
-/** @param {readonly PublicNotice[] | undefined} notices @param {string[]} branches as for {@link noticesOf} */
-export const noticeBanners = (notices, branches) =>
-  noticesOf(notices, branches).map((each) => html`<p class="public-notice" role="status" dir="auto">${each.text}</p>`);
+/**
+ * @param {readonly PublicNotice[] | undefined} notices
+ * @param {string[]} branches as for {@link noticesOf}
+ * @param {(text: string) => unknown} renderText
+ */
+export const noticeBanners = (notices, branches, renderText = linkedText) =>
+  noticesOf(notices, branches).map(
+    (each) => html`<p class="public-notice" role="status" dir="auto">${renderText(each.text)}</p>`,
+  );

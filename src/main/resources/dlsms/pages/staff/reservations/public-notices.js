@@ -4,6 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatDeadline, isoDate, isoTime, libraryNow, parseTime, toInstant } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
+import { linkedText } from '../../shared/ui/linked-text.js';
 import { noticesOf } from '../../shared/ui/public-notices.js';
 import { field, form, inputValue, select } from '../common/components.js';
 import { attempt, branchName, desk, dismissDialog, may, show, showDialog, worksEverywhere } from '../common/desk.js';
@@ -47,7 +48,7 @@ function noticeItem({ branch, text, end_time: end }) {
   const id = `notice-of-${branch ? 'branch' : 'library'}`;
   const remove = () => attempt(() => noticeSaver()({ branch, text: '' }), say('notice.said-removed'));
   return html`
-    <li><h3 id=${id} dir="auto">${text}</h3>
+    <li><h3 id=${id} dir="auto">${linkedText(text)}</h3>
       <p class="small">${say('notice.shown', { place: placeName(branch), time: formatDeadline(end) })}</p>
       ${
         mayWriteFor(branch)

@@ -18,7 +18,7 @@ import * as feedback from '../state/feedback.js';
 import { loadFirstViewWithRetries } from '../state/load.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
-import { chosenRoomText, freeByArea, totalFreeText, welcomeTitle } from './welcome.js';
+import { chosenRoomText, freeByArea, generalNotices, totalFreeText, welcomeTitle } from './welcome.js';
 
 /** @typedef {'password' | 'code' | 'new'} Way */
 
@@ -98,6 +98,7 @@ export function signInPage(notice) {
     ${nameAndLogo()}
     <h1>${welcomeTitle()}</h1>
     <p class="free-now">${chosenRoomText() || totalFreeText()}</p>
+    ${generalNotices()}
     ${notice}
     ${needsAccountLink() ? accountLinkForm(submit) : nothing}
     ${

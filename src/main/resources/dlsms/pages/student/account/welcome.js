@@ -1,10 +1,11 @@
-/** The information shown before sign-in: the free seats, and the desk that was scanned or the room that was chosen. */
+/** The information shown before sign-in: notices, free seats, and the scanned desk or the chosen room. */
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
 import { formatPeriod, parseTime, useZone } from '../../shared/base/times.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
 import { linkedRoom } from '../../shared/domain/room-link.js';
+import { noticeBanners } from '../../shared/ui/public-notices.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
 
@@ -16,15 +17,27 @@ const cache = {
   at: -Infinity,
   /** @type {Place[]} */
   branches: [],
+  /** @type {import('../../shared/ui/public-notices.js').PublicNotice[]} */
+  notices: [],
   /** @type {number | undefined} */
   desk: undefined,
   label: '',
 };
 
-/** Refreshes the free-seat counts. If that fails, the old counts are removed because they would mislead. */
-function refreshFreeCounts() {
+/**
+ * Refreshes the notices and the free-seat counts. If that fails, the notices stay until their end, but the old counts
+ * are removed because they would mislead.
+ */
+function refresh() {
   if (performance.now() - cache.at > cacheMillis) {
     cache.at = performance.now();
+    ask('/v1/publicNotices', { token: '' }).then(
+      ({ public_notices: notices }) => {
+        cache.notices = notices;
+        show();
+      },
+      () => {},
+    );
     ask('/v1/free', { token: '' })
       .catch(() => ({ branches: [] }))
       .then(({ branches }) => {
@@ -85,7 +98,7 @@ export function chosenRoomText() {
 
 /** Returns a sentence with the number of free seats in the whole library. */
 export function totalFreeText() {
-  refreshFreeCounts();
+  refresh();
   const free = cache.branches.reduce((sum, each) => sum + each.free, 0);
   return !cache.branches.length
     ? ''
@@ -93,6 +106,10 @@ export function totalFreeText() {
       ? sayCount('welcome.free', free)
       : html`<span class="closed">${say('welcome.closed')}</span>`;
 }
+
+/** Renders the notices that concern every visitor. With several branches, each one's notice is on its card. */
+export const generalNotices = () =>
+  noticeBanners(cache.notices, cache.branches.length === 1 ? ['', cache.branches[0].id] : ['']);
 
 /** @param {Place[]} places */
 const sortedByName = (places) => [...places].sort((one, other) => byName(one.name, other.name));
@@ -108,7 +125,9 @@ export const freeByArea = () =>
     ? html`
   <section class="welcome" aria-label=${say('welcome.title')}>${sortedByName(cache.branches).map(
     (branch) => html`
-    <div class="card"><h2>${branch.name}</h2><ul>${sortedByName(branch.areas).map(row)}</ul></div>`,
+    <div class="card"><h2>${branch.name}</h2>
+      ${cache.branches.length > 1 ? noticeBanners(cache.notices, [branch.id]) : nothing}
+      <ul>${sortedByName(branch.areas).map(row)}</ul></div>`,
   )}
   </section>`
     : nothing;
