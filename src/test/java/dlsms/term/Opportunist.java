@@ -188,7 +188,14 @@ final class Opportunist implements Participant {
         switch (trick) {
             case 0 ->
                 send(new LibraryCommand.ChangeEnd(own.id(), own.slot().end().plus(length(dice))));
-            case 1 -> send(new LibraryCommand.Move(own.id(), other, proof(), Optional.empty()));
+            case 1 -> {
+                LibraryCommand move = new LibraryCommand.Move(own.id(), other, proof(), Optional.empty());
+                send(own.details()
+                        .stay()
+                        .undoableMove()
+                        .<LibraryCommand>map(last -> new LibraryCommand.Undo(last.from(), proof()))
+                        .orElse(move));
+            }
             case 2 ->
                 send(new LibraryCommand.Move(
                         own.id(), dice.chance(50) ? own.seat() : other, proof(), Optional.of(period(dice))));

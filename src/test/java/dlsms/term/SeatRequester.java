@@ -232,14 +232,17 @@ final class SeatRequester {
         });
     }
 
-    /** Reschedules a future reservation, or cancels it, which half of the time is a mistake. */
+    /** Reschedules or cancels a future reservation, which half of the time is a mistake. */
     private void changeOne(SeededRandom dice) {
         dice.anyOf(pages.ownReservations())
                 .filter(own -> own.slot().start().isAfter(service.now().plus(SimulatedTerm.STEP)))
                 .ifPresent(own -> {
                     if (dice.chance(20)) {
                         Slot later = shifted(own.slot(), Duration.ofHours(dice.oneOf(1, 24)));
-                        send(new LibraryCommand.Move(own.id(), own.seat(), Optional.empty(), Optional.of(later)));
+                        var move = new LibraryCommand.Move(own.id(), own.seat(), Optional.empty(), Optional.of(later));
+                        if (send(move) instanceof Outcome.Changed && dice.chance(50)) {
+                            send(new LibraryCommand.Undo(own.id(), Optional.empty()));
+                        }
                     } else if (send(new LibraryCommand.Cancel(own.id())) instanceof Outcome.Cancelled
                             && dice.chance(50)) {
                         send(new LibraryCommand.Undo(own.id(), Optional.empty()));

@@ -64,6 +64,10 @@ public final class ReservationCodec {
         details.stay().lastArrival().map(Micros::of).ifPresent(record::setLastArrival);
         details.stay().releasedUntil().map(Micros::of).ifPresent(record::setReleasedUntil);
         details.stay().lostUntil().map(Micros::of).ifPresent(record::setLostUntil);
+        details.stay()
+                .undoableMove()
+                .ifPresent(move ->
+                        record.setMovedFromId(move.from().value()).setMovedFromEnd(Micros.of(move.plannedEnd())));
         record.setContinued(details.stay().continued()).setInterrupted(details.interrupted());
         record.setExtensions(details.extensions()).setNoCheckIn(details.noCheckIn());
         record.setRoomAnswer(details.roomAnswer());
@@ -97,6 +101,13 @@ public final class ReservationCodec {
                 source.getId(), ValueCodec.optionalInstant(source.hasOpenUntil(), source.getOpenUntil()));
     }
 
+    private static Optional<Stay.UndoableMove> decodeUndoableMove(ReservationRecord record) {
+        return record.getMovedFromId() == 0
+                ? Optional.empty()
+                : Optional.of(new Stay.UndoableMove(
+                        new ReservationId(record.getMovedFromId()), Micros.toInstant(record.getMovedFromEnd())));
+    }
+
     private static ReservationDetails decodeDetails(ReservationRecord record) {
         return new ReservationDetails(
                 record.getFirstId() == 0
@@ -116,7 +127,8 @@ public final class ReservationCodec {
                         record.getContinued(),
                         ValueCodec.optionalInstant(record.hasLastArrival(), record.getLastArrival()),
                         ValueCodec.optionalInstant(record.hasReleasedUntil(), record.getReleasedUntil()),
-                        ValueCodec.optionalInstant(record.hasLostUntil(), record.getLostUntil())),
+                        ValueCodec.optionalInstant(record.hasLostUntil(), record.getLostUntil()),
+                        decodeUndoableMove(record)),
                 record.getSeriesId() == 0 ? Optional.empty() : Optional.of(new ReservationId(record.getSeriesId())),
                 record.getInterrupted(),
                 record.getExtensions(),

@@ -1,6 +1,7 @@
 package dlsms.core.model;
 
 import dlsms.core.model.value.Micros;
+import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.StableHash;
 import java.time.Instant;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param releasedUntil the originally planned end; present if the seat was released because its user was away
  * @param lostUntil the originally planned end; present if the stay is interrupted only because the library has
  *     shortened it
+ * @param undoableMove present if the user's own move created this reservation, and the user may undo that move
  */
 public record Stay(
         Optional<Instant> start,
@@ -29,7 +31,15 @@ public record Stay(
         boolean continued,
         Optional<Instant> lastArrival,
         Optional<Instant> releasedUntil,
-        Optional<Instant> lostUntil) {
+        Optional<Instant> lostUntil,
+        Optional<UndoableMove> undoableMove) {
+
+    /**
+     * The reservation that a move has replaced.
+     *
+     * @param plannedEnd its end before the move, which ends a checked-in reservation early
+     */
+    public record UndoableMove(ReservationId from, Instant plannedEnd) {}
 
     /** The value for a stay that consists of a single reservation. */
     public static final Stay SINGLE_RESERVATION = new Stay(Optional.empty(), Optional.empty(), Optional.empty(), false);
@@ -49,19 +59,48 @@ public record Stay(
             boolean continued,
             Optional<Instant> lastArrival,
             Optional<Instant> releasedUntil) {
-        this(start, relinquishedAt, resumableUntil, continued, lastArrival, releasedUntil, Optional.empty());
+        this(
+                start,
+                relinquishedAt,
+                resumableUntil,
+                continued,
+                lastArrival,
+                releasedUntil,
+                Optional.empty(),
+                Optional.empty());
     }
 
     public Stay withLastArrival(Instant time) {
-        return new Stay(start, relinquishedAt, resumableUntil, continued, Optional.of(time), releasedUntil, lostUntil);
+        return new Stay(
+                start,
+                relinquishedAt,
+                resumableUntil,
+                continued,
+                Optional.of(time),
+                releasedUntil,
+                lostUntil,
+                undoableMove);
     }
 
     public Stay withReleasedUntil(Optional<Instant> end) {
-        return new Stay(start, relinquishedAt, resumableUntil, continued, lastArrival, end, lostUntil);
+        return new Stay(start, relinquishedAt, resumableUntil, continued, lastArrival, end, lostUntil, undoableMove);
     }
 
     public Stay withLostUntil(Optional<Instant> end) {
-        return new Stay(start, relinquishedAt, resumableUntil, continued, lastArrival, releasedUntil, end);
+        return new Stay(
+                start, relinquishedAt, resumableUntil, continued, lastArrival, releasedUntil, end, undoableMove);
+    }
+
+    public Stay with(UndoableMove move) {
+        return new Stay(
+                start,
+                relinquishedAt,
+                resumableUntil,
+                continued,
+                lastArrival,
+                releasedUntil,
+                lostUntil,
+                Optional.of(move));
     }
 
     void hashInto(StableHash hash) {
@@ -72,5 +111,7 @@ public record Stay(
         lastArrival.ifPresent(time -> hash.add("arrival").add(Micros.of(time)));
         releasedUntil.ifPresent(end -> hash.add("released").add(Micros.of(end)));
         lostUntil.ifPresent(end -> hash.add("lost").add(Micros.of(end)));
+        undoableMove.ifPresent(
+                move -> hash.add("moved from").add(move.from().value()).add(Micros.of(move.plannedEnd())));
     }
 }

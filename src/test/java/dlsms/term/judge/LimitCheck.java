@@ -69,7 +69,9 @@ final class LimitCheck {
         Reservation got = change.record();
         boolean isChosen = step.isBy(got.user()) && !observations.groundTruth.isExempt(got.user())
                 || step.command() instanceof DrawCommand.ServeDraw;
-        boolean isGivenBack = change.cause() == Cause.UNDONE || change.cause() == Cause.GIVEN_AGAIN;
+        boolean isGivenBack = change.cause() == Cause.UNDONE
+                || change.cause() == Cause.GIVEN_AGAIN
+                || step.command() instanceof LibraryCommand.Undo;
         boolean isReplacement = step.command() instanceof LibraryCommand.ReportProblem;
         Instant exempt = exemption(step, change, isChosen, isGivenBack || isReplacement);
         observations.usage.allowExemption(got, exempt);

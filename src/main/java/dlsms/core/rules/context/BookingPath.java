@@ -10,7 +10,7 @@ public enum BookingPath {
     MOVE,
     /** Changing the time of a reservation that hasn't started. */
     RESCHEDULE,
-    /** Undoing a cancellation or a check-out. */
+    /** Undoing a cancellation, a check-out or a move. */
     UNDO,
     /** Getting a released seat back after a delayed proof of presence. */
     RESTORE,

@@ -130,6 +130,21 @@ class DelayedMessagesTest {
     }
 
     @Test
+    void requestToStaffForAnUndoneChangeIsNotSent() {
+        UserId manager = campus.dana.id();
+        campus.library.does(new LibraryCommand.ChangeUser(manager, UserChange.NONE.role(Optional.of(Role.STAFF))));
+        campus.sets("{approval_hours: 1}");
+        Reservation room = accepted(campus.ann.reserves(ROOM, campus.from("14:00", "16:00")));
+        accepted(campus.decides(room, true));
+        campus.ticksUntil("08:10");
+        accepted(campus.ann.moves(room, Campus.OTHER_ROOM));
+        assertThat(mail.stillToSend(manager)).containsExactly(Kind.APPROVAL_REQUESTED);
+
+        accepted(campus.ann.undoes(room));
+        assertThat(mail.stillToSend(manager)).isEmpty();
+    }
+
+    @Test
     void guestsWhoAreInvitedAtNightHaveUntilTheMorning() {
         campus.sets("{confirmations_min: 1, confirm_minutes: 30}");
         campus.ticksUntil("23:40");

@@ -46,6 +46,21 @@ final class StoppedMail {
         }
     }
 
+    /** Returns the kinds of the user's queued emails that would still be sent. */
+    List<PersonalNotice.Kind> stillToSend(UserId user) {
+        return library.state
+                .messages()
+                .queuedFor(user)
+                .filter(each -> loader().refresh(each).isPresent())
+                .map(each -> each.notice().kind())
+                .toList();
+    }
+
+    private MessageContentLoader loader() {
+        return new MessageContentLoader(
+                library.state, library.now(), Translations.bundled(), Optional.empty(), LinkFactory.NONE);
+    }
+
     /** Sends the user's latest queued email of this kind, and returns its text. */
     String send(UserId user, PersonalNotice.Kind kind) {
         QueuedMessage message = library.state
@@ -55,8 +70,7 @@ final class StoppedMail {
                 .max((one, other) ->
                         one.notice().time().compareTo(other.notice().time()))
                 .orElseThrow();
-        var loader = new MessageContentLoader(
-                library.state, library.now(), Translations.bundled(), Optional.empty(), LinkFactory.NONE);
+        MessageContentLoader loader = loader();
         String text = Mailbox.text(
                 loader.load(List.of(loader.refresh(message).orElseThrow())).content());
         library.does(new MessagingCommand.SettleMessages(List.of(message.id()), List.of(), List.of()));
