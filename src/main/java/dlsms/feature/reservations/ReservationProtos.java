@@ -52,6 +52,11 @@ public final class ReservationProtos {
                 .origin()
                 .ifPresent(first -> message.setFirstId(first.id().value()));
         reservation.details().stay().start().map(Convert::timestamp).ifPresent(message::setStayStartTime);
+        reservation
+                .details()
+                .stay()
+                .undoableMove()
+                .ifPresent(move -> message.setMovedFromId(move.from().value()));
         reservation.details().source().ifPresent(source -> message.setSourceId(source.id()));
         reservation.details().series().ifPresent(first -> message.setSeriesId(first.value()));
         reservation.details().proof().map(Proof::apiName).ifPresent(message::setProof);
@@ -124,7 +129,8 @@ public final class ReservationProtos {
         detail.reservation()
                 .party()
                 .findGuest(guest)
-                .ifPresent(own -> message.getPartyBuilder().addGuests(toGuestProto(detail, own)));
+                .ifPresent(own -> message.getPartyBuilder()
+                        .addGuests(toGuestProto(detail, own).clearNoEmail()));
         return message.build();
     }
 
@@ -151,8 +157,10 @@ public final class ReservationProtos {
     }
 
     /** Converts a guest. Until the guest confirms, the host sees only the ID or address that the host entered. */
-    private static Guest toGuestProto(Reservations.Detail detail, dlsms.core.model.Guest guest) {
-        var message = Guest.newBuilder().setAnswer(answerOf(guest));
+    private static Guest.Builder toGuestProto(Reservations.Detail detail, dlsms.core.model.Guest guest) {
+        var message = Guest.newBuilder()
+                .setAnswer(answerOf(guest))
+                .setNoEmail(detail.guestsWithoutEmail().contains(guest.user()));
         detail.guests().stream()
                 .filter(account -> account.id().equals(guest.user()))
                 .findFirst()
@@ -160,7 +168,7 @@ public final class ReservationProtos {
                         .setInvitedAs(guest.enteredIdentifier(account)
                                 .orElseGet(() ->
                                         Rooms.placeholder(detail.reservation().party(), guest))));
-        return message.build();
+        return message;
     }
 
     static PreviewReservationsResponse ofPreview(List<SeriesPreview.Date> dates) {

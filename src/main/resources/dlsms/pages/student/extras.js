@@ -1,6 +1,8 @@
 /** The views that `state/on-demand.js` loads. `src/main/bundle` gives them their own script and style sheet. */
 
+export { subscription } from './account/subscription.js';
 export { loansPage } from './loans/loans.js';
+export { emailPrompt, emailSettings } from './messages/email-address.js';
 export { myDataView } from './privacy/my-data.js';
 export { calendar } from './seats/calendar.js';
 export { seriesSheet } from './seats/series.js';

@@ -4,12 +4,14 @@ import { html, nothing, render } from '../lib/lit-html.js';
 import { Problem } from '../shared/api/api.js';
 import { handleSignInRedirect, watchSession } from '../shared/api/session.js';
 import { sayCount, say } from '../shared/base/words.js';
+import { lacksEmail } from '../shared/domain/message-topics.js';
 import { loadLibrary } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
 import { noticeBanners } from '../shared/ui/public-notices.js';
 import { leaveSheet, recordView, restoreTime } from './history.js';
 import { accountTab } from './account/me.js';
 import { signInPage } from './account/sign-in.js';
+import { settingsRead } from './messages/messages.js';
 import { syncPushSubscription } from './messages/phone.js';
 import { scannedSeatPage } from './presence/desk.js';
 import { digitsPage, arrivalPage } from './presence/here.js';
@@ -107,6 +109,12 @@ const tabs = /** @type {const} */ (['seats', 'mine', 'scan', 'me']).filter(
   (tab) => tab !== 'scan' || ('BarcodeDetector' in window && navigator.mediaDevices),
 );
 
+/** Asks a user who has started to wait for an email address. The account page has the same form. */
+function emailPrompt() {
+  const settings = feedback.isAskedForEmail && route.tab !== 'me' ? settingsRead().value : undefined;
+  return settings && lacksEmail(settings) ? onDemand((views) => views.emailPrompt(settings)) : nothing;
+}
+
 /** @param {unknown} content */
 const shell = (content) => html`
   <div class="page">
@@ -115,6 +123,7 @@ const shell = (content) => html`
     <p class="unseen heard" aria-live="assertive">${feedback.announcement}</p>
     ${noticeBanners(mine.overview?.public_notices, ['', place.branch])}
     ${content}
+    ${emailPrompt()}
     ${feedback.undo && !feedback.isBusy ? undoBar() : nothing}
   </div>
   <nav aria-label=${say('nav.title')}>

@@ -112,6 +112,9 @@ class StudentLoansTest {
         assertThat(alice.fact("wishes")).containsSubsequence("Locker 777", "Locker A7", "Locker 51");
         assertThat(alice.fact("ticket"))
                 .isEqualTo(library.application(ALICE).get("ticket").getAsString());
+        browser.find(".email-prompt [name=email]");
+        alice.check("applied-without-email");
+        browser.press(".email-prompt .close");
         browser.await(".no-mail", "We can’t email you");
         alice.check("applied");
         browser.press(".change");

@@ -127,7 +127,8 @@ class PersonalDataTest {
         var seat = new Seat(new SeatId(1), "Main", "Hall", true, true, false, "H1", SeatDetails.DEFAULT);
         var step = NextStep.of(NextStep.Kind.RETURN, Optional.of(NOW), NextStep.Consequence.RELEASED);
         var own = new PersonalDataCollector.ReservationListing(
-                List.of(new Reservations.Detail(full(Reservation.class), seat, user, List.of(user), step)), true);
+                List.of(new Reservations.Detail(full(Reservation.class), seat, user, List.of(user), List.of(), step)),
+                true);
         var found = new PersonalDataCollector.PersonalRecords(
                 user,
                 own,

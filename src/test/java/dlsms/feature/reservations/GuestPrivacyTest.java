@@ -124,6 +124,27 @@ class GuestPrivacyTest {
     }
 
     @Test
+    void onlyHostAndStaffLearnWhichGuestsGetNoEmail() {
+        JsonCalls host = student(node, "organiser");
+        JsonCalls guest = student(node, "addressless");
+        account(node, "reachable", "{'email':'reachable@example.org'}");
+        account(node, "silent", "{'email':'silent@example.org'}")
+                .ok("PATCH /v1/users/me/messageSettings", "{'choices':[{'topic':'CHANGES','mail':false}]}");
+        String meeting = invite(host, "addressless", "reachable", "silent").replace("POST ", "");
+
+        for (JsonCalls reader : List.of(host, staff)) {
+            JsonObject party = reader.get(meeting).getAsJsonObject("party");
+            assertThat(party.getAsJsonArray("guests"))
+                    .extracting(each -> each.getAsJsonObject().get("no_email").getAsBoolean())
+                    .containsExactly(true, false, true);
+            assertThat(party.toString()).doesNotContain("@");
+        }
+        assertThat(guest.get("/v1/users/me/invitations").toString())
+                .contains("addressless")
+                .doesNotContain("\"no_email\":true");
+    }
+
+    @Test
     void answerDoesNotCarryOverToAnotherIdentifier() {
         JsonCalls host = student(node, "swapper");
         JsonCalls guest = account(node, "swapped", "{'email':'swapped@example.org'}");

@@ -345,7 +345,7 @@ class StudentChangesTest {
         enter(".sheet .main");
         browser.await(".undo", "10:15");
         enter(".undo .again");
-        browser.await(".undo", "10:00");
+        browser.await(".mine", "10:00 AM");
         assertThat(held()).isEqualTo(first);
     }
 

@@ -16,3 +16,10 @@ export const topics = /** @type {const} */ ({
  * @param {string} topic @param {Channel} channel
  */
 export const hasChannel = (topic, channel) => channel === 'mail' || topic !== 'RESERVATIONS';
+
+/**
+ * Whether the library sends email but has no working address for the user.
+ * @param {import('dlsms/api').components['schemas']['MessageSettings']} settings
+ */
+export const lacksEmail = ({ sends_mail: sendsMail, email, email_bounce_time: bounceTime }) =>
+  Boolean(sendsMail && (!email || bounceTime));

@@ -110,7 +110,7 @@ export function partyDetails(reservation) {
             : guest.answer === 'DECLINED'
               ? 'staff.guest-declined'
               : 'staff.guest-invited',
-        )}</span></li>`,
+        )}${guest.no_email ? ` · ${say('party.no-email')}` : nothing}</span></li>`,
           )}</ul>`
         : nothing
     }

@@ -11,20 +11,18 @@ import {
   staysSignedIn,
 } from '../../shared/api/session.js';
 import { sayCount, language, languages, say, switchLanguage } from '../../shared/base/words.js';
-import { copyableText } from '../../shared/ui/copy.js';
 import { addSecondFactor } from '../../shared/ui/credentials.js';
 import { helpLink } from '../../shared/ui/help.js';
 import { nameAndLogo, legalLinks, loadLibrary } from '../../shared/ui/library.js';
-import { whenLoaded } from '../../shared/ui/view-state.js';
 import { attempt } from '../actions/attempt.js';
-import { messageSettings, settingsRead, setEmailLanguage } from '../messages/messages.js';
+import { settingsRead, setEmailLanguage } from '../messages/messages.js';
 import { isPushOn, pushSettings } from '../messages/phone.js';
 import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { areaOf, locationText } from '../state/names.js';
 import { onDemand } from '../state/on-demand.js';
 import * as place from '../state/place.js';
-import { createReader, loadingStatus } from '../state/reads.js';
+import { loadingStatus } from '../state/reads.js';
 import { show } from '../state/render.js';
 import * as route from '../state/route.js';
 import * as session from '../state/session.js';
@@ -108,25 +106,6 @@ function section(name, title, content) {
   return setting({ name, title, onToggle }, isOpen ? content([route.visit, closeCounts[name]].join()) : nothing);
 }
 
-const readCalendar = createReader(() => /** @type {Promise<{path: string}>} */ (ask('/v1/users/me/calendarAddress')));
-
-/** @param {string} subject */
-function calendar(subject) {
-  const read = readCalendar({ subject });
-  const renew = () =>
-    attempt(async () => {
-      read.value = await ask('/v1/users/me/calendarAddress:renew', { verb: 'POST', body: {} });
-      feedback.confirm(say('me.calendar-renewed'));
-    });
-  return whenLoaded(
-    read,
-    ({ path }) => html`
-    <p>${say('me.calendar-how')}</p>
-    ${copyableText(`${location.origin}${path}?language=${language}`)}
-    <p><button @click=${renew}>${say('me.calendar-renew')}</button></p>`,
-  );
-}
-
 let isLogoRequested = false;
 
 export function accountTab() {
@@ -148,7 +127,7 @@ export function accountTab() {
       ${hoursLeft()}
       <div class="settings">
         ${messagesSetting()}
-        ${section('subscription', say('me.calendar'), calendar)}
+        ${section('subscription', say('me.calendar'), (subject) => onDemand((views) => views.subscription(subject)))}
         <label class="entry"><span>${say('me.language')}</span>
           <select name="language" @change=${chooseLanguage}>${Object.entries(languages).map(
             ([key, name]) => html`
@@ -165,19 +144,23 @@ export function accountTab() {
       ${loadingStatus(quotasRead(), laterRulesRead(), settingsRead(), termsRead())}
       ${feedback.statusMessage ? html`<p class="done">${feedback.statusMessage}</p>` : nothing}
       <button class="sign-out" @click=${() => attempt(signOut)}>${say('sign-out')}</button>
-      <button class="quiet" @click=${() => attempt(() => signOut(true))}>${say('me.everywhere')}</button>
+      <button class="quiet" aria-describedby="ends-calendar" @click=${() => attempt(() => signOut(true))}>
+        ${say('me.everywhere')}</button>
+      <small id="ends-calendar">${say('me.calendar-ends')}</small>
       ${legalLinks()}
     </main>`;
 }
 
 function messagesSetting() {
-  const controls = [messageSettings(), pushSettings()].filter((each) => each !== nothing);
-  const { sends_mail: sendsMail, email, email_bounce_time: bounceTime } = settingsRead().value ?? {};
+  const settings = settingsRead().value;
+  const { sends_mail: sendsMail, email, email_bounce_time: bounceTime } = settings ?? {};
+  const emailSettings = settings && sendsMail ? onDemand((views) => views.emailSettings(settings)) : nothing;
+  const controls = [emailSettings, pushSettings()].filter((each) => each !== nothing);
   const channels = [
     sendsMail && email && say(bounceTime ? 'messages.paused' : 'messages.title'),
     isPushOn() && say('phone.title'),
   ];
-  const value = channels.filter(Boolean).join(' · ') || (settingsRead().value && say('me.off'));
+  const value = channels.filter(Boolean).join(' · ') || (settings && say('me.off'));
   return controls.length ? setting({ name: 'channels', title: say('me.messages'), value }, controls) : nothing;
 }
 

@@ -14,6 +14,7 @@ import { say } from '../../shared/base/words.js';
 import { availability, isPending, isReported, isRoom, isTaken } from '../../shared/domain/availability.js';
 import { areaQuotas } from '../../shared/domain/rule-texts.js';
 import * as feedback from '../state/feedback.js';
+import { warnOfGuestsWithoutEmail } from '../state/guests.js';
 import { rememberSeat } from '../state/last-seat.js';
 import { addOwnRecords, refreshAfterAction, showSeatOnPlan } from '../state/load.js';
 import * as mine from '../state/mine.js';
@@ -108,6 +109,7 @@ async function showReserved(batch) {
   }
   const [start, end] = [parseTime(first.start_time), parseTime(first.end_time)];
   const confirmation = confirmSeat(seat, end);
+  await warnOfGuestsWithoutEmail(first);
   const message = isAhead
     ? say('seats.said-reserved', { ...seatTextValues(seat), when: formatPeriod(start, end) })
     : confirmation;
@@ -271,25 +273,35 @@ async function move(oldReservation, seat, times, code) {
     ...times,
   });
   const [from, until] = [parseTime(movedReservation.start_time), parseTime(movedReservation.end_time)];
-  const oldTimes = times && {
-    start_time: parseTime(oldReservation.start_time),
-    end_time: parseTime(oldReservation.end_time),
-  };
   const name = seatName(seat.id);
-  feedback.offerUndo(
-    times && from <= libraryNow()
-      ? undefined
-      : {
-          // a started reservation can't be moved back
-          text: say('undo.changed', { to: times ? `${name}, ${formatPeriod(from, until)}` : name }),
-          freed: [oldReservation],
-          act: () => moveTo(movedReservation, { id: oldReservation.seat_id }, oldTimes),
-        },
+  offerToUndoMove(
+    oldReservation,
+    movedReservation,
+    say('undo.changed', { to: times ? `${name}, ${formatPeriod(from, until)}` : name }),
   );
   if (selection.changing) {
     goToTab('mine');
   }
   return confirmSeat(seat.id, until);
+}
+
+/**
+ * Shows a move in the undo bar. The bar has its button only while the server can restore the old reservation.
+ * @param {Reservation} oldReservation @param {Reservation} moved @param {string} text
+ */
+function offerToUndoMove(oldReservation, moved, text) {
+  const start = parseTime(moved.start_time);
+  const isEarlier = start < parseTime(oldReservation.start_time);
+  const remaining = [oldReservation];
+  feedback.offerUndo({
+    text,
+    freed: [oldReservation],
+    isPossible: () =>
+      moved.moved_from_id === oldReservation.id
+      && !(isEarlier && start <= libraryNow())
+      && mine.reservations.some(({ id, status }) => id === moved.id && status === moved.status),
+    act: () => undoAll(remaining),
+  });
 }
 
 /**
@@ -308,11 +320,7 @@ export const reportProblem = (oldReservation, kind, description = '') =>
     }
     const seatValues = currentReservation.area === oldReservation.area ? seatTextValues : seatAndArea;
     const text = say('problem.moved', seatValues(currentReservation.seat_id));
-    feedback.offerUndo({
-      text,
-      freed: [oldReservation],
-      act: () => moveTo(currentReservation, { id: oldReservation.seat_id }),
-    });
+    offerToUndoMove(oldReservation, currentReservation, text);
     return text;
   });
 
@@ -392,7 +400,7 @@ export const cancelOrCheckOut = (batch) =>
   });
 
 /**
- * Undoes cancellations or check-outs. If one seat is no longer free, the other reservations are still restored.
+ * Undoes cancellations, check-outs or a move. If one seat is no longer free, the others are still restored.
  * @param {Reservation[]} remaining the reservations to restore. Each is removed once handled, so that a retry skips it.
  */
 const undoAll = (remaining) =>
@@ -468,6 +476,7 @@ export const joinWaitlist = (from, until, seat) =>
  */
 async function showWaiting(entry, text) {
   await addOwnRecords([], [entry]);
+  feedback.askForEmail(true);
   feedback.showOutcome(text, () => mine.waiting.some((each) => each.id === entry.id && !each.notify_time));
   return text;
 }
@@ -476,5 +485,6 @@ async function showWaiting(entry, text) {
 export const leaveWaitlist = (entry) =>
   act(async () => {
     await ask(`/v1/waitlist/${entry.id}`, { verb: 'DELETE' });
+    feedback.askForEmail(false);
     return say('waiting.said-over');
   });

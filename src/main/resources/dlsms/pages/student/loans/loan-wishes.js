@@ -295,6 +295,7 @@ function apply(hasApplied) {
   const body = { wishes: draft.wishes.map(({ id }) => id), any_other: draft.anyOther };
   return submitChange(`/v1/allocations/${draft.allocation}:apply`, body, () => {
     close();
+    feedback.askForEmail(!hasApplied);
     return loanText(hasApplied ? 'said-changed' : 'applied');
   });
 }

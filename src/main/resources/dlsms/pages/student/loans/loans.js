@@ -4,6 +4,7 @@ import { html, nothing } from '../../lib/lit-html.js';
 import { say } from '../../shared/base/words.js';
 import { failureView, whenLoaded } from '../../shared/ui/view-state.js';
 import { offlineNotice } from '../reservations/card.js';
+import * as feedback from '../state/feedback.js';
 import { loadAreaNames } from '../state/load.js';
 import { loansRead } from '../state/loan-data.js';
 import { hasKey } from '../state/loan-hints.js';
@@ -63,7 +64,7 @@ function sections({ allocations, applications, loans, lacksMail }) {
     )}
     ${section('allocations', allocationsIn('current').map(card))}
     ${
-      lacksMail && mayGetOffer
+      lacksMail && mayGetOffer && !feedback.isAskedForEmail
         ? html`
       <p class="offline no-mail">${loanText('no-mail')} <a href="#me">${loanText('add-mail')}</a></p>`
         : nothing

@@ -13,6 +13,7 @@ import {
 import { say } from '../../shared/base/words.js';
 import { act } from '../actions/actions.js';
 import { refreshMine, showSeatOnPlan } from '../state/load.js';
+import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { locationText } from '../state/names.js';
 import { goToTab } from '../state/navigation.js';
@@ -59,6 +60,7 @@ export function awaitResults() {
 const withdraw = (entry) =>
   act(async () => {
     await ask(`/v1/drawEntries/${entry.id}`, { verb: 'DELETE' });
+    feedback.askForEmail(false);
     return say('daily.said-withdrawn');
   });
 

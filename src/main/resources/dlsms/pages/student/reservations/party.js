@@ -6,6 +6,8 @@ import { formatDeadline } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { isRoom } from '../../shared/domain/availability.js';
 import { act } from '../actions/actions.js';
+import { settingsRead } from '../messages/messages.js';
+import { getsNoEmail, warnOfGuestsWithoutEmail } from '../state/guests.js';
 import { rulesAt } from '../state/load.js';
 import * as mine from '../state/mine.js';
 import * as place from '../state/place.js';
@@ -124,7 +126,8 @@ function toggle({ id }) {
 /** @param {Reservation} reservation @param {People} people */
 const save = (reservation, people) =>
   act(async () => {
-    await ask(`/v1/reservations/${reservation.id}:setParty`, { verb: 'POST', body: people });
+    const changed = await ask(`/v1/reservations/${reservation.id}:setParty`, { verb: 'POST', body: people });
+    await warnOfGuestsWithoutEmail(changed);
     editedReservationId = undefined;
     return say('party.said-saved');
   });
@@ -144,8 +147,12 @@ export function pendingText({ party }) {
 }
 
 /** @param {Guest} guest */
-const guestLine = ({ name, invited_as: invitedAs = '', answer }) =>
-  html`<li>${say(answerTextKeys[/** @type {'INVITED'} */ (answer)], { guest: name || invitedAs })}</li>`;
+function guestLine(guest) {
+  const { name, invited_as: invitedAs = '', answer } = guest;
+  const lacksEmail = answer !== 'DECLINED' && getsNoEmail(guest, mine.cachedAt ? undefined : settingsRead().value);
+  return html`<li>${say(answerTextKeys[/** @type {'INVITED'} */ (answer)], { guest: name || invitedAs })}
+    ${lacksEmail ? html`<small class="no-email">${say('party.no-email')}</small>` : nothing}</li>`;
+}
 
 /**
  * Renders the guest section of a reservation's card.

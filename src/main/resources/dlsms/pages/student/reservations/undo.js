@@ -23,7 +23,7 @@ export function undoBar() {
     <section class="undo row" aria-label=${say('undo.title')}>
       <p class="grow" id="undone">${undo.text}${isSeatOffered ? html`<br>${say('undo.offered')}` : nothing}</p>
       ${
-        isSeatOffered
+        isSeatOffered || undo.isPossible?.() === false
           ? nothing
           : html`<button class="quiet again" aria-describedby="undone" ?disabled=${!!mine.cachedAt}
         @click=${undo.act}>${say('undo.act')}</button>`

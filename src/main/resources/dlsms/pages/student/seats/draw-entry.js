@@ -10,6 +10,7 @@ import { exclusionReason } from '../account/barred.js';
 import { act } from '../actions/actions.js';
 import { entryCardFor } from '../reservations/draw-entries.js';
 import { approvalHint, asksForPeople, peopleForm } from '../reservations/party.js';
+import * as feedback from '../state/feedback.js';
 import * as mine from '../state/mine.js';
 import { branchPath } from '../state/overview.js';
 import * as place from '../state/place.js';
@@ -75,6 +76,7 @@ function change(changes) {
 const submitEntry = (body) =>
   act(async () => {
     await ask('/v1/drawEntries', { verb: 'POST', body, isPersistent: true });
+    feedback.askForEmail(true);
     selection.closeTimePicker();
     editPreference(undefined);
     document.querySelector('.daily')?.scrollTo(0, 0);

@@ -3,7 +3,7 @@
 import { show } from './render.js';
 
 /** @typedef {{text: string, act: () => void}} Suggestion */
-/** @typedef {Suggestion & {freed: import('./types.js').Reservation[]}} Undo */
+/** @typedef {Suggestion & {freed: import('./types.js').Reservation[], isPossible?: () => boolean}} Undo */
 
 /** Whether an action is running. */
 export let isBusy = false;
@@ -34,6 +34,8 @@ export let suggestion;
  * @type {Undo | undefined}
  */
 export let undo;
+/** Whether the user has just started to wait, and is asked for an email address if they have none. */
+export let isAskedForEmail = false;
 
 /** The message shown for a temporary failure. It is cleared when the outage ends, unless another has replaced it. */
 let outageNotice = '';
@@ -99,6 +101,11 @@ export function suggest(alternative) {
 /** @param {Undo | undefined} action */
 export function offerUndo(action) {
   undo = action;
+}
+
+/** @param {boolean} isAsked */
+export function askForEmail(isAsked) {
+  isAskedForEmail = isAsked;
 }
 
 /** Removes what refers to the controls of the current view. */

@@ -1,6 +1,7 @@
 /** Loads the allocations and the user's applications and loans. */
 
 import { ask } from '../../shared/api/api.js';
+import { lacksEmail } from '../../shared/domain/message-topics.js';
 import * as feedback from './feedback.js';
 import { attentionCount, hintRows } from './loan-hints.js';
 import { loadLoanTexts } from './loan-words.js';
@@ -30,15 +31,10 @@ const readLoans = createReader(async () => {
   if (allocations.length || loans.length || route.tab === 'loans') {
     await loadLoanTexts();
   }
-  const lacksMail = allocations.length > 0 && route.tab === 'loans' && (await lacksEmailAddress());
+  const lacksMail =
+    allocations.length > 0 && route.tab === 'loans' && lacksEmail(await ask('/v1/users/me/messageSettings'));
   return /** @type {Overview} */ ({ allocations, applications, loans, lacksMail });
 });
-
-/** Whether the library sends email but has no working address for the user. */
-async function lacksEmailAddress() {
-  const settings = await ask('/v1/users/me/messageSettings');
-  return settings.sends_mail && (!settings.email || Boolean(settings.email_bounce_time));
-}
 
 /** Whether the loans need reloading. The page refreshes every minute and when the tab reappears. */
 function isStale() {

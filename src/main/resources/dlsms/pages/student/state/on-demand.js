@@ -5,12 +5,17 @@ import { say } from '../../shared/base/words.js';
 import { loading } from '../../shared/ui/view-state.js';
 import { show } from './render.js';
 
+/** @typedef {import('dlsms/api').components['schemas']['MessageSettings']} MessageSettings */
+
 /**
  * @typedef {object} Views
  * @property {(picker: {date: string, choose: (date: string) => void, close: () => void}, times: unknown) => unknown}
  *     calendar
  * @property {(series: import('./selection.js').Series, close: () => void) => unknown} seriesSheet
  * @property {() => unknown} loansPage
+ * @property {(settings: MessageSettings) => unknown} emailPrompt
+ * @property {(settings: MessageSettings) => unknown} emailSettings
+ * @property {(subject: string) => unknown} subscription
  * @property {(subject: string) => unknown} myDataView
  */
 

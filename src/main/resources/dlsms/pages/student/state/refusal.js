@@ -56,6 +56,7 @@ export function placeRefusal() {
   const slots = [.../** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.refusal'))];
   const bestSlot =
     slots.find((each) => each.closest('.lifted'))
+    ?? slots.find((each) => feedback.actionCard === 'email' && each.dataset.name === 'email')
     ?? ['main', feedback.actionCard, 'top']
       .map((name) => slots.find((each) => each.dataset.name === name))
       .find(Boolean);
