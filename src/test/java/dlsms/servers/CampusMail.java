@@ -7,8 +7,9 @@ import dlsms.process.FreePorts;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.internet.MimeMessage;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -124,12 +125,25 @@ public final class CampusMail implements AutoCloseable {
 
     /** Waits until an email has been delivered to Ben, and returns it. */
     public MimeMessage awaitMailToBen() throws IOException, MessagingException {
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(mailsToBen()).as(log()).isNotEmpty());
+        return mailsToBen().getFirst();
+    }
+
+    /** Returns the emails that have been delivered to Ben, in any order. */
+    public List<MimeMessage> mailsToBen() throws IOException, MessagingException {
         Path box = folder.resolve("boxes/ben/new");
-        await().atMost(TIMEOUT).untilAsserted(() -> assertThat(box).as(log()).isNotEmptyDirectory());
-        try (Stream<Path> mails = Files.list(box);
-                InputStream mail = Files.newInputStream(mails.findFirst().orElseThrow())) {
-            return new MimeMessage(Session.getInstance(new Properties()), mail);
+        List<MimeMessage> mails = new ArrayList<>();
+        try (Stream<Path> files = Files.exists(box) ? Files.list(box) : Stream.empty()) {
+            for (Path file : files.toList()) {
+                // A maildir has Unix line ends. An IMAP server restores those of the wire.
+                String text =
+                        Files.readString(file, StandardCharsets.ISO_8859_1).replace("\n", "\r\n");
+                var mail = new ByteArrayInputStream(text.getBytes(StandardCharsets.ISO_8859_1));
+                mails.add(new MimeMessage(Session.getInstance(new Properties()), mail));
+            }
         }
+        return mails;
     }
 
     @Override

@@ -2,6 +2,7 @@ package dlsms.core.codec;
 
 import com.google.protobuf.ByteString;
 import dlsms.core.model.Announcement;
+import dlsms.core.model.EmailedEntry;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.MessageProgress;
 import dlsms.core.model.NoticeDetails;
@@ -19,6 +20,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.UserSet;
 import dlsms.wire.command.AffectedPeople;
 import dlsms.wire.command.AnnouncementRecord;
+import dlsms.wire.command.EmailedEntryRecord;
 import dlsms.wire.command.LoanNewsRecord;
 import dlsms.wire.command.MessageProgressRecord;
 import dlsms.wire.command.MessageRecord;
@@ -215,6 +217,20 @@ public final class MessageCodec {
                 record.getReason(),
                 UserSet.of(record.getPeople().toByteArray()),
                 UserSet.of(record.getTold().toByteArray()));
+    }
+
+    public static EmailedEntryRecord encode(EmailedEntry entry) {
+        return EmailedEntryRecord.newBuilder()
+                .setUserId(entry.key().user().value())
+                .setStayId(entry.key().stay().value())
+                .setKeptUntil(Micros.of(entry.keptUntil()))
+                .build();
+    }
+
+    public static EmailedEntry decode(EmailedEntryRecord record) {
+        return new EmailedEntry(
+                new EmailedEntry.Key(new UserId(record.getUserId()), new ReservationId(record.getStayId())),
+                Micros.toInstant(record.getKeptUntil()));
     }
 
     public static WebhookRecords encode(List<Webhook> webhooks) {

@@ -132,11 +132,27 @@ public sealed interface LibraryEvent
             List<QueuedMessage> put,
             List<String> removed,
             Optional<List<Webhook>> webhooks,
-            List<Announcement> announcements)
+            List<Announcement> announcements,
+            List<EmailedEntry> putEntries,
+            List<EmailedEntry.Key> removedEntries)
             implements LibraryEvent {
+
+        public MessagesChanged(
+                Optional<MessageProgress> progress,
+                List<QueuedMessage> put,
+                List<String> removed,
+                Optional<List<Webhook>> webhooks,
+                List<Announcement> announcements) {
+            this(progress, put, removed, webhooks, announcements, List.of(), List.of());
+        }
 
         public MessagesChanged(Optional<MessageProgress> progress, List<QueuedMessage> put, List<String> removed) {
             this(progress, put, removed, Optional.empty(), List.of());
+        }
+
+        public static MessagesChanged ofEmailedEntries(List<EmailedEntry> put, List<EmailedEntry.Key> removed) {
+            return new MessagesChanged(
+                    Optional.empty(), List.of(), List.of(), Optional.empty(), List.of(), put, removed);
         }
 
         @Override

@@ -65,7 +65,7 @@ public final class MessagePreferences {
                 case SEAT_FREE, WAITS_ON, CLOSED_THEN, WAIT_ENDED, TAKEN_OFF_WAITLIST, OFFER_OVER -> OFFERS;
                 case CHECK_IN_SOON, MEETING_SOON, ENDS_SOON, CLOSES_SOON, EARLY_REMINDER -> REMINDERS;
                 case OWN_RESERVED, OWN_CHANGED, OWN_CANCELLED, OWN_ACCEPTED, OWN_DECLINED -> RESERVATIONS;
-                case OWN_CHECKED_IN, OWN_CHECKED_OUT -> RESERVATIONS;
+                case OWN_CHECKED_IN, OWN_CHECKED_OUT, CALENDAR_UPDATE -> RESERVATIONS;
                 case RESERVED, CANCELLED, MOVED, CHANGED, NO_SHOW, STAYED_AWAY, SEAT_RESTORED, NO_SHOW_WITHDRAWN ->
                     CHANGES;
                 case INVITED, MEETING_MOVED, MEETING_CANCELLED, GUEST_DECLINED, GUESTS_CONFIRMED -> CHANGES;
@@ -96,7 +96,7 @@ public final class MessagePreferences {
 
     /** Returns the user's channels for this kind of notice. An empty set means the notice appears only on the page. */
     public static Set<MessageChannel> channelsFor(User user, PersonalNotice.Kind kind, MessageDefaults defaults) {
-        if (kind.isOnlyForWebhooks()) {
+        if (kind.isOnlyForWebhooks() || kind == PersonalNotice.Kind.CALENDAR_UPDATE) {
             return EnumSet.noneOf(MessageChannel.class);
         }
         // Nobody can turn off warnings that an account ends or that somebody has set its password.

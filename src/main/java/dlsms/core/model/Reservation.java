@@ -151,6 +151,11 @@ public record Reservation(
                 : Stream.concat(Stream.of(user), guests.stream()).toList();
     }
 
+    /** Returns whether the user is the host, or a guest who has not declined. */
+    public boolean isExpecting(UserId person) {
+        return user.equals(person) || party().isConfirmedBy(person) || party().awaitsAnswerOf(person);
+    }
+
     public boolean isCheckedInByGate() {
         return status == Status.CHECKED_IN && details.proof().equals(Optional.of(Proof.GATE));
     }

@@ -97,6 +97,9 @@ public final class PersonalNotices {
                     .ifPresent(notices::add);
         }
         notices.addAll(RoomNotices.of(entry, messageFilter));
+        if (messageFilter.isPresent()) {
+            notices.addAll(CalendarNotices.of(entry, notices));
+        }
         if (messageFilter.isPresent() && !notices.isEmpty()) {
             notices.replaceAll(new ReplacedReservations(entry)::addReplacedId);
             notices.replaceAll(new EntryDetails(entry)::addDetails);

@@ -2,9 +2,11 @@ package dlsms.core.storage;
 
 import dlsms.core.codec.MessageCodec;
 import dlsms.core.model.Announcement;
+import dlsms.core.model.EmailedEntry;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.state.MessageQueue;
 import dlsms.wire.command.AnnouncementRecord;
+import dlsms.wire.command.EmailedEntryRecord;
 import dlsms.wire.command.MessageProgressRecord;
 import dlsms.wire.command.MessageRecord;
 import dlsms.wire.command.WebhookRecords;
@@ -24,6 +26,13 @@ public final class MessageRecords {
         event.removed().forEach(id -> batch.delete(ColumnFamily.META, key(id)));
         event.put().forEach(message -> batch.put(ColumnFamily.META, key(message.id()), MessageCodec.encode(message)));
         event.announcements().forEach(each -> batch.put(ColumnFamily.META, key(each), MessageCodec.encode(each)));
+        event.removedEntries().forEach(each -> batch.delete(ColumnFamily.META, key(each)));
+        event.putEntries().forEach(each -> batch.put(ColumnFamily.META, key(each.key()), MessageCodec.encode(each)));
+    }
+
+    private static byte[] key(EmailedEntry.Key entry) {
+        String prefix = new String(MetaKey.EMAILED_ENTRIES, StandardCharsets.US_ASCII);
+        return (prefix + entry.user().value() + "/" + entry.stay().value()).getBytes(StandardCharsets.US_ASCII);
     }
 
     private static byte[] key(Announcement announcement) {
@@ -48,6 +57,12 @@ public final class MessageRecords {
                 cursor.next();
             }
         }
+        try (Cursor cursor = database.cursor(ColumnFamily.META).seek(MetaKey.EMAILED_ENTRIES)) {
+            while (cursor.isAtKeyWithPrefix(MetaKey.EMAILED_ENTRIES)) {
+                queue.emailedEntries().put(MessageCodec.decode(parseEmailedEntry(cursor.key(), cursor.value())));
+                cursor.next();
+            }
+        }
         database.get(ColumnFamily.META, MetaKey.WEBHOOKS)
                 .map(MessageRecords::webhooks)
                 .map(MessageCodec::decode)
@@ -64,6 +79,10 @@ public final class MessageRecords {
 
     static AnnouncementRecord parseAnnouncement(byte[] key, byte[] record) {
         return Frame.unwrap(ColumnFamily.META, key, record, AnnouncementRecord.parser());
+    }
+
+    static EmailedEntryRecord parseEmailedEntry(byte[] key, byte[] record) {
+        return Frame.unwrap(ColumnFamily.META, key, record, EmailedEntryRecord.parser());
     }
 
     public static WebhookRecords webhooks(byte[] record) {

@@ -74,6 +74,9 @@ public final class MetaKey {
     /** The prefix of announcements, which record who has been notified of a staff action. */
     static final byte[] ANNOUNCEMENTS = ascii("announcement/");
 
+    /** The prefix of the records that say who was emailed which calendar entry. */
+    static final byte[] EMAILED_ENTRIES = ascii("emailed-entry/");
+
     /** The key prefix of the records that say when each calendar entry changed. */
     static final byte[] CALENDAR_CHANGES = ascii("calendar-change/");
 
@@ -101,6 +104,7 @@ public final class MetaKey {
             CUSTOM_TEXTS,
             MESSAGES,
             ANNOUNCEMENTS,
+            EMAILED_ENTRIES,
             CALENDAR_CHANGES,
             PICTURES);
 

@@ -81,6 +81,8 @@ final class MetaVerification {
             MessageCodec.decode(MessageRecords.parseMessage(key, record));
         } else if (MetaKey.startsWith(MetaKey.ANNOUNCEMENTS, key)) {
             MessageCodec.decode(MessageRecords.parseAnnouncement(key, record));
+        } else if (MetaKey.startsWith(MetaKey.EMAILED_ENTRIES, key)) {
+            MessageCodec.decode(MessageRecords.parseEmailedEntry(key, record));
         } else {
             RecordKind.findByMetaKey(key)
                     .orElseThrow(() -> unknownKeyException(key))

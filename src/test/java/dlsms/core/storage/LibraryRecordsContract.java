@@ -11,6 +11,7 @@ import dlsms.core.model.Announcement;
 import dlsms.core.model.AvailabilityChange;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Cluster;
+import dlsms.core.model.EmailedEntry;
 import dlsms.core.model.HistoryQuery;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.MessageProgress;
@@ -200,6 +201,19 @@ public interface LibraryRecordsContract {
         reopened().load(state);
         assertThat(state.messages().all()).containsExactly(first, message("7-1-phone"));
         assertThat(state.messages().progress()).contains(progress);
+    }
+
+    @Test
+    default void emailedEntriesStayUntilTheyAreRemoved() {
+        var kept = new EmailedEntry(new EmailedEntry.Key(ALICE.id(), new ReservationId(11)), NOON);
+        var removed = new EmailedEntry(new EmailedEntry.Key(ALICE.id(), new ReservationId(1)), NOON);
+        var events = List.of(
+                LibraryEvent.MessagesChanged.ofEmailedEntries(List.of(kept, removed), List.of()),
+                LibraryEvent.MessagesChanged.ofEmailedEntries(List.of(), List.of(removed.key())));
+        records().write(new StateChange(applied(1), List.of(), List.of(), events, List.of(), List.of(), 2));
+        var state = new LibraryState(Policy.DEFAULT);
+        reopened().load(state);
+        assertThat(state.messages().emailedEntries().all()).containsExactly(kept);
     }
 
     @Test

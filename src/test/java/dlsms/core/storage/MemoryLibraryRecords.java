@@ -69,6 +69,7 @@ public final class MemoryLibraryRecords implements LibraryRecords, StoredHistory
         byKind.values().forEach(ofKind -> ofKind.values().forEach(state::restore));
         messages.all().forEach(state.messages()::restore);
         messages.announcements().forEach(state.messages()::restore);
+        messages.emailedEntries().all().forEach(state.messages().emailedEntries()::put);
         messages.progress().ifPresent(state.messages()::restore);
         state.messages().restore(messages.webhooks());
         state.restore(applied.lastIds());

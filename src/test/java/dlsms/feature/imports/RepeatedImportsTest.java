@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dlsms.core.backup.Backup;
 import dlsms.core.backup.Restore;
 import dlsms.core.model.PartyRequest;
+import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.command.LibraryCommand;
@@ -89,7 +90,9 @@ class RepeatedImportsTest extends ReservationImportFixture {
                     .containsExactlyElementsOf(expected);
             assertThat(take(table.toString(), false).counts().unchanged()).isEqualTo(1_200);
         }
-        assertThat(one.personalNotices().forMessages(0, user -> true).notices()).isEmpty();
+        assertThat(one.personalNotices().forMessages(0, user -> true).notices())
+                .as("notices, apart from those for emailed calendar entries")
+                .allMatch(notice -> notice.kind() == PersonalNotice.Kind.CALENDAR_UPDATE);
     }
 
     @Test

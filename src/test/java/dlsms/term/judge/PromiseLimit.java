@@ -54,8 +54,8 @@ public enum PromiseLimit {
     NEW_TIME_ZONE(7, "A new time zone can shift a repeating entry."),
     ERASED_ACCOUNT(7, "An erased account gets no messages."),
 
-    IMPORTS(8, "Imports send no messages."),
-    OWN_CHANGES(8, "By default, your own changes send no message and no emailed calendar entry."),
+    IMPORTS(8, "Imports send no messages, except to update an emailed calendar entry."),
+    OWN_CHANGES(8, "By default, your own changes send no message, except to update an emailed calendar entry."),
 
     SIMILAR_SEAT(
             9,

@@ -32,6 +32,7 @@ public final class MessageQueue {
     private final SortedMap<UserId, SortedSet<String>> idsByRecipient = new TreeMap<>(); // without webhooks
     private final SortedMap<String, Integer> sizeByWebhook = new TreeMap<>();
     private final SortedMap<Integer, Announcement> announcements = new TreeMap<>();
+    private final EmailedEntries emailedEntries = new EmailedEntries();
     private Optional<MessageProgress> progress = Optional.empty();
     private List<Webhook> webhooks = List.of();
 
@@ -45,6 +46,8 @@ public final class MessageQueue {
         event.removed().forEach(this::remove);
         event.put().forEach(this::restore);
         event.announcements().forEach(this::restore);
+        event.removedEntries().forEach(emailedEntries::remove);
+        event.putEntries().forEach(emailedEntries::put);
     }
 
     /** Restores a message after a restart, or replaces the one with the same id. */
@@ -77,6 +80,10 @@ public final class MessageQueue {
         return announcements.values().stream()
                 .sorted(Comparator.comparing(Announcement::number).reversed())
                 .toList();
+    }
+
+    public EmailedEntries emailedEntries() {
+        return emailedEntries;
     }
 
     /** Returns all webhooks, including disabled ones, ordered by name. */

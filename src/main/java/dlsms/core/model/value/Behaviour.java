@@ -38,6 +38,8 @@ public enum Behaviour {
     NESTED_HOURS(Level.SEVEN),
     /** A queued message has {@code NoticeDetails}, such as whether a released seat counted as a no-show. */
     NOTICE_DETAILS(Level.SEVEN),
+    /** The state records who was emailed which calendar entry, and such an entry follows every change. */
+    EMAILED_ENTRIES(Level.SEVEN),
     /** Commands find a place by its current name too, and two places of one parent can't have the same name. */
     PLACE_NAMES(Level.SEVEN),
     /** The time to answer doesn't run out at night, or while the message that announces it is queued. */

@@ -43,10 +43,15 @@ public final class MessageRules {
                 .map(newProgress -> progress.map(
                                 storedProgress -> newProgress.plus(storedProgress.sent(), storedProgress.dropped()))
                         .orElse(newProgress));
-        return command.progress().isEmpty()
-                        || progress.map(MessageProgress::lastProcessed).equals(command.after())
-                ? toDecision(next, command.messages(), List.of(), updateAnnouncements(context, command.affected()))
-                : Decision.of(new Outcome.Done());
+        if (command.progress().isPresent()
+                && !progress.map(MessageProgress::lastProcessed).equals(command.after())) {
+            return Decision.of(new Outcome.Done());
+        }
+        Decision queued =
+                toDecision(next, command.messages(), List.of(), updateAnnouncements(context, command.affected()));
+        return EmailedEntryRules.afterQueueing(context.state(), command.messages(), context.now())
+                .map(queued::with)
+                .orElse(queued);
     }
 
     private static List<Announcement> updateAnnouncements(RuleContext context, List<Announcement.Part> parts) {

@@ -1,5 +1,6 @@
 package dlsms.feature.messages.delivery;
 
+import dlsms.core.model.CalendarEffect;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.NextStep;
 import dlsms.core.model.PersonalNotice;
@@ -178,7 +179,9 @@ final class MessageContentLoader {
 
     static boolean isForFormerGuest(PersonalNotice notice) {
         return notice.kind() == PersonalNotice.Kind.MEETING_CANCELLED
-                || notice.kind() == PersonalNotice.Kind.OWN_DECLINED;
+                || notice.kind() == PersonalNotice.Kind.OWN_DECLINED
+                || notice.kind() == PersonalNotice.Kind.CALENDAR_UPDATE
+                        && CalendarEffect.of(notice) == CalendarEffect.REMOVAL;
     }
 
     private MessageContent buildMessage(

@@ -70,7 +70,7 @@ final class OutdatedNotices {
             return notice.kind() == PersonalNotice.Kind.NO_SHOW_WITHDRAWN || !isRestored(notice.user(), told);
         }
         return state.reservation(told.id())
-                .filter(current -> current.status().isOpen() && takesPart(notice.user(), current))
+                .filter(current -> current.status().isOpen() && current.isExpecting(notice.user()))
                 .filter(current -> current.slot().equals(told.slot()) || isRemindedOfStart(notice))
                 .filter(current -> isUnchanged(notice, current))
                 .isPresent();
@@ -78,12 +78,8 @@ final class OutdatedNotices {
 
     private boolean isRestored(UserId user, Reservation ended) {
         return ended.findLatestOfStay(state.reservationsOf(ended.user()))
-                .filter(latest -> latest.status().isOpen() && takesPart(user, latest))
+                .filter(latest -> latest.status().isOpen() && latest.isExpecting(user))
                 .isPresent();
-    }
-
-    private static boolean takesPart(UserId user, Reservation reservation) {
-        return reservation.members().contains(user) || reservation.party().awaitsAnswerOf(user);
     }
 
     private static boolean isRemindedOfStart(PersonalNotice notice) {

@@ -1,5 +1,6 @@
 package dlsms.feature.messages.text;
 
+import dlsms.core.model.CalendarEffect;
 import dlsms.core.model.NextStep;
 import dlsms.core.model.Party;
 import dlsms.core.model.PersonalNotice;
@@ -26,12 +27,14 @@ final class MessageKeys {
             return List.of("NO_SHOW.subject");
         }
         if (isEndedEarly(notice)) {
-            return List.of(notice.kind() == PersonalNotice.Kind.CHANGED ? "ended.subject" : "ended.subject-meeting");
+            return List.of(isToHolder(notice) ? "ended.subject" : "ended.subject-meeting");
         }
         String kind = notice.kind().name();
         Optional<String> variant = switch (notice.kind()) {
             case MEETING_CANCELLED ->
                 notice.reservation().filter(room -> room.status().isOpen()).map(room -> "uninvited");
+            case CALENDAR_UPDATE ->
+                CalendarEffect.of(notice) == CalendarEffect.REMOVAL ? Optional.of("removed") : Optional.empty();
             case GUEST_DECLINED -> Optional.of("named");
             case NEXT_STEP_CHANGED ->
                 content.nextStep().kind() == NextStep.Kind.RETURN ? Optional.of("return") : Optional.empty();
@@ -70,10 +73,16 @@ final class MessageKeys {
 
     /** Returns whether the change is that the stay is over. Its text names the period that the reader knew. */
     private static boolean isEndedEarly(PersonalNotice notice) {
-        return (notice.kind() == PersonalNotice.Kind.CHANGED || notice.kind() == PersonalNotice.Kind.MEETING_CHANGED)
+        return (notice.kind() == PersonalNotice.Kind.CHANGED
+                        || notice.kind() == PersonalNotice.Kind.MEETING_CHANGED
+                        || notice.kind() == PersonalNotice.Kind.CALENDAR_UPDATE)
                 && notice.reservation()
                         .filter(stay -> stay.status() == Reservation.Status.COMPLETED)
                         .isPresent();
+    }
+
+    private static boolean isToHolder(PersonalNotice notice) {
+        return notice.reservation().orElseThrow().user().equals(notice.user());
     }
 
     /** Returns the key of the detail that names the host or the guests. */

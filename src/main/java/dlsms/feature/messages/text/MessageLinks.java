@@ -79,6 +79,7 @@ public final class MessageLinks implements LinkFactory {
                     OWN_DECLINED,
                     OWN_CHECKED_IN,
                     OWN_CHECKED_OUT,
+                    CALENDAR_UPDATE,
                     OWN_CANCELLED -> mineLink(formatter, notice, place);
             case OFFER_OVER,
                     WAIT_ENDED,

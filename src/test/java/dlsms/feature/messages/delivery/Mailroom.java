@@ -8,6 +8,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.Slot;
+import dlsms.core.rules.settings.EmailedEntryRules;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.core.statemachine.RuleChange;
 import dlsms.feature.messages.text.MessageContent;
@@ -69,6 +70,7 @@ public final class Mailroom {
         unread.clear();
         var messages = Replacements.of(state.messages(), created, Set.of());
         change(messages.added(), messages.replaced());
+        EmailedEntryRules.afterQueueing(state, messages.added(), now).ifPresent(state::apply);
     }
 
     /** Sends the most urgent letters of a channel, and drops the obsolete messages before them. */

@@ -73,12 +73,18 @@ class MessageProducerTest extends MessageProducerFixture {
                         Optional.of(taken.slot().end())));
         awaitLetters(PersonalNotice.Kind.RESERVED);
         does(student(ANN), new LibraryCommand.Cancel(taken.id()));
-        awaitLetters(PersonalNotice.Kind.RESERVED, PersonalNotice.Kind.SEAT_FREE);
-        MessageContent letter = mail.letters.getLast();
+        await().untilAsserted(() -> {
+            courier.createAndSend();
+            assertThat(mail.letters).hasSize(3); // Ann's calendar entry is removed too
+        });
+        MessageContent letter = mail.letters.stream()
+                .filter(each -> each.notice().kind() == PersonalNotice.Kind.SEAT_FREE)
+                .findFirst()
+                .orElseThrow();
         assertThat(letter.recipient().id()).isEqualTo(BEN);
         assertThat(letter.location().orElseThrow().branch()).isNotEmpty();
         awaitAllSent();
-        assertThat(mail.letters).hasSize(2);
+        assertThat(mail.letters).hasSize(3);
     }
 
     @Test
@@ -170,8 +176,13 @@ class MessageProducerTest extends MessageProducerFixture {
         Reservation given = reserve(BEN, inHours(4));
         awaitLetters(PersonalNotice.Kind.RESERVED, PersonalNotice.Kind.RESERVED);
         does(student(BEN), new LibraryCommand.Cancel(given.id()));
+        awaitLetters(PersonalNotice.Kind.RESERVED, PersonalNotice.Kind.RESERVED, PersonalNotice.Kind.OWN_CANCELLED);
         node.clock.advance(Duration.between(node.gateway.now(), inHours(2)).minus(Duration.ofMinutes(10)));
-        awaitLetters(PersonalNotice.Kind.RESERVED, PersonalNotice.Kind.RESERVED, PersonalNotice.Kind.CHECK_IN_SOON);
+        awaitLetters(
+                PersonalNotice.Kind.RESERVED,
+                PersonalNotice.Kind.RESERVED,
+                PersonalNotice.Kind.OWN_CANCELLED,
+                PersonalNotice.Kind.CHECK_IN_SOON);
     }
 
     @Test

@@ -133,6 +133,12 @@ class NextStepInEveryMessageTest {
             campus.ann.checksOut(first);
             waitsUntil(campus, "10:00");
         });
+        STORIES.put("An early check-out", campus -> {
+            Reservation stay = accepted(campus.ann.reserves(DESK, campus.from("08:00", "12:00")));
+            campus.ann.checksIn(stay);
+            waitsUntil(campus, "09:00");
+            campus.ann.checksOut(stay);
+        });
         STORIES.put("Gates, breaks and an empty seat", campus -> {
             campus.sets("{away_minutes: 30, presence: 'code', no_shows_max: 3, late_return_counts: true}");
             campus.ann.reserves(DESK, campus.from("09:00", "12:00"));
