@@ -11,6 +11,7 @@ import dlsms.feature.messages.push.FakePushService;
 import dlsms.net.tls.CertificateAuthority;
 import dlsms.server.config.NodeOption;
 import dlsms.server.config.ServerConfig;
+import dlsms.server.folder.OperatorToken;
 import dlsms.server.tools.MailCheck;
 import dlsms.servers.CampusMail;
 import dlsms.tier.NeedsBrowser;
@@ -104,7 +105,10 @@ class MailDeliveryTest {
     private void unknownAddressesAreMarked(CampusMail mails) throws Exception {
         for (String name : List.of("gone", "refused")) {
             String user = "/v1/users/student:" + name;
-            ask("POST", "/v1/users", "{'student_id':'%s','name':'%<s','password':'12345678'}".formatted(name));
+            ask(
+                    "POST",
+                    "/v1/users:register",
+                    "{'student_id':'%s','name':'%<s','password':'plum-kettle-orbit-47'}".formatted(name));
             ask("PATCH", user, "{'email':'" + name + "@uni.example'}");
             var seat = ask("POST", "/v1/branches/Main/seats", "{'area':'Reading room','label':'" + name + "'}");
             reserve(name, seat.get("id").getAsInt());
@@ -121,7 +125,7 @@ class MailDeliveryTest {
         browser.open(URI.create(node + "/staff#people"));
         browser.resize(1024, 768);
         browser.fill("input[name=student_id]", "ann");
-        browser.fill("input[name=password]", "12345678");
+        browser.fill("input[name=password]", "plum-kettle-orbit-47");
         browser.press("button.main");
         browser.pressText("gone");
         browser.await("dialog .alert", "doesn’t recognise gone@uni.example");
@@ -172,7 +176,7 @@ class MailDeliveryTest {
         options.put(NodeOption.DATA, folder.resolve("data").toString());
         options.put(NodeOption.GRPC_PORT, "0");
         options.put(NodeOption.HTTP_PORT, "0");
-        options.put(NodeOption.ALLOW_UNAUTHENTICATED, "true");
+        options.put(NodeOption.SAMPLE_DATA, "true"); // so that staff sign in without a second factor
         options.put(NodeOption.SITE, SITE);
         options.put(NodeOption.PUSH_SERVICES, pushService);
         options.put(NodeOption.MAIL_SERVER, "smtp://seats@localhost:" + mails.smtpPort);
@@ -198,7 +202,10 @@ class MailDeliveryTest {
                 .get("id")
                 .getAsInt();
         for (String name : List.of("ann", "ben")) {
-            ask("POST", "/v1/users", "{'student_id':'" + name + "','name':'" + name + "','password':'12345678'}");
+            ask(
+                    "POST",
+                    "/v1/users:register",
+                    "{'student_id':'" + name + "','name':'" + name + "','password':'plum-kettle-orbit-47'}");
         }
         ask("PATCH", "/v1/users/student:ben", "{'email':'ben@uni.example'}");
         String end = start.plus(Duration.ofHours(1)).toString();
@@ -213,7 +220,7 @@ class MailDeliveryTest {
 
     /** Subscribes Ben to push notifications. Only users themselves can do this, from their own browser. */
     private void subscribe(String browser) throws Exception {
-        String token = ask("POST", "/v1/sessions", "{'student_id':'ben','password':'12345678'}")
+        String token = ask("POST", "/v1/sessions", "{'student_id':'ben','password':'plum-kettle-orbit-47'}")
                 .get("token")
                 .getAsString();
         var request = HttpRequest.newBuilder(URI.create(node + "/v1/users/me/pushSubscriptions"))
@@ -239,9 +246,12 @@ class MailDeliveryTest {
     private HttpResponse<String> answer(String verb, String path, String body) throws Exception {
         var request = HttpRequest.newBuilder(URI.create(node + path))
                 .header("Content-Type", "application/json")
-                .method(verb, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
-                .build();
-        return web.send(request, HttpResponse.BodyHandlers.ofString());
+                .method(verb, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+        if (path.startsWith("/v1/")) {
+            String token = Files.readString(folder.resolve("data").resolve(OperatorToken.FILE_NAME));
+            request.header("Authorization", "Bearer " + token.strip());
+        }
+        return web.send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
     private static String html(MimeMessage mail) throws Exception {
