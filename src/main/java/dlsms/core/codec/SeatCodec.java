@@ -68,6 +68,7 @@ public final class SeatCodec {
         NamedFieldCodec.write(details.quantities(), encoded);
         NamedFieldCodec.write(details.texts(), encoded);
         details.lent().forEach(slot -> encoded.addLent(ValueCodec.encode(slot)));
+        details.loanEnded().map(Micros::of).ifPresent(encoded::setLoanEnded);
         details.report()
                 .ifPresent(report -> encoded.getReportBuilder()
                         .setKind(report.kind().name())
@@ -108,7 +109,8 @@ public final class SeatCodec {
                 NamedFieldCodec.read(SeatText.values(), details),
                 details.getLentList().stream().map(ValueCodec::decode).toList(),
                 details.hasReport() ? Optional.of(decode(details.getReport())) : Optional.empty(),
-                PictureCodec.decode(details.getPicture()));
+                PictureCodec.decode(details.getPicture()),
+                ValueCodec.optionalInstant(details.hasLoanEnded(), details.getLoanEnded()));
     }
 
     /** @throws CorruptDataException if the name is not that of a feature */

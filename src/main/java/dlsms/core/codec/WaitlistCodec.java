@@ -3,6 +3,7 @@ package dlsms.core.codec;
 import dlsms.core.model.Offer;
 import dlsms.core.model.SeatRequirements;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.SeatId;
@@ -45,7 +46,23 @@ final class WaitlistCodec {
                         .addAllFeatures(needs.features())
                         .setPeople(needs.people())
                         .setRooms(needs.acceptsRooms()));
+        entry.mark().ifPresent(mark -> encode(mark, record));
         return record.build();
+    }
+
+    private static void encode(WaitlistMark mark, WaitlistRecord.Builder record) {
+        switch (mark) {
+            case WaitlistMark.Skipped skipped ->
+                record.getSkippedBuilder()
+                        .setUntil(Micros.of(skipped.until()))
+                        .setSlot(ValueCodec.encode(skipped.slot()));
+            case WaitlistMark.Turn turn ->
+                record.getTurnBuilder()
+                        .setUntil(Micros.of(turn.until()))
+                        .setSlot(ValueCodec.encode(turn.slot()))
+                        .setSeatId(turn.seat().value());
+            case WaitlistMark.Expired _ -> record.setExpired(true);
+        }
     }
 
     static WaitlistEntry decode(WaitlistRecord entry) {
@@ -61,7 +78,24 @@ final class WaitlistCodec {
                 entry.hasOffer() ? Optional.of(decode(entry.getOffer())) : Optional.empty(),
                 entry.getArea(),
                 entry.hasNeeds() ? Optional.of(decode(entry.getNeeds())) : Optional.empty(),
-                kindOf(entry));
+                kindOf(entry),
+                markOf(entry));
+    }
+
+    private static Optional<WaitlistMark> markOf(WaitlistRecord entry) {
+        WaitlistRecord.Wait wait = entry.hasTurn() ? entry.getTurn() : entry.getSkipped();
+        return switch (entry.getMarkCase()) {
+            case SKIPPED ->
+                Optional.of(
+                        new WaitlistMark.Skipped(Micros.toInstant(wait.getUntil()), ValueCodec.decode(wait.getSlot())));
+            case TURN ->
+                Optional.of(new WaitlistMark.Turn(
+                        Micros.toInstant(wait.getUntil()),
+                        new SeatId(wait.getSeatId()),
+                        ValueCodec.decode(wait.getSlot())));
+            case EXPIRED -> Optional.of(new WaitlistMark.Expired());
+            case MARK_NOT_SET -> Optional.empty();
+        };
     }
 
     private static WaitlistEntry.Kind kindOf(WaitlistRecord entry) {

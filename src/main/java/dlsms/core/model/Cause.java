@@ -303,6 +303,14 @@ public enum Cause {
     DRAW_DAY_HAS_ENTRY,
     /** The party was notified that the room now takes fewer people than it has. The reservation is unchanged. */
     ROOM_TOO_SMALL,
+    /** A suspension or a limit has kept a waiting user from an offer. */
+    WAITER_SKIPPED,
+    /** A skipped waitlist entry is considered again. */
+    WAIT_RESUMED,
+    /** The turn of a user who was notified without an offer has ended. */
+    TURN_ENDED,
+    /** A period in which the seat was lent has reached its end. */
+    SEAT_LOAN_OVER,
     /** The description of a seat's report was removed, because an account was erased. The report stays open. */
     REPORT_TEXT_ERASED,
     ACCESS_KEYS_ADOPTED,

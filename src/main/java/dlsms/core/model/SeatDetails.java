@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param texts the text fields that are not empty
  * @param lent the periods of loans and allocations in order, including past ones; derived by the rules
  * @param report the open report of a problem
+ * @param loanEnded when the seat was last offered because a loan had ended
  */
 public record SeatDetails(
         List<SeatFeature> features,
@@ -32,7 +33,8 @@ public record SeatDetails(
         SortedMap<SeatText, String> texts,
         List<Slot> lent,
         Optional<SeatReport> report,
-        Picture picture) {
+        Picture picture,
+        Optional<Instant> loanEnded) {
 
     /** The default details: a seat for one person without features. */
     public static final SeatDetails DEFAULT = new SeatDetails(
@@ -56,6 +58,33 @@ public record SeatDetails(
         quantities = immutableCopy(nonDefault);
         texts = immutableCopy(texts);
         lent = List.copyOf(lent);
+    }
+
+    /** Creates the details of a seat whose loans, if any, have not ended. */
+    public SeatDetails(
+            List<SeatFeature> features,
+            SortedMap<SeatQuantity, Integer> quantities,
+            List<Closure> closings,
+            Optional<Position> position,
+            boolean retired,
+            SortedMap<SeatText, String> texts,
+            List<Slot> lent,
+            Optional<SeatReport> report,
+            Picture picture) {
+        this(features, quantities, closings, position, retired, texts, lent, report, picture, Optional.empty());
+    }
+
+    /** Returns the first end of a lent period at which the seat has yet to be offered. */
+    public Optional<Instant> nextLoanEnd() {
+        return lent.stream()
+                .map(Slot::end)
+                .filter(end -> loanEnded.stream().allMatch(end::isAfter))
+                .findFirst();
+    }
+
+    SeatDetails withLoanEnded(Instant time) {
+        return new SeatDetails(
+                features, quantities, closings, position, retired, texts, lent, report, picture, Optional.of(time));
     }
 
     /** Returns the times in which the seat is closed or lent. */
@@ -171,6 +200,7 @@ public record SeatDetails(
         report.flatMap(SeatReport::author)
                 .ifPresent(author -> hash.add("author").add(author.value()));
         picture.hashInto(hash);
+        loanEnded.ifPresent(time -> hash.add("loan ended").add(Micros.of(time)));
         quantities.forEach((field, value) -> {
             if (field != SeatQuantity.PEOPLE) {
                 hash.add(field.name()).add(value);

@@ -6,6 +6,7 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A user's place on the waitlist, for one seat or for any seat in a branch.
@@ -17,8 +18,7 @@ import java.util.Optional;
  * @param notified when the user was notified of a free seat, or empty if still waiting
  * @param offer the user's offer, present while it is open
  * @param area the requested area if no seat is given; empty for any area
- * @param requirements present if the entry results from a {@link SeatCriteria} that no seat matched. Such an entry is
- *     removed when its period ends
+ * @param requirements present if the entry results from a {@link SeatCriteria} that no seat matched
  */
 public record WaitlistEntry(
         WaitlistId id,
@@ -32,7 +32,8 @@ public record WaitlistEntry(
         Optional<Offer> offer,
         String area,
         Optional<SeatRequirements> requirements,
-        Kind kind)
+        Kind kind,
+        Optional<WaitlistMark> mark)
         implements StateRecord {
 
     /** How the entry came about. */
@@ -75,6 +76,36 @@ public record WaitlistEntry(
         this(id, user, seat, branch, desired, end, created, notified, offer, area, requirements, Kind.PLAIN);
     }
 
+    /** Creates an entry without a mark. */
+    public WaitlistEntry(
+            WaitlistId id,
+            UserId user,
+            Optional<SeatId> seat,
+            String branch,
+            Optional<Instant> desired,
+            Optional<Instant> end,
+            Instant created,
+            Optional<Instant> notified,
+            Optional<Offer> offer,
+            String area,
+            Optional<SeatRequirements> requirements,
+            Kind kind) {
+        this(
+                id,
+                user,
+                seat,
+                branch,
+                desired,
+                end,
+                created,
+                notified,
+                offer,
+                area,
+                requirements,
+                kind,
+                Optional.empty());
+    }
+
     @Override
     public int number() {
         return id.value();
@@ -99,7 +130,42 @@ public record WaitlistEntry(
 
     public WaitlistEntry with(Optional<Offer> next) {
         return new WaitlistEntry(
-                id, user, seat, branch, desired, end, created, notified, next, area, requirements, kind);
+                id, user, seat, branch, desired, end, created, notified, next, area, requirements, kind, mark);
+    }
+
+    public WaitlistEntry withMark(Optional<WaitlistMark> next) {
+        return new WaitlistEntry(
+                id, user, seat, branch, desired, end, created, notified, offer, area, requirements, kind, next);
+    }
+
+    public Optional<WaitlistMark.Skipped> skipped() {
+        return mark.orElse(null) instanceof WaitlistMark.Skipped skipped ? Optional.of(skipped) : Optional.empty();
+    }
+
+    public Optional<WaitlistMark.Turn> turn() {
+        return mark.orElse(null) instanceof WaitlistMark.Turn turn ? Optional.of(turn) : Optional.empty();
+    }
+
+    /** Returns whether the user has an offer, or a turn before the next user is told. */
+    public boolean hasOfferOrTurn() {
+        return offer.isPresent() || turn().isPresent();
+    }
+
+    /** Returns when the entry expires if nothing else happens. An open offer must end first. */
+    public Optional<Instant> expiryTime() {
+        if (offer.isPresent() || mark.orElse(null) instanceof WaitlistMark.Expired) {
+            return Optional.empty();
+        }
+        if (notified.isPresent()) {
+            return requirements.isPresent() ? end : Optional.empty();
+        }
+        return lastMoment().filter(created::isBefore);
+    }
+
+    /** Returns when the entry expires or its mark is due. */
+    public Optional<Instant> dueTime() {
+        return Stream.concat(expiryTime().stream(), mark.flatMap(WaitlistMark::dueTime).stream())
+                .min(Instant::compareTo);
     }
 
     /** Returns a copy that waits for another period. */
@@ -116,7 +182,8 @@ public record WaitlistEntry(
                 offer,
                 area,
                 requirements,
-                kind);
+                kind,
+                mark);
     }
 
     /** Returns whether both entries are for the same user, seats and time. */

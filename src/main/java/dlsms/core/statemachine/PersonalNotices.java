@@ -464,7 +464,7 @@ public final class PersonalNotices {
         var after = (WaitlistEntry) changed.record();
         boolean losesOffer =
                 before.offer().isPresent() && (after.notified().isEmpty() || changed.cause() == Cause.OFFER_WITHDRAWN);
-        if (!losesOffer || WaitlistNotices.hasOwnNotice(entry, after)) {
+        if (!losesOffer || WaitlistNotices.marksUnsatisfiable(entry, after)) {
             return Optional.empty();
         }
         return before.offer()

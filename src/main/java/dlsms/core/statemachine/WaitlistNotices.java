@@ -52,11 +52,11 @@ final class WaitlistNotices {
         };
     }
 
-    /** Returns whether the log entry also says that the wait is over or hopeless, which replaces other notices. */
-    static boolean hasOwnNotice(OutboxEntry entry, WaitlistEntry waiting) {
+    /** Returns whether the log entry also marks the entry as unsatisfiable, which has its own notice. */
+    static boolean marksUnsatisfiable(OutboxEntry entry, WaitlistEntry waiting) {
         return entry.events().stream()
                 .flatMap(event -> event.recordChange().stream())
-                .anyMatch(changed -> (changed.cause() == Cause.WAIT_HOPELESS || changed.cause() == Cause.WAIT_EXPIRED)
+                .anyMatch(changed -> changed.cause() == Cause.WAIT_HOPELESS
                         && changed.record().number() == waiting.number());
     }
 
@@ -70,10 +70,16 @@ final class WaitlistNotices {
         return waiting.notified().isEmpty() && entry.stamp().isBefore(end.plus(EXPIRY_NOTICE_DELAY_MAX));
     }
 
+    /** Returns the notice for an offer that didn't use up its entry, and has lasted until the time had passed. */
     private Optional<PersonalNotice> offerTimeOver(WaitlistEntry offered) {
+        if (!offered.isQueued()) {
+            return Optional.empty();
+        }
+        if (!offered.isOpenAt(entry.stamp())) {
+            return Optional.of(notice(Kind.WAIT_EXPIRED));
+        }
         return offered.offer()
-                .filter(offer -> offer.isStanding() && !offer.slot().end().isAfter(entry.stamp()))
-                .filter(offer -> offered.end().isEmpty() && !hasOwnNotice(entry, waiting))
+                .filter(offer -> !offer.slot().end().isAfter(entry.stamp()))
                 .map(offer -> notice(Kind.OFFER_TIME_OVER, Optional.of(offer.seat()), Optional.of(offer.slot())));
     }
 

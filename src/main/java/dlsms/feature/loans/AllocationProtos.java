@@ -64,6 +64,10 @@ public final class AllocationProtos {
                 .setLoanId(application.award().loan())
                 .setKept(application.award().kept())
                 .setUserId(application.user().value());
+        view.waitReason().ifPresent(reason -> {
+            message.setWaitReason(Application.WaitReason.valueOf(reason.kind().name()));
+            reason.nextRound().map(Convert::timestamp).ifPresent(message::setNextRoundTime);
+        });
         view.place().map(LoanProtos::of).ifPresent(message::setPlace);
         application.award().answerBy().map(Convert::timestamp).ifPresent(message::setAnswerByTime);
         application.leaving().map(AllocationProtos::of).ifPresent(message::setLeaving);

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param status the current status, derived from the state of the allocation. The applicant may not have been notified
  *     of it yet
  * @param owner the applicant; empty if the account was removed or the application was anonymized
+ * @param waitReason present while the applicant waits in an allocation that is not cancelled
  */
 public record ApplicationView(
         Application application,
@@ -24,7 +25,8 @@ public record ApplicationView(
         List<LoanPlace> preferences,
         Optional<LoanPlace> place,
         Rank rank,
-        Optional<User> owner) {
+        Optional<User> owner,
+        Optional<WaitReason> waitReason) {
 
     /**
      * @param rank the position in the draw, from 1; 0 before the draw
@@ -65,15 +67,21 @@ public record ApplicationView(
 
     static ApplicationView of(LibraryState state, Application application, Rank rank, Instant now) {
         LoanBook book = state.loans();
+        Allocation allocation = book.allocation(application.allocation()).orElseThrow();
+        Status status = effectiveStatus(allocation, application, now);
         return new ApplicationView(
                 application,
-                effectiveStatus(book.allocation(application.allocation()).orElseThrow(), application, now),
+                status,
                 application.ticket().wishes().stream()
                         .flatMap(preference -> book.place(preference).stream())
                         .toList(),
                 book.place(application.award().place()),
                 rank,
-                state.user(application.user()));
+                state.user(application.user()),
+                status == Status.WAITING && allocation.cancelled().isEmpty()
+                        ? Optional.of(
+                                WaitReason.of(allocation, book.applications(allocation.number()), application, now))
+                        : Optional.empty());
     }
 
     static Status effectiveStatus(Allocation allocation, Application application, Instant now) {

@@ -48,7 +48,8 @@ public final class LoanProtos {
                 .setLastDay(term.days().last().toString())
                 .setState(stateOf(view))
                 .setExtended(term.extended())
-                .setOverdue(loan.isOverdue(view.now()));
+                .setOverdue(loan.isOverdue(view.now()))
+                .setAwaitsKey(view.awaitsKey());
         view.holder().ifPresent(user -> message.setStudentId(user.studentId()).setUserName(user.name()));
         term.ended().map(Convert::timestamp).ifPresent(message::setEndedTime);
         if (term.canBeExtended() && !loan.isOver(view.now()) || view.canExtendLate()) {

@@ -51,7 +51,8 @@ public final class Loans {
      *
      * @param holder empty if the account or the name was removed
      */
-    public record LoanView(Loan loan, LoanPlace place, Optional<User> holder, Instant now, boolean canExtendLate) {
+    public record LoanView(
+            Loan loan, LoanPlace place, Optional<User> holder, Instant now, boolean canExtendLate, boolean awaitsKey) {
 
         public static LoanView of(LibraryState state, Loan loan, Instant now) {
             return new LoanView(
@@ -59,7 +60,8 @@ public final class Loans {
                     state.loans().place(loan.place()).orElseThrow(),
                     state.user(loan.user()),
                     now,
-                    state.canExtendLate(loan, now));
+                    state.canExtendLate(loan, now),
+                    !loan.isOver(now) && state.awaitsKey(loan));
         }
     }
 

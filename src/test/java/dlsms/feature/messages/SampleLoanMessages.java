@@ -22,6 +22,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.engine.hash.Sha256;
 import dlsms.feature.loans.ApplicationView;
+import dlsms.feature.loans.WaitReason;
 import dlsms.feature.messages.text.LoanMessageData;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageLinks;
@@ -74,7 +75,9 @@ public final class SampleLoanMessages {
                 Optional.of(PLACE),
                 Optional.of(allocation()),
                 List.of(PLACE),
-                Optional.of(new ApplicationView.Rank(412, 0)));
+                Optional.of(new ApplicationView.Rank(412, 0)),
+                Optional.of(new WaitReason(WaitReason.Kind.PLACES_TAKEN, Optional.empty())),
+                false);
         PersonalNotice notice = notice(step, 1);
         User reader = SampleMessages.reader(language);
         var links = new MessageLinks(

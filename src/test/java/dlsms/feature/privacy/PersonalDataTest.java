@@ -104,6 +104,8 @@ class PersonalDataTest {
             List.of(AccountFlag.values()),
             "PersonalNotice.kind",
             PersonalNotice.Kind.CANCELLED,
+            "WaitlistEntry.mark",
+            Optional.empty(),
             "Offer.kind",
             Offer.Kind.HELD,
             "EmptyReport.isOpen",
@@ -159,9 +161,10 @@ class PersonalDataTest {
                 List.of(place),
                 Optional.of(place),
                 new ApplicationView.Rank(1, 0),
-                Optional.of(user));
+                Optional.of(user),
+                Optional.empty());
         return new PersonalDataCollector.LoanRecords(
-                List.of(new Loans.LoanView(full(Loan.class), place, Optional.of(user), NOW, false)),
+                List.of(new Loans.LoanView(full(Loan.class), place, Optional.of(user), NOW, false, false)),
                 List.of(application),
                 true);
     }

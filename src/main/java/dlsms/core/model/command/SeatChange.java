@@ -134,7 +134,8 @@ public record SeatChange(
                 mergeTexts(before),
                 before.lent(),
                 before.report(),
-                before.picture());
+                before.picture(),
+                before.loanEnded());
     }
 
     private List<SeatFeature> mergeFeatures(SeatDetails before) {

@@ -4,6 +4,7 @@ import dlsms.core.model.Offer;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -41,6 +42,10 @@ public final class WaitlistIndex {
     private final TreeSet<WaitlistEntry> expiringEntries = new TreeSet<>(
             Comparator.comparing((WaitlistEntry entry) -> entry.end().orElseThrow())
                     .thenComparing(WaitlistEntry::id));
+    private final TreeSet<WaitlistEntry> byDueTime = new TreeSet<>(
+            Comparator.comparing((WaitlistEntry entry) -> entry.dueTime().orElseThrow())
+                    .thenComparing(WaitlistEntry::id));
+    private final TreeMap<SeatId, List<WaitlistEntry>> turnsBySeat = new TreeMap<>();
     private int periodEntryCount;
     private int otherEntryCount; // waiting without a period
     private int deadlineCount; // offers that can expire
@@ -53,15 +58,12 @@ public final class WaitlistIndex {
         if (entry.requirements().isPresent() && entry.offer().isEmpty()) {
             expiringEntries.add(entry);
         }
+        entry.dueTime().ifPresent(_ -> byDueTime.add(entry));
+        entry.turn().ifPresent(turn -> turnsBySeat.merge(turn.seat(), List.of(entry), WaitlistIndex::merged));
         byUser.computeIfAbsent(entry.user(), user -> new TreeMap<>()).put(entry.id(), entry);
         entry.offer().ifPresent(offer -> {
             offers.add(entry);
-            offersBySeat.merge(
-                    offer.seat(),
-                    List.of(entry),
-                    (before, added) -> Stream.concat(before.stream(), added.stream())
-                            .sorted(Comparator.comparing(WaitlistEntry::id))
-                            .toList());
+            offersBySeat.merge(offer.seat(), List.of(entry), WaitlistIndex::merged);
         });
         if (entry.notified().isEmpty()) {
             entry.seat()
@@ -75,6 +77,10 @@ public final class WaitlistIndex {
         get(id).ifPresent(entry -> {
             entries.remove(id);
             entry.requirements().ifPresent(any -> expiringEntries.remove(entry));
+            entry.dueTime().ifPresent(_ -> byDueTime.remove(entry));
+            entry.turn()
+                    .ifPresent(
+                            turn -> turnsBySeat.computeIfPresent(turn.seat(), (_, before) -> without(before, entry)));
             count(entry, -1);
             entry.offer().ifPresent(offer -> {
                 offers.remove(entry);
@@ -137,17 +143,31 @@ public final class WaitlistIndex {
         return offersBySeat.getOrDefault(seat, List.of());
     }
 
-    /** Returns the times for which the seat has an offer that has not been passed on. */
+    /** Returns the entries whose users have a {@link WaitlistMark.Turn} at the seat, ordered by id. */
+    public List<WaitlistEntry> turnsAt(SeatId seat) {
+        return turnsBySeat.getOrDefault(seat, List.of());
+    }
+
+    /** Returns the times for which the seat has a turn, or an offer that has not been passed on. */
     public Stream<Slot> exclusivelyOfferedSlots(SeatId seat) {
-        return offersOf(seat).stream()
+        Stream<Slot> offered = offersOf(seat).stream()
                 .flatMap(entry -> entry.offer().stream())
                 .filter(offer -> !offer.isPassedOn())
                 .map(Offer::slot);
+        return Stream.concat(
+                offered,
+                turnsAt(seat).stream().map(entry -> entry.turn().orElseThrow().slot()));
     }
 
     /** Returns whether anybody has to answer an offer by a deadline. */
     boolean hasOfferDeadlines() {
         return deadlineCount > 0;
+    }
+
+    private static List<WaitlistEntry> merged(List<WaitlistEntry> entries, List<WaitlistEntry> added) {
+        return Stream.concat(entries.stream(), added.stream())
+                .sorted(Comparator.comparing(WaitlistEntry::id))
+                .toList();
     }
 
     private static List<WaitlistEntry> without(List<WaitlistEntry> entries, WaitlistEntry removed) {
@@ -161,6 +181,19 @@ public final class WaitlistIndex {
         return offers.isEmpty() ? Optional.empty() : offers.first().offer().map(Offer::until);
     }
 
+    /** Returns when the next entry expires, or its mark is due. */
+    Optional<Instant> nextDueTime() {
+        return byDueTime.isEmpty() ? Optional.empty() : byDueTime.first().dueTime();
+    }
+
+    /** Returns the entries whose {@link WaitlistEntry#dueTime} has come, earliest first. */
+    public List<WaitlistEntry> dueEntries(Instant now, int max) {
+        return byDueTime.stream()
+                .takeWhile(entry -> !entry.dueTime().orElseThrow().isAfter(now))
+                .limit(max)
+                .toList();
+    }
+
     Optional<Instant> nextExpiry() {
         return expiringEntries.isEmpty()
                 ? Optional.empty()
@@ -168,7 +201,7 @@ public final class WaitlistIndex {
     }
 
     /**
-     * Returns the entries that must be removed because their period has ended; see {@link WaitlistEntry#requirements}.
+     * Returns the entries with requirements whose period has ended. Used only without {@code WAITLIST_TIMERS}.
      */
     public List<WaitlistEntry> expiredEntries(Instant now, int max) {
         return expiringEntries.stream()

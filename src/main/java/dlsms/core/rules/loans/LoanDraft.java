@@ -13,6 +13,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Seat;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.state.LoanBook;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
@@ -236,6 +237,9 @@ final class LoanDraft {
      */
     private LibraryEvent.Changed seatChange(Seat seat, int place) {
         Seat after = seat.withLentPeriods(lentPeriods(seat, place));
+        if (context.has(Behaviour.WAITLIST_TIMERS) && isLentNow(seat) && !isLentNow(after)) {
+            after = after.withLoanEnded(now()); // this event leads to the offer, so no tick has to
+        }
         return outOfOrderByPlace.containsKey(place)
                 ? LibraryEvent.Changed.updated(
                         Cause.SEAT_CHANGED,
@@ -245,6 +249,10 @@ final class LoanDraft {
                                 .build()
                                 .applyTo(after))
                 : LibraryEvent.Changed.updated(Cause.SEAT_LENT, seat, after);
+    }
+
+    private boolean isLentNow(Seat seat) {
+        return seat.details().lent().stream().anyMatch(period -> period.contains(now()));
     }
 
     /**

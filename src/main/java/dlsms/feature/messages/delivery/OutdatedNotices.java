@@ -1,5 +1,6 @@
 package dlsms.feature.messages.delivery;
 
+import java.util.List;
 import dlsms.core.model.DrawEntry;
 import dlsms.core.model.Guest;
 import dlsms.core.model.LoanKey;
@@ -44,7 +45,11 @@ final class OutdatedNotices {
         return switch (notice.kind()) {
             case SEAT_FREE -> isStillOffered(notice);
             case WAITS_ON, WAIT_CHANGED -> entries(notice).anyMatch(entry -> isWaitingAsTold(notice, entry));
-            case CLOSED_THEN -> entries(notice).anyMatch(entry -> !LibraryRules.canBeOffered(state, entry, now));
+            case CLOSED_THEN, WAIT_NO_MATCH -> entries(notice).anyMatch(entry -> !LibraryRules.canBeOffered(state, entry, now));
+            case WAIT_SEAT_CLOSED -> isAwaitedSeatClosed(notice);
+            case WAIT_SEAT_CHANGED -> entries(notice).anyMatch(entry -> entry.isOpenAt(now)) && lacksFeatures(notice);
+            case OFFER_TIME_OVER -> state.waitlistOf(notice.user()).stream().anyMatch(WaitlistEntry::isQueued);
+            case DRAW_DAY_HAS_ENTRY -> drawEntries(notice).findAny().isPresent();
             case WAIT_ENDED, TAKEN_OFF_WAITLIST, OFFER_OVER ->
                 entries(notice).noneMatch(entry -> entry.created().isAfter(notice.time()));
             case DRAW_CHANGED ->
@@ -98,6 +103,7 @@ final class OutdatedNotices {
                         .filter(guest -> notice.details().guest().stream()
                                 .allMatch(told -> told.user().equals(guest.user())))
                         .anyMatch(Guest::hasDeclined);
+            case ROOM_TOO_SMALL -> state.seat(current.seat()).orElseThrow().details().people() < current.party().people();
             case ACCESSIBILITY_LOST ->
                 state.seat(current.seat()).filter(Seat::isAccessible).isEmpty();
             default -> true;
@@ -131,6 +137,22 @@ final class OutdatedNotices {
         return entry.offer()
                 .map(offer -> !notice.seat().equals(Optional.of(offer.seat())))
                 .orElse(entry.isQueued());
+    }
+
+    private boolean isAwaitedSeatClosed(PersonalNotice notice) {
+        return state.waitlistOf(notice.user()).stream()
+                .filter(entry -> entry.isOpenAt(now) && entry.seat().equals(notice.seat()))
+                .anyMatch(entry -> notice.period()
+                        .map(period -> seatOf(notice).closureIn(period).isPresent())
+                        .orElseGet(() -> !LibraryRules.canBeOffered(state, entry, now)));
+    }
+
+    private boolean lacksFeatures(PersonalNotice notice) {
+        return !seatOf(notice).features().containsAll(List.of(notice.reason().split(",")));
+    }
+
+    private Seat seatOf(PersonalNotice notice) {
+        return notice.seat().flatMap(state::seat).orElseThrow();
     }
 
     private Stream<DrawEntry> drawEntries(PersonalNotice notice) {

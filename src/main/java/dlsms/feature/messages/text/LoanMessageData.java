@@ -6,6 +6,7 @@ import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.Scope;
 import dlsms.core.model.state.LibraryState;
 import dlsms.feature.loans.ApplicationView;
+import dlsms.feature.loans.WaitReason;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +25,9 @@ public record LoanMessageData(
         Optional<LoanPlace> place,
         Optional<Allocation> allocation,
         List<LoanPlace> preferences,
-        Optional<ApplicationView.Rank> rank) {
+        Optional<ApplicationView.Rank> rank,
+        Optional<WaitReason> waitReason,
+        boolean awaitsKey) {
 
     /** Reads the data from the state. Must be called on the main loop. */
     public static LoanMessageData of(LibraryState state, LoanUpdate update, String language, Instant time) {
@@ -46,6 +49,8 @@ public record LoanMessageData(
                 place,
                 allocation,
                 view.map(ApplicationView::preferences).orElse(List.of()),
-                view.map(ApplicationView::rank).filter(known -> known.rank() > 0));
+                view.map(ApplicationView::rank).filter(known -> known.rank() > 0),
+                view.flatMap(ApplicationView::waitReason),
+                update.loan().filter(state::awaitsKey).isPresent());
     }
 }

@@ -10,6 +10,7 @@ import dlsms.core.model.LoanKey;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.RuleTerms;
+import dlsms.feature.loans.WaitReason;
 import dlsms.integration.language.TimeFormatter;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -45,6 +46,7 @@ final class LoanText {
         put("reason", content.notice().reason());
         put("branch", data.branch());
         content.notice().until().ifPresent(until -> put("until", formatDeadline(until)));
+        data.waitReason().flatMap(WaitReason::nextRound).ifPresent(time -> put("round", formatDateTime(time)));
         data.place().ifPresent(place -> {
             put("place", formatPlaceName(place));
             put("area", data.area());
@@ -56,7 +58,25 @@ final class LoanText {
         List<String> details = Stream.concat(detailLineKeys().stream().map(line -> "loan." + line), Stream.of("reason"))
                 .flatMap(line -> formatter.format(line, values).stream())
                 .toList();
-        return new MessageText(text.language(), text.subject(), text.advice(), details);
+        String advice = text.language()
+                .joinSentences(Stream.concat(Stream.of(text.advice()), whyWaiting().stream())
+                        .toList());
+        return new MessageText(text.language(), text.subject(), advice, details);
+    }
+
+    /** Returns the sentences that say why the reader must still wait for a place or for its key. */
+    private List<String> whyWaiting() {
+        List<String> keys = switch (update.step()) {
+            case APPLICATION_WAITS, PLACE_LOST ->
+                data.waitReason()
+                        .map(reason -> List.of("wait-" + reason.kind(), "next-round"))
+                        .orElse(List.of());
+            case PLACE_ACCEPTED, PLACE_IMPROVED, LOAN_MADE -> data.awaitsKey() ? List.of("awaits-key") : List.of();
+            default -> List.of();
+        };
+        return keys.stream()
+                .flatMap(key -> formatter.format("loan." + key, values).stream())
+                .toList();
     }
 
     private List<String> detailLineKeys() {

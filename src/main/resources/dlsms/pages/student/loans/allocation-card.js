@@ -103,7 +103,7 @@ function applicationStatus(allocation, application) {
       return statusBlock(loanText('accepted', place), preferenceRankText(application));
     default:
       return stage === 'DRAWN'
-        ? statusBlock(loanText('waiting'), aheadText(application.waiting_ahead), loanText('waiting-how'))
+        ? statusBlock(loanText('waiting'), ...waitingTexts(application, zone))
         : statusBlock(loanText('no-place'));
   }
 }
@@ -113,6 +113,23 @@ const steps = (allocation, done) => html`
   <ol class="next-steps"><li class="is-done"><div>${done}</div></li>
     <li>${numberState(allocation)}</li>
     <li>${loanText('next-answer', { time: formatAmount(allocation.terms.answer_hours, 'hour') })}</li></ol>`;
+
+/**
+ * Says why the applicant must still wait, and what happens next.
+ * @param {Application} own
+ * @param {string | undefined} zone
+ */
+function waitingTexts({ wait_reason: reason, next_round_time: round, waiting_ahead: ahead }, zone) {
+  if (reason === 'TOO_LATE') {
+    return [loanText('wait-TOO_LATE')];
+  }
+  return [
+    ...(reason && reason !== 'WAIT_REASON_UNSPECIFIED' ? [loanText(`wait-${reason}`)] : []),
+    ...(round ? [loanText('next-round', { round: formatDateTime(round, zone) })] : []),
+    aheadText(ahead),
+    loanText('waiting-how'),
+  ];
+}
 
 /** @param {number} count */
 const aheadText = (count) => loanText(count ? 'ahead' : 'ahead-none', { count: formatNumber(count) });

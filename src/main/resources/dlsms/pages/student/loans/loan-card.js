@@ -44,6 +44,9 @@ export function loanCard(loan, allocation, application) {
 
 /** @param {Loan} loan */
 function keyState(loan) {
+  if (loan.awaits_key) {
+    return loanText('awaits-key');
+  }
   if (loan.key_state !== 'OUT') {
     return loanText(`key-${/** @type {'LOST'} */ (loan.key_state)}`);
   }

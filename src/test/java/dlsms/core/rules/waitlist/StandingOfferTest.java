@@ -330,7 +330,12 @@ class StandingOfferTest {
         ben.waitsFor(DESK);
         campus.dana.cancels(atDesk);
 
-        assertThatOnlyAnnIsToldAndLosesHerPosition();
+        assertThat(campus.library.notifiedEntries()).containsExactly(entryOf(ann).id());
+        campus.waitsUntil("09:00");
+        accepted(campus.cem.reserves(DESK, period));
+
+        assertThat(campus.library.notifiedEntries()).containsExactly(entryOf(ann).id(), entryOf(ben).id());
+        assertThat(entryOf(ann).isQueued()).isFalse();
     }
 
     @Test
@@ -392,15 +397,6 @@ class StandingOfferTest {
         campus.waitsUntil("09:00");
 
         assertThat(ann.offeredSeats()).containsExactly(DESK, Campus.TABLE);
-    }
-
-    private void assertThatOnlyAnnIsToldAndLosesHerPosition() {
-        campus.waitsUntil("09:00");
-        accepted(campus.cem.reserves(DESK, period));
-
-        assertThat(campus.library.notifiedEntries())
-                .containsExactly(entryOf(ann).id());
-        assertThat(entryOf(ann).isQueued()).isFalse();
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import static dlsms.core.rules.Library.minutes;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
@@ -174,7 +175,8 @@ class WaitlistTest {
 
         library.cancel(reservation);
 
-        WaitlistEntry notified = older.withNotifiedAt(library.now());
+        var turn = new WaitlistMark.Turn(library.now().plus(Duration.ofMinutes(15)), new SeatId(1), hours(1, 3));
+        WaitlistEntry notified = older.withNotifiedAt(library.now()).withMark(Optional.of(turn));
         assertThat(library.events)
                 .endsWith(
                         LibraryEvent.Changed.updated(Cause.CANCELLED, reservation, library.asCancelled(reservation)),

@@ -1,0 +1,290 @@
+package dlsms.core.rules.waitlist;
+
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.OTHER_DESK;
+import static dlsms.core.rules.Campus.TABLE;
+import static dlsms.core.rules.Campus.accepted;
+import static dlsms.core.rules.Campus.anyIn;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.Cause;
+import dlsms.core.model.LoanPlace;
+import dlsms.core.model.Offer;
+import dlsms.core.model.Outcome;
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.PersonalNotice.Kind;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.RuleTerms;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.WaitlistMark;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.Campus;
+import dlsms.core.rules.Library;
+import dlsms.core.rules.Student;
+import dlsms.core.statemachine.PersonalNotices;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Checks what the waitlist does when time passes without a command. The clock starts on Monday, 2 March, at 08:00. */
+class WaitlistTimersTest {
+
+    private final Campus campus = new Campus();
+    private final Library library = campus.library;
+    private final Student ann = campus.ann;
+    private final Student ben = campus.ben;
+    private final Student cem = campus.cem;
+    private final Slot afternoon = campus.from("14:00", "16:00");
+    private final Slot friday = campus.from("2026-03-06 10:00", "12:00");
+    private final List<PersonalNotice> notices = new ArrayList<>();
+
+    @BeforeEach
+    void listen() {
+        library.setEntryListener(entry -> notices.addAll(PersonalNotices.of(entry, Optional.empty())));
+    }
+
+    @Test
+    void seatIsOfferedWhenASuspensionEnds() {
+        Reservation taken = accepted(ben.reserves(DESK, friday));
+        ann.waitsFor(DESK, friday);
+        Instant end = suspendAnn();
+        ben.cancels(taken);
+
+        runUntil(end.minusSeconds(1));
+        assertThat(offerOf(ann)).isEmpty();
+        runUntil(end);
+
+        assertThat(offerOf(ann)).contains(friday);
+    }
+
+    @Test
+    void entryWithoutAPeriodIsOfferedWhatItMissedDuringASuspension() {
+        Reservation taken = accepted(ben.reserves(DESK, friday));
+        waitsForAnyTime(ann);
+        Instant end = suspendAnn();
+        ben.cancels(taken);
+
+        runUntil(end);
+
+        assertThat(offerOf(ann)).contains(friday);
+    }
+
+    @Test
+    void entryWithoutAPeriodIsOfferedWhatItMissedWhenACancellationFreesTheQuota() {
+        campus.sets("{open_reservations_max: 1}");
+        Reservation own = accepted(ann.reserves(OTHER_DESK, campus.from("2026-03-09 10:00", "12:00")));
+        waitsForAnyTime(ann);
+        ben.cancels(accepted(ben.reserves(DESK, friday)));
+        assertThat(offerOf(ann)).isEmpty();
+
+        ann.cancels(own);
+
+        assertThat(offerOf(ann)).contains(friday);
+    }
+
+    @Test
+    void seatIsOfferedWhenTheNextDaysQuotaBegins() {
+        campus.sets("{day_reservations_max: 1}");
+        Slot night = campus.from("22:00", "02:00");
+        Reservation taken = accepted(ben.reserves(DESK, night));
+        ann.waitsFor(DESK, night);
+        campus.uses(ann, OTHER_DESK, campus.from("09:00", "10:00"));
+        ben.cancels(taken);
+        assertThat(offerOf(ann)).isEmpty();
+
+        runUntil(campus.at("2026-03-03 00:00"));
+
+        assertThat(offerOf(ann)).contains(campus.from("00:00", "02:00"));
+    }
+
+    @Test
+    void restOfThePeriodIsOfferedOnceItFitsTheQuota() {
+        campus.sets("{day_minutes_max: 120}");
+        Reservation taken = accepted(ben.reserves(DESK, afternoon));
+        ann.waitsFor(DESK, afternoon);
+        campus.uses(ann, OTHER_DESK, campus.from("09:00", "10:00"));
+        ben.cancels(taken);
+
+        runUntil(campus.at("15:00"));
+
+        assertThat(offerOf(ann)).contains(campus.from("15:00", "16:00"));
+    }
+
+    @Test
+    void limitThatOutlastsThePeriodSetsNoTimer() {
+        Reservation taken = accepted(ben.reserves(DESK, afternoon));
+        ann.waitsFor(DESK, afternoon);
+        suspendAnn();
+
+        ben.cancels(taken);
+
+        assertThat(campus.causes()).doesNotContain(Cause.WAITER_SKIPPED);
+    }
+
+    @Test
+    void seatIsOfferedOnceWhenItsLoanEnds() {
+        lendDeskForToday();
+        waitsForAnyTime(ann);
+
+        runUntil(campus.at("2026-03-03 00:00"));
+
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+        runUntil(campus.at("2026-03-05 00:00"));
+        assertThat(campus.causes()).containsOnlyOnce(Cause.SEAT_LOAN_OVER);
+    }
+
+    @Test
+    void loanThatEndsEarlyNeedsNoTick() {
+        lendDeskForToday();
+        waitsForAnyTime(ann);
+        runUntil(campus.at("09:00"));
+
+        ben.does(new LoanCommand.EndLoan(1, false));
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+        runUntil(campus.at("2026-03-05 00:00"));
+
+        assertThat(campus.causes()).doesNotContain(Cause.SEAT_LOAN_OVER);
+    }
+
+    @Test
+    void nextUserIsToldAfterAnEntryOfTheOriginalApi() {
+        Reservation taken = accepted(ben.reserves(DESK, afternoon));
+        WaitlistEntry first = ann.waitsFor(DESK);
+        cem.waitsFor(DESK, afternoon);
+
+        ben.cancels(taken);
+        runUntil(campus.at("08:14"));
+        assertThat(library.notifiedEntries()).containsExactly(first.id());
+        runUntil(campus.at("08:15"));
+
+        assertThat(offerOf(cem)).contains(afternoon);
+        assertThat(kindsOf(ann)).containsExactly(Kind.SEAT_FREE);
+        assertThat(library.state.waitlistOf(ann.id())).singleElement().matches(entry -> !entry.isQueued());
+    }
+
+    @Test
+    void turnEndsWhenTheSeatIsTakenOrItsUserLeaves() {
+        WaitlistEntry first = ann.waitsFor(DESK);
+        WaitlistEntry second = cem.waitsFor(DESK);
+        WaitlistEntry third = campus.dana.waitsFor(DESK);
+
+        ben.cancels(accepted(ben.reserves(DESK, afternoon)));
+        ben.cancels(accepted(ben.reserves(DESK, afternoon)));
+        assertThat(library.notifiedEntries()).containsExactly(first.id(), second.id());
+        cem.does(new LibraryCommand.LeaveWaitlist(second.id()));
+
+        assertThat(library.notifiedEntries()).endsWith(third.id());
+    }
+
+    @Test
+    void nobodyElseIsToldIfTheRulesSayNever() {
+        campus.sets("{offer_minutes: 0}");
+        WaitlistEntry first = ann.waitsFor(DESK);
+        cem.waitsFor(DESK);
+
+        ben.cancels(accepted(ben.reserves(DESK, afternoon)));
+        runUntil(campus.at("18:00"));
+
+        assertThat(library.notifiedEntries()).containsExactly(first.id());
+    }
+
+    @Test
+    void everyKindOfEntryIsToldOnceThatItsTimeHasPassed() {
+        accepted(campus.eli.reserves(TABLE, afternoon));
+        accepted(campus.dana.reserves(Campus.OTHER_TABLE, afternoon));
+        ann.waitsFor(TABLE, afternoon);
+        ben.reservesAny(afternoon, anyIn("Groups"));
+        library.waits(cem.id().value(), DESK.value(), afternoon.start());
+
+        runUntil(afternoon.start());
+        campus.eli.checksIn(campus.open(campus.eli).getFirst());
+        campus.dana.checksIn(campus.open(campus.dana).getFirst());
+        runUntil(campus.at("20:00"));
+
+        List.of(ann, ben, cem).forEach(each -> assertThat(kindsOf(each)).containsExactly(Kind.WAIT_EXPIRED));
+        assertThat(library.waitlist())
+                .singleElement()
+                .matches(entry -> entry.mark().equals(Optional.of(new WaitlistMark.Expired())));
+        assertThat(library.does(new LibraryCommand.Notify(DESK, ""))).isInstanceOf(Outcome.Notified.class);
+    }
+
+    @Test
+    void entryAndItsUnansweredOfferEndWithOneNotice() {
+        ann.waitsFor(DESK, afternoon);
+
+        runUntil(campus.at("20:00"));
+
+        assertThat(kindsOf(ann)).containsExactly(Kind.SEAT_FREE, Kind.WAIT_EXPIRED);
+    }
+
+    @Test
+    void entryForAnyTimeIsToldThatTheOfferedTimeHasPassed() {
+        waitsForAnyTime(ann);
+        ben.cancels(accepted(ben.reserves(DESK, afternoon)));
+
+        runUntil(campus.at("20:00"));
+
+        assertThat(kindsOf(ann)).containsExactly(Kind.SEAT_FREE, Kind.OFFER_TIME_OVER);
+        assertThat(library.waitlist()).singleElement().matches(WaitlistEntry::isQueued);
+    }
+
+    @Test
+    void entriesFromLongBeforeTheUpgradeExpireWithoutANotice() {
+        var old = new Campus(Level.OLDEST);
+        old.library.waits(old.ann.id().value(), DESK.value(), afternoon.start());
+        old.waitsUntil("2026-04-01 08:00");
+        assertThat(old.library.state.nextDeadline()).isEmpty();
+        old.library.setEntryListener(entry -> notices.addAll(PersonalNotices.of(entry, Optional.empty())));
+
+        old.library.does(new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
+        old.library.tick();
+
+        assertThat(old.causes()).containsOnlyOnce(Cause.WAIT_EXPIRED);
+        assertThat(notices).isEmpty();
+    }
+
+    /** Returns the end of the suspension. */
+    private Instant suspendAnn() {
+        campus.sets("{no_shows_max: 1, pause_days: 2}");
+        accepted(ann.reserves(OTHER_DESK, campus.from("08:00", "09:00")));
+        runUntil(campus.at("08:30"));
+        return ann.details().pausedUntil().orElseThrow();
+    }
+
+    private void lendDeskForToday() {
+        library.does(new LoanCommand.AddLoanPlaces("Main", "", LoanPlace.Kind.SEAT, List.of(), List.of(DESK)));
+        var today = LocalDate.of(2026, 3, 2);
+        library.does(new LoanCommand.Lend(1, ben.id(), new RuleTerms.Days(today, today), 0, false));
+    }
+
+    private void runUntil(Instant end) {
+        while (library.state.nextDeadline().filter(due -> !due.isAfter(end)).isPresent()) {
+            Instant due = library.state.nextDeadline().orElseThrow();
+            campus.waitsUntil(due.isAfter(library.now()) ? due : library.now());
+        }
+        library.waitUntil(end);
+    }
+
+    private static void waitsForAnyTime(Student student) {
+        student.does(new LibraryCommand.JoinWaitlist(student.id(), Optional.of(DESK), "", Optional.empty())
+                .keepingPosition());
+    }
+
+    private Optional<Slot> offerOf(Student student) {
+        return library.state.waitlistOf(student.id()).getFirst().offer().map(Offer::slot);
+    }
+
+    private List<Kind> kindsOf(Student student) {
+        return notices.stream()
+                .filter(notice -> notice.user().equals(student.id()))
+                .map(PersonalNotice::kind)
+                .toList();
+    }
+}
