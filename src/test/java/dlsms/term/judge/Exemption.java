@@ -72,9 +72,6 @@ public enum Exemption {
     SMALL_SEAT_BY_STAFF(PromiseLimit.SMALL_ROOM, "the replacement is as large as the seat that staff had chosen"),
 
     OFFERED_TO_ANOTHER(PromiseLimit.ANOTHER_TURN, "another user has time to answer an offer of the seat"),
-    LAST_NOTIFICATION(
-            PromiseLimit.LAST_NOTIFICATION,
-            "the seat went to an entry of the original system's API, after which nobody is told"),
     SEAT_REPORTED(PromiseLimit.REPORTED_SEAT, "the seat has an open report"),
     MAY_NOT_RESERVE(5, "the rules refuse the user this seat; a quota's refusal is checked against the judge's count"),
     HAS_ANOTHER_OFFER(
@@ -89,8 +86,6 @@ public enum Exemption {
             PromiseLimit.ONLY_FREED_TIME, "the user began to wait without a period while the page showed a free seat"),
     ENDED_ON_TIME(PromiseLimit.ONLY_FREED_TIME, "the user waits without a period, and the reservation ended on time"),
 
-    LOAN_OVER(PromiseLimit.NO_OFFER_ON_EXPIRY, "the seat was lent until now"),
-
     NARROW_ENTRY(PromiseLimit.FEWER_SEATS, "the entry didn't accept every seat of the branch, so it has no equal"),
     LIMITED_ENTRANT(PromiseLimit.FEWER_SEATS, "the entrant's own limits excluded a free seat"),
     NOTHING_TO_WIN(PromiseLimit.FEWER_SEATS, "no seat that the entrant could use was drawn"),
@@ -99,12 +94,10 @@ public enum Exemption {
             "the other desk may not suit a past start, a move, a report or seats together"),
 
     ACCOUNT_ERASED(PromiseLimit.ERASED_ACCOUNT, "an erased account gets no messages"),
-    PERIOD_OVER(PromiseLimit.SILENT_END, "the period of the waitlist entry or of its offer has passed"),
-    GOT_A_SEAT(PromiseLimit.SILENT_END, "the user has got a seat for the waitlist entry"),
+    GOT_A_SEAT(7, "the user has got a seat for the waitlist entry, which is its answer"),
     TOLD_EARLIER(7, "the user was told earlier that the draw entry has stopped"),
     ALREADY_IMPOSSIBLE(7, "the user couldn't have made the entry before this change either"),
     DRAW_DUE(7, "the entry's draw is due, so the user gets its result instead of a warning"),
-    DAY_HAS_ENTRY(PromiseLimit.SILENT_SKIP, "a repeating entry skips a day for which the user has another"),
     NEW_TIME_ZONE(PromiseLimit.NEW_TIME_ZONE, "a new time zone moved the local time of a repeating entry"),
     OUTAGE(PromiseLimit.LATE_DRAW, "the draw ran late, after an outage or because staff moved its time into the past"),
 

@@ -37,9 +37,8 @@ import java.util.function.Consumer;
  *       undoing, restoring and confirming an invitation.
  *   <li>The length of a suspension, and the charges for no-shows and guests, which the judge reads from the account.
  *   <li>Whether use counts that ended under other rules, or in a stay that the library changed.
- *   <li>The order of the waitlist, except for displaced winners, and offers after longer hours or relaxed rules, or
- *       when a suspension or a quota runs out.
- *   <li>Whether users are told when a change of a seat makes their entry impossible.
+ *   <li>The order of the waitlist, except for displaced winners, and offers after longer hours or relaxed rules.
+ *   <li>Whether users are told when a change of a seat makes their draw entry impossible.
  *   <li>For entries without a period: gaps under 15 minutes, and places whose rules refuse the shortest reservation.
  *   <li>The fairness of draw entries that don't accept the whole branch, and draws of more than one batch.
  * </ul>
@@ -72,6 +71,7 @@ public final class Judge {
                 waste::check,
                 fairness::check,
                 new RequestCheck(observations)::check,
+                new WaitCheck(observations)::check,
                 timeliness::check,
                 new MessageCheck(observations)::check);
     }

@@ -5,9 +5,8 @@ import dlsms.core.model.BookingRules;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Offer;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.Scope;
-import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -31,9 +30,7 @@ final class Notifications {
     private final Map<WaitlistId, Notification> byEntry = new HashMap<>();
     private final List<Notification> withoutOffer = new ArrayList<>();
     private final List<Notification> latest = new ArrayList<>();
-
-    /** When each seat was last announced to an entry of the original API. Such a notification names no time. */
-    private final Map<SeatId, Instant> originalNotifications = new HashMap<>();
+    private final List<Notification> latestTurns = new ArrayList<>();
 
     /** @param isRuled whether a rule says how long the offer lasts */
     record Notification(WaitlistEntry entry, SeatId seat, Slot slot, Instant time, boolean isRuled) {}
@@ -44,7 +41,8 @@ final class Notifications {
 
     void record(Step step) {
         latest.clear();
-        withoutOffer.removeIf(each -> !endOfTurn(each).isAfter(step.time()));
+        latestTurns.clear();
+        withoutOffer.removeIf(each -> !(each.isRuled() ? each.slot().end() : endOfTurn(each)).isAfter(step.time()));
         for (LibraryEvent event : step.events()) {
             if (event instanceof LibraryEvent.WaiterNotified told
                     && !(step.command() instanceof LibraryCommand.Notify)) {
@@ -54,16 +52,18 @@ final class Notifications {
     }
 
     private void record(Step step, WaitlistEntry entry, SeatId seat) {
-        if (observations.excuses(Exemption.ORIGINAL_API, entry.offer().isEmpty() && !entry.getsStandingOffers())) {
-            originalNotifications.put(seat, step.time());
-            return;
-        }
-        Slot slot = step.remainder(
-                entry.offer().map(Offer::slot).or(entry::requestedPeriod).orElseGet(() -> freedTime(step, seat)));
+        Slot slot = step.remainder(entry.offer()
+                .map(Offer::slot)
+                .or(() -> entry.turn().map(WaitlistMark.Turn::slot))
+                .or(entry::requestedPeriod)
+                .orElseGet(() -> freedTime(step, seat)));
         BookingRules settings = observations.settings(entry.user(), seat, slot.start());
         boolean isRuled = settings.isEnabled(BookingRule.HOLD_MINUTES) || settings.has(BookingRule.OFFER_MINUTES);
         var notification = new Notification(entry, seat, slot, step.time(), isRuled);
-        latest.add(notification);
+        latestTurns.add(notification);
+        if (entry.offer().isPresent() || entry.getsStandingOffers()) {
+            latest.add(notification);
+        }
         byEntry.put(entry.id(), notification);
         if (entry.offer().isEmpty()) {
             withoutOffer.add(notification);
@@ -79,19 +79,14 @@ final class Notifications {
                 .orElse(new Slot(step.time(), step.time().plus(DEFAULT_TURN)));
     }
 
-    /** Returns whether the seat, or an ordinary desk in its stead, has just gone to an entry of the original API. */
-    boolean wentToOriginalApi(SeatId id) {
-        Seat seat = observations.seat(id);
-        return originalNotifications.entrySet().stream()
-                .filter(each -> each.getValue().equals(observations.now()))
-                .map(each -> observations.seat(each.getKey()))
-                .anyMatch(told -> told.equals(seat)
-                        || seat.isAccessible() && Scope.of(told).equals(Scope.of(seat)));
-    }
-
     /** Returns the notifications of the step that is being judged. */
     List<Notification> latest() {
         return latest;
+    }
+
+    /** Like {@link #latest}, but includes the original API's notifications, which name no time. */
+    List<Notification> latestTurns() {
+        return latestTurns;
     }
 
     /** Returns the notifications without an offer whose users still have their turn. */

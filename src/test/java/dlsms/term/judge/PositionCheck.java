@@ -94,6 +94,7 @@ final class PositionCheck {
                     .state
                     .waitlistEntry(told.entry().id())
                     .filter(Waiting::isSpent)
+                    .filter(entry -> !observations.excuses(Exemption.ORIGINAL_API, !entry.getsStandingOffers()))
                     .ifPresent(entry -> report("an entry is spent although somebody else took the seat", entry));
         }
     }

@@ -35,22 +35,16 @@ public enum PromiseLimit {
 
     ANOTHER_TURN(5, "Somebody else may have time to answer an offer, by default 15 minutes."),
     REPORTED_SEAT(5, "A reported seat isn't offered."),
-    NO_OFFER_ON_EXPIRY(5, "The end of a suspension, a quota or a loan brings no offer."),
     OTHER_OFFERS_COUNT(5, "Your other offers count as reservations."),
     DESK_STAFF(5, "Offers follow the rules even for desk staff."),
     SEAT_GIVEN_UP(5, "You come last for a seat that you just gave up, or are skipped if you have no end time."),
     ONLY_FREED_TIME(5, "Without an end time, you are offered only time that is given up, or a reopened seat."),
     ONE_OFFER(5, "An entry has one offer at a time, and can miss other seats meanwhile."),
-    LAST_NOTIFICATION(5, "Without a rule for offers, nobody is told after an entry from the original system's apps."),
 
     FEWER_SEATS(6, "Your chance can be lower if your preferences or limits exclude seats."),
     ACCESSIBLE_DESK_GIVEN(6, "Others can get an accessible desk if no other desk suits them."),
 
     LATE_DRAW(7, "An outage, a new release time or a new time zone can delay the draw."),
-    SILENT_END(7, "An entry or offer ends without a message if its time passes or you get a seat."),
-    SILENT_SEAT_CHANGE(
-            7, "You may not be told if a seat that you wait for loses a feature or closes until further notice."),
-    SILENT_SKIP(7, "A repeating entry skips days that have another entry, without a message."),
     NEW_TIME_ZONE(7, "A new time zone can shift a repeating entry."),
     ERASED_ACCOUNT(7, "An erased account gets no messages."),
 

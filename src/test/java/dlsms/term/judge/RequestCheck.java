@@ -36,11 +36,6 @@ final class RequestCheck {
         step.changes(DrawEntry.class).forEach(change -> checkDrawEntry(step, change));
         for (Step.Change<WaitlistEntry> change : step.changes(WaitlistEntry.class)) {
             WaitlistEntry entry = change.record();
-            boolean isOver = Waiting.isOver(entry, step.time())
-                    || change.before()
-                            .flatMap(WaitlistEntry::offer)
-                            .filter(offer -> !offer.slot().end().isAfter(step.time()))
-                            .isPresent();
             boolean hasSeat = change.cause() == Cause.WAIT_FULFILLED || change.cause() == Cause.OFFER_TAKEN;
             boolean ends = change.after().isEmpty() && entry.notified().isEmpty()
                     || change.before().filter(before -> hadOffer(step, before)).isPresent()
@@ -48,7 +43,6 @@ final class RequestCheck {
             if (ends
                     && !step.isBy(entry.user())
                     && !step.notifies(entry.user())
-                    && !observations.excuses(Exemption.PERIOD_OVER, isOver)
                     && !observations.excuses(Exemption.GOT_A_SEAT, hasSeat)) {
                 report("a waitlist entry or an offer ends without a word", entry.user(), entry.id());
             }
@@ -115,17 +109,17 @@ final class RequestCheck {
         if (!next.weekdays().contains(dayOf(next).getDayOfWeek())) {
             report("a repeating entry returns on another weekday", user, dayOf(next));
         }
-        boolean skips = dayOf(before)
-                .plusDays(1)
-                .datesUntil(
-                        dayOf(next).isAfter(dayOf(before))
-                                ? dayOf(next)
-                                : dayOf(before).plusDays(1))
-                .anyMatch(day -> next.weekdays().contains(day.getDayOfWeek())
-                        && !observations.excuses(Exemption.DAY_HAS_ENTRY, hasEntry(step, user, day)));
-        if (skips && !step.notifies(user, PersonalNotice.Kind.DRAW_SKIPPED)) {
-            report("a repeating entry skips a day without a word", user, dayOf(next));
-        }
+        dayOf(before)
+                .datesUntil(dayOf(next).isAfter(dayOf(before)) ? dayOf(next) : dayOf(before))
+                .skip(1)
+                .filter(day -> next.weekdays().contains(day.getDayOfWeek()))
+                .filter(day -> !step.notifies(
+                        user,
+                        hasEntry(step, user, day)
+                                ? PersonalNotice.Kind.DRAW_DAY_HAS_ENTRY
+                                : PersonalNotice.Kind.DRAW_SKIPPED))
+                .findFirst()
+                .ifPresent(day -> report("a repeating entry skips a day without a word", user, day));
         LocalTime wanted = startTimes.get(next.number());
         LocalDate date = calendar.day(next.criteria().slot().start());
         if (wanted != null

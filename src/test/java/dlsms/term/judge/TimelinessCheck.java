@@ -21,8 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Checks one part of {@link Promise#REQUESTS_ARE_ANSWERED}: people hear of a result while there is time to act. It
- * doesn't ask whether a change of a seat has made an entry impossible ({@link PromiseLimit#SILENT_SEAT_CHANGE}).
+ * Checks one part of {@link Promise#REQUESTS_ARE_ANSWERED}: people hear of a result while there is time to act.
  */
 final class TimelinessCheck {
 

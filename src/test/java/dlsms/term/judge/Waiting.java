@@ -1,6 +1,7 @@
 package dlsms.term.judge;
 
 import dlsms.core.model.BookingRule;
+import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** What a waitlist entry asks for. */
 final class Waiting {
@@ -57,6 +59,18 @@ final class Waiting {
                     return new Slot(
                             start, start.plus(Duration.ofMinutes(Math.max(minutes, USEFUL_TIME_MIN.toMinutes()))));
                 });
+    }
+
+    /** Returns whether the rules would let the entry's user wait for this seat and time. */
+    static boolean mayJoin(Observations observations, WaitlistEntry entry, SeatId seat, Slot slot) {
+        var join = new LibraryCommand.JoinWaitlist(
+                entry.user(),
+                Optional.of(seat),
+                entry.branch(),
+                Optional.of(slot.start()),
+                Optional.of(slot.end()),
+                "");
+        return observations.dryRun(entry.user(), join) instanceof Outcome.WaitlistJoined;
     }
 
     static PartyRequest party(WaitlistEntry entry) {

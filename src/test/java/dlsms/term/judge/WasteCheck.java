@@ -2,6 +2,7 @@ package dlsms.term.judge;
 
 import dlsms.core.model.Cause;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
@@ -11,26 +12,48 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.model.value.WaitlistId;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
  * Checks {@link Promise#NO_SEAT_IS_WASTED} whenever a seat becomes free or somebody begins to wait. That includes the
- * end of a closure and of a notified user's turn, which need no command.
+ * end of a closure, a loan, a notified user's turn, a suspension and a quota, which need no command.
  *
- * <p>It doesn't look when a suspension or a quota runs out ({@link PromiseLimit#NO_OFFER_ON_EXPIRY}), or at an entry
- * that has an offer ({@link PromiseLimit#ONE_OFFER}).
+ * <p>It doesn't look at an entry that has an offer ({@link PromiseLimit#ONE_OFFER}).
  */
 final class WasteCheck {
+
+    private static final Set<Refusal> LIMITS_THAT_END = EnumSet.of(
+            Refusal.PAUSED,
+            Refusal.PAUSED_HERE,
+            Refusal.TOO_MANY_OPEN,
+            Refusal.OPEN_TOO_LONG,
+            Refusal.DAY_TOO_LONG,
+            Refusal.DAY_HAS_ENOUGH,
+            Refusal.WEEK_TOO_LONG,
+            Refusal.WEEK_HAS_ENOUGH,
+            Refusal.MONTH_TOO_LONG,
+            Refusal.MONTH_HAS_ENOUGH,
+            Refusal.TERM_TOO_LONG,
+            Refusal.TERM_HAS_ENOUGH);
 
     private final Observations observations;
     private final TreeMap<Instant, List<Runnable>> laterChecks = new TreeMap<>();
 
     /** The entries that wait for a notification. Most of the waitlist is spent or over. */
     private final Map<WaitlistId, WaitlistEntry> waiting = new TreeMap<>();
+
+    /** The entry, seat and time of each check that is planned for the end of a limit. */
+    private final Set<List<?>> limitChecks = new HashSet<>();
+
+    /** The entries that have had an offer, and may have missed other time meanwhile. */
+    private final Set<WaitlistId> offeredEntries = new HashSet<>();
 
     private enum Occasion {
         RELEASE("a released seat"),
@@ -39,6 +62,7 @@ final class WasteCheck {
         END_OF_TURN("a seat that is free 15 minutes after a notification"),
         END_OF_CLOSURE("a seat whose closure or report has ended"),
         END_OF_LOAN("a seat whose loan is over"),
+        END_OF_LIMIT("a seat that is free when a suspension or a quota ends"),
         NEW_MATCH("a free seat");
 
         final String subject;
@@ -58,6 +82,9 @@ final class WasteCheck {
         List<Step.Change<WaitlistEntry>> entries = step.changes(WaitlistEntry.class);
         for (Step.Change<WaitlistEntry> change : entries) {
             waiting.remove(change.record().id());
+            change.record()
+                    .offer()
+                    .ifPresent(_ -> offeredEntries.add(change.record().id()));
             change.after()
                     .filter(entry -> entry.notified().isEmpty())
                     .ifPresent(entry -> waiting.put(entry.id(), entry));
@@ -65,7 +92,7 @@ final class WasteCheck {
         step.changes(Reservation.class).forEach(this::checkReservation);
         step.changes(Seat.class).forEach(this::checkSeat);
         entries.forEach(this::checkEntry);
-        for (Notifications.Notification told : observations.notifications.latest()) {
+        for (Notifications.Notification told : observations.notifications.latestTurns()) {
             if (!told.isRuled()) {
                 checkAt(observations.notifications.endOfTurn(told), () -> checkEndOfTurn(told));
             }
@@ -238,16 +265,30 @@ final class WasteCheck {
                         Exemption.OFFERED_TO_ANOTHER, observations.notifications.isSomebodysTurn(seat, offerable))
                 || observations.excuses(
                         Exemption.SEAT_REPORTED, observations.isReported(observations.seat(seat), wanted))
-                || observations.excuses(
-                        Exemption.MAY_NOT_RESERVE,
-                        observations.dryRun(entry.user(), Waiting.reserve(entry, seat, wanted))
-                                instanceof Outcome.Rejected)
+                || observations.excuses(Exemption.MAY_NOT_RESERVE, isRefused(entry, vacancy, wanted))
                 || observations.excuses(
                         Exemption.HAS_ANOTHER_OFFER, OfferLimits.areExceeded(observations, entry, seat, wanted))
-                || observations.excuses(Exemption.LAST_NOTIFICATION, observations.notifications.wentToOriginalApi(seat))
-                || observations.excuses(Exemption.LOAN_OVER, vacancy.occasion() == Occasion.END_OF_LOAN)
                 || observations.isExemptFromRules(entry.user())
                 || observations.excuses(Exemption.ALREADY_OFFERED, hasOpenOffer(entry.user(), seat, wanted));
+    }
+
+    /** Returns whether the rules refuse the seat. If a limit says when it ends, the seat is checked again then. */
+    private boolean isRefused(WaitlistEntry entry, Vacancy vacancy, Slot wanted) {
+        if (!(observations.dryRun(entry.user(), Waiting.reserve(entry, vacancy.seat(), wanted))
+                instanceof Outcome.Rejected why)) {
+            return false;
+        }
+        var later = new Vacancy(Occasion.END_OF_LIMIT, vacancy.seat(), vacancy.slot(), Optional.empty());
+        why.possibleFrom()
+                .filter(end -> LIMITS_THAT_END.contains(why.refusal()) && end.isAfter(observations.now()))
+                .filter(end ->
+                        end.isBefore(vacancy.slot().end()) && limitChecks.add(List.of(entry.id(), later.seat(), end)))
+                .ifPresent(end -> checkAt(
+                        end,
+                        () -> Optional.ofNullable(waiting.get(entry.id()))
+                                .filter(current -> current.end().isPresent() || !offeredEntries.contains(entry.id()))
+                                .ifPresent(current -> check(current, later))));
+        return true;
     }
 
     private boolean hasOpenOffer(UserId user, SeatId seat, Slot wanted) {
