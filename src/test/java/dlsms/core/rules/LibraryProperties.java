@@ -166,6 +166,8 @@ class LibraryProperties {
         causes.addAll(ReportErasureProperties.CAUSES);
         causes.addAll(EnumSet.range(Cause.SEAT_REPORTED, Cause.PICTURE_SET)); // TermTest covers these
         causes.add(Cause.ACCESS_KEYS_ADOPTED); // and this one
+        // RequestNoticesTest and WaitlistTimersTest cover these.
+        causes.addAll(EnumSet.range(Cause.WAIT_SEAT_CLOSED, Cause.SEAT_LOAN_OVER));
         // Sample until all are seen: some are so rare that a fixed number of samples would sometimes miss one.
         steps().sampleStream()
                 .limit(SAMPLES_MAX)

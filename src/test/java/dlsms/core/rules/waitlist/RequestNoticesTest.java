@@ -89,6 +89,22 @@ class RequestNoticesTest {
     }
 
     @Test
+    void entryIsToldWhenOnlySeatsBeyondItsQuotaStayOpen() {
+        List.of(DESK, Campus.OTHER_DESK, Campus.DOCTORAL_DESK).forEach(this::closes);
+        accepted(ben.reserves(TABLE, afternoon));
+        accepted(campus.cem.reserves(OTHER_TABLE, afternoon));
+        ann.reservesAny(afternoon, anyIn(""));
+        campus.sets("{branch: 'Main', area: 'Doctoral', day_minutes_max: 60}");
+        campus.changes(Campus.DOCTORAL_DESK, Library.maintenance(false));
+        closes(TABLE);
+        assertThat(kindsOf(ann)).isEmpty();
+
+        closes(OTHER_TABLE);
+
+        assertThat(kindsOf(ann)).containsExactly(Kind.CLOSED_THEN);
+    }
+
+    @Test
     void entryForAnyTimeIsToldThePeriodOfAClosure() {
         ann.waitsFor(DESK);
 
