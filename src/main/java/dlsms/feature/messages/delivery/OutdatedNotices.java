@@ -1,6 +1,5 @@
 package dlsms.feature.messages.delivery;
 
-import java.util.List;
 import dlsms.core.model.DrawEntry;
 import dlsms.core.model.Guest;
 import dlsms.core.model.LoanKey;
@@ -16,6 +15,7 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.LibraryRules;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -45,7 +45,8 @@ final class OutdatedNotices {
         return switch (notice.kind()) {
             case SEAT_FREE -> isStillOffered(notice);
             case WAITS_ON, WAIT_CHANGED -> entries(notice).anyMatch(entry -> isWaitingAsTold(notice, entry));
-            case CLOSED_THEN, WAIT_NO_MATCH -> entries(notice).anyMatch(entry -> !LibraryRules.canBeOffered(state, entry, now));
+            case CLOSED_THEN, WAIT_NO_MATCH ->
+                entries(notice).anyMatch(entry -> !LibraryRules.canBeOffered(state, entry, now));
             case WAIT_SEAT_CLOSED -> isAwaitedSeatClosed(notice);
             case WAIT_SEAT_CHANGED -> entries(notice).anyMatch(entry -> entry.isOpenAt(now)) && lacksFeatures(notice);
             case OFFER_TIME_OVER -> state.waitlistOf(notice.user()).stream().anyMatch(WaitlistEntry::isQueued);
@@ -103,7 +104,9 @@ final class OutdatedNotices {
                         .filter(guest -> notice.details().guest().stream()
                                 .allMatch(told -> told.user().equals(guest.user())))
                         .anyMatch(Guest::hasDeclined);
-            case ROOM_TOO_SMALL -> state.seat(current.seat()).orElseThrow().details().people() < current.party().people();
+            case ROOM_TOO_SMALL ->
+                state.seat(current.seat()).orElseThrow().details().people()
+                        < current.party().people();
             case ACCESSIBILITY_LOST ->
                 state.seat(current.seat()).filter(Seat::isAccessible).isEmpty();
             default -> true;

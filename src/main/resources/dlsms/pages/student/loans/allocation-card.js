@@ -124,7 +124,7 @@ function waitingTexts({ wait_reason: reason, next_round_time: round, waiting_ahe
     return [loanText('wait-TOO_LATE')];
   }
   return [
-    ...(reason && reason !== 'WAIT_REASON_UNSPECIFIED' ? [loanText(`wait-${reason}`)] : []),
+    ...(reason ? [loanText(`wait-${reason}`)] : []),
     ...(round ? [loanText('next-round', { round: formatDateTime(round, zone) })] : []),
     aheadText(ahead),
     loanText('waiting-how'),

@@ -330,11 +330,13 @@ class StandingOfferTest {
         ben.waitsFor(DESK);
         campus.dana.cancels(atDesk);
 
-        assertThat(campus.library.notifiedEntries()).containsExactly(entryOf(ann).id());
+        assertThat(campus.library.notifiedEntries())
+                .containsExactly(entryOf(ann).id());
         campus.waitsUntil("09:00");
         accepted(campus.cem.reserves(DESK, period));
 
-        assertThat(campus.library.notifiedEntries()).containsExactly(entryOf(ann).id(), entryOf(ben).id());
+        assertThat(campus.library.notifiedEntries())
+                .containsExactly(entryOf(ann).id(), entryOf(ben).id());
         assertThat(entryOf(ann).isQueued()).isFalse();
     }
 

@@ -6,7 +6,6 @@ import static dlsms.core.rules.Library.minutes;
 import static dlsms.core.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
@@ -15,6 +14,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LastIds;
 import dlsms.core.model.value.Role;
