@@ -301,7 +301,8 @@ class EveryLinkTest {
         URI form = reader.onward();
 
         reader.openAs(offer.student, "My seats: opened without the link", fixture.node.uri("/#mine"))
-                .contains(rooms.name, question);
+                .contains(rooms.name, question)
+                .containsPattern(FROM_TWO);
         assertThat(browser.ask("const {min, max} = document.querySelector('[name=people]'); return min + '-' + max"))
                 .isEqualTo("3-5");
 
@@ -345,7 +346,7 @@ class EveryLinkTest {
         Reminded usual = Reminded.of("'away_minutes':30");
         Reminded absent = Reminded.of("'no_shows_max':3,'late_cancel_counts':true");
         Reminded followed = Reminded.of("'away_minutes':30");
-        Reminded guarded = Reminded.of("'away_minutes':30");
+        Reminded guarded = Reminded.of("'cancel_before_minutes':10");
         library.travelTo(9, 46);
         URI lateCancel = absent.cancel();
 
@@ -356,10 +357,10 @@ class EveryLinkTest {
         followed.student.does(followed.reservation, "checkIn", "{}");
         URI scan = guarded.checkIn();
         URI tooLate = guarded.cancel();
-        guarded.area.setRules("'check_in_early_minutes':30,'presence':'desk','cancel_before_minutes':60");
-        reader.open("Check in: needs the code on the desk now", scan).contains("Reserved for you", "[My seats]");
-        reader.open("Cancel: too late under new rules", tooLate).contains("Reserved for you");
+        guarded.area.setRules("'check_in_early_minutes':30,'presence':'desk','cancel_before_minutes':10");
+        reader.open("Check in: only at the desk now", scan).contains("Reserved for you", "[My seats]");
         library.travelTo(10, 5);
+        reader.open("Cancel: too late", tooLate).contains("can only do this", "Reserved for you");
         reader.open("Cancel: after the start", lateCancel).contains("counts as a no-show)]");
         usual.student.does(usual.reservation, "stepAway", "{}");
         reader.open("Check in: on a break", usual.checkIn())

@@ -80,7 +80,7 @@ public final class Overviews {
             List<PublicNotice> publicNotices) {}
 
     /** @param rules those of the seat's area on the offered day */
-    record OfferedSeat(WaitlistId entry, Seat seat, BookingRules rules) {
+    record OfferedSeat(WaitlistId entry, Seat seat, BookingRules rules, String timeZone) {
 
         static Optional<OfferedSeat> of(LibraryState state, WaitlistEntry entry) {
             return entry.offer().map(offer -> {
@@ -88,7 +88,8 @@ public final class Overviews {
                 return new OfferedSeat(
                         entry.id(),
                         seat,
-                        LibraryRules.rulesFor(state, seat, entry.user(), entry.startIn(offer.slot())));
+                        LibraryRules.rulesFor(state, seat, entry.user(), entry.startIn(offer.slot())),
+                        state.calendars().at(seat).zone().zone());
             });
         }
     }

@@ -36,6 +36,7 @@ const minute = 60_000;
 
 /** @param {ActionLink} link @param {import('../shared/base/words.js').Text} text @param {object} [values] */
 function sayOf({ start_time: start, end_time: end, group_room: isRoom }, text, values) {
+  /** @type {import('../shared/base/words.js').Values} */
   const period = start
     ? { from: formatTimeOrDate(parseTime(start)), until: formatEnd(parseTime(end), parseTime(start)) }
     : {};

@@ -2,12 +2,14 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import {
+  currentZone,
   formatDeadline,
   formatEnd,
   formatTimeLeft,
   libraryNow,
   formatPeriod,
   parseTime,
+  useZone,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { alreadyFreeSeat, nextClosing } from '../../shared/domain/availability.js';
@@ -27,7 +29,7 @@ import { entryRow } from './rows.js';
 /** @typedef {import('../state/types.js').WaitlistEntry} WaitlistEntry */
 
 export const waitlistCards = (entries = mine.waiting) =>
-  entries.map((each) => (each.available_seat_id ? offerCard(each) : [freeSeatCard(each), waitingCard(each)]));
+  entries.map((each) => (each.available_seat_id ? offerCardInOwnZone(each) : [freeSeatCard(each), waitingCard(each)]));
 
 /** @param {WaitlistEntry} entry */
 export const waitlistRow = (entry) =>
@@ -94,6 +96,18 @@ function waitingCard(entry) {
     </section>`;
 }
 
+/** @param {WaitlistEntry} entry */
+const offeredSeatOf = (entry) => mine.overview?.offered_seats?.find((each) => each.waitlist_entry_id === entry.id);
+
+/** An offer may come from a branch in another time zone, and must name the times that its message does. */
+function offerCardInOwnZone(/** @type {WaitlistEntry} */ entry) {
+  const pageZone = currentZone();
+  useZone(offeredSeatOf(entry)?.time_zone || pageZone);
+  const card = offerCard(entry);
+  useZone(pageZone);
+  return card;
+}
+
 /**
  * Renders a waitlist offer, with buttons to accept or decline the seat.
  * @param {WaitlistEntry} entry
@@ -105,7 +119,7 @@ function offerCard(entry) {
     ? { from: notBeforeNow(parseTime(entry.offered_start_time)), until: parseTime(entry.offered_end_time) }
     : { from, until };
   const seat = seatTextValues(id);
-  const offeredSeat = mine.overview?.offered_seats?.find((each) => each.waitlist_entry_id === entry.id);
+  const offeredSeat = offeredSeatOf(entry);
   const room = offeredSeat ?? place.live?.seats.get(id);
   const rules = offeredSeat?.booking_rules ?? rulesAt({ ...entry, area: room?.area });
   const answerBy = entry.offer_end_time;
