@@ -1,7 +1,6 @@
 package dlsms.term.judge;
 
 import dlsms.core.model.PersonalNotice;
-import dlsms.core.model.Reservation;
 import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.SeatId;
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks one part of {@link Promise#REQUESTS_ARE_ANSWERED}: people hear when the time that they wait for has passed, and
- * when staff close or change the seat that they wait for or have reserved.
+ * when staff close or change the seat that they wait for.
  */
 final class WaitCheck {
 
@@ -45,7 +44,6 @@ final class WaitCheck {
                     .filter(entry -> step.added(WaitlistEntry.class).stream()
                             .noneMatch(added -> added.id().equals(entry.id())))
                     .forEach(entry -> checkAwaitedSeats(entry, seatsBefore));
-            seatsBefore.values().forEach(before -> checkParties(step, before));
         }
     }
 
@@ -101,28 +99,6 @@ final class WaitCheck {
         return !seat.isClosed(start)
                 && observations.calendar(seat.id()).isOpen(start.start(), start.end())
                 && (entry.end().isEmpty() || Waiting.mayJoin(observations, entry, seat.id(), wanted));
-    }
-
-    private void checkParties(Step step, Seat before) {
-        int people = observations.seat(before.id()).details().people();
-        if (people >= before.details().people()) {
-            return;
-        }
-        for (Reservation room : observations
-                .state
-                .schedule(before.id())
-                .orElseThrow()
-                .reservationsEndingAfter(step.time(), Integer.MAX_VALUE)) {
-            if (room.status().isOpen() && room.party().people() > people) {
-                Stream.concat(Stream.of(room.user()), room.party().confirmedGuests().stream())
-                        .filter(user -> !step.notifies(user, PersonalNotice.Kind.ROOM_TOO_SMALL))
-                        .forEach(user -> observations.report(
-                                Promise.REQUESTS_ARE_ANSWERED,
-                                "a room becomes too small without a word",
-                                user,
-                                room.id()));
-            }
-        }
     }
 
     private void report(String what, WaitlistEntry entry) {

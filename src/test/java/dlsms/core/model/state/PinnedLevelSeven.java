@@ -9,15 +9,20 @@ import dlsms.core.model.IssuedKey;
 import dlsms.core.model.Ownership;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
+import dlsms.core.model.Seat;
+import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.model.value.WaitlistId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -25,10 +30,36 @@ import java.util.Optional;
 /** Records that set the stored fields of level 7. */
 final class PinnedLevelSeven {
 
+    private static final Slot LATER = new Slot(PinnedState.time(2), PinnedState.time(3));
+
     private PinnedLevelSeven() {}
 
     static List<StateRecord> records() {
-        return List.of(userBlockedByImport(), userWithAdoptedKey(), userWithFormerGroup(), quietWindowSeat());
+        return List.of(
+                userBlockedByImport(),
+                userWithAdoptedKey(),
+                userWithFormerGroup(),
+                quietWindowSeat(),
+                markedEntry(new WaitlistMark.Skipped(PinnedState.time(1), LATER)),
+                markedEntry(new WaitlistMark.Turn(PinnedState.time(1), new SeatId(1), LATER)),
+                markedEntry(new WaitlistMark.Expired()),
+                new Seat(new SeatId(70), "Main", "", false, false, false, "", SeatDetails.DEFAULT)
+                        .withLoanEnded(PinnedState.time(1)));
+    }
+
+    private static WaitlistEntry markedEntry(WaitlistMark mark) {
+        return new WaitlistEntry(
+                        new WaitlistId(70),
+                        new UserId(70),
+                        Optional.empty(),
+                        "Main",
+                        Optional.empty(),
+                        Optional.empty(),
+                        PinnedState.time(0),
+                        Optional.empty(),
+                        Optional.empty(),
+                        "")
+                .withMark(Optional.of(mark));
     }
 
     private static Reservation quietWindowSeat() {
