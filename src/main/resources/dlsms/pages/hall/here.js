@@ -157,7 +157,6 @@ function header() {
             }</p>`
           : nothing
       }
-      ${deviceNotices(code?.branch)}
     </header>`;
 }
 
@@ -180,6 +179,7 @@ function codePanel() {
         <p>${say('screen-type', { host: location.host })}</p>
         <p class="six" translate="no">${digits.slice(0, 3)} ${digits.slice(3)}</p>
         <progress value=${Math.max(remainingMillis, 0) / codeLifetimeMillis} aria-hidden="true"></progress>
+        ${deviceNotices(state.code.branch)}
       </div>
     </main>`;
 }
