@@ -3,6 +3,7 @@ package dlsms.core.model;
 import dlsms.core.model.value.MessageChannel;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 
 /**
  * A message waiting to be sent. It is part of the replicated state until it is sent or obsolete, so a new leader
@@ -57,6 +58,11 @@ public record QueuedMessage(
     /** Returns whether the message's time has passed, so that it goes after all others. */
     public boolean isLateAt(Instant time) {
         return !ReadingDeadlines.needsAnswer(notice) && readBy().isBefore(time);
+    }
+
+    /** Returns how long the message can wait, which is without end once it is late. */
+    public Duration timeLeftAt(Instant time) {
+        return isLateAt(time) ? ChronoUnit.FOREVER.getDuration() : Duration.between(time, readBy());
     }
 
     public QueuedMessage withNotice(PersonalNotice other) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Webhook;
+import dlsms.core.model.state.MessageQueue;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.engine.node.NodeView;
 import dlsms.engine.port.HeapUsage;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -90,6 +92,16 @@ class FindingsTest {
         assertThat(found).extracting(Finding::severity).containsExactly(PROBLEM, WARNING);
         assertThat(found.getFirst().text()).contains("doors", "410 Gone");
         assertThat(found.getLast().text()).contains("Push notifications", "407");
+    }
+
+    @Test
+    void fullMessageQueueIsAProblem() {
+        var waiting = new QueuedMessage("1", MessageChannel.MAIL, "", null, 0, NOW, NOW, "");
+
+        assertThat(ClusterChecks.messages(Collections.nCopies(MessageQueue.USER_MESSAGES_MAX, waiting), List.of()))
+                .singleElement()
+                .matches(finding -> finding.severity() == PROBLEM)
+                .matches(finding -> finding.text().contains("runbook.md#message-queue-full"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A sender that records its letters and returns scripted results. */
 public final class RecordingSender implements MessageSender {
@@ -17,6 +18,13 @@ public final class RecordingSender implements MessageSender {
 
     /** Whether the mail server counts as unavailable after the scripted failures. */
     public volatile boolean staysAway;
+
+    public final AtomicInteger takeOvers = new AtomicInteger();
+
+    @Override
+    public void takeOver() {
+        takeOvers.incrementAndGet();
+    }
 
     @Override
     public synchronized boolean isDown() {

@@ -7,7 +7,6 @@ import dlsms.core.model.value.MessageChannel;
 import dlsms.feature.messages.delivery.MessageContentLoader.AddressedMessage;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,13 +41,12 @@ final class DueMessages {
      */
     Selection select(MessageChannel channel, Set<String> inFlightIds, ToIntFunction<Duration> capacity) {
         var selection = new Selection(new ArrayList<>(), new ArrayList<>());
-        var groups = new MessageGroups(queue);
         Set<String> takenIds = new HashSet<>(inFlightIds);
         for (QueuedMessage message : queue.findDue(channel, now, EXAMINED_MESSAGES_MAX + inFlightIds.size())) {
-            if (takenIds.contains(message.id()) || groups.isIncomplete(message, now)) {
+            if (takenIds.contains(message.id())) {
                 continue;
             }
-            if (selection.toSend().size() >= capacity.applyAsInt(timeLeft(message))) {
+            if (selection.toSend().size() >= capacity.applyAsInt(message.timeLeftAt(now))) {
                 break;
             }
             if (refresh(message).isEmpty()) {
@@ -57,7 +55,7 @@ final class DueMessages {
                 continue;
             }
             List<QueuedMessage> current = new ArrayList<>();
-            for (QueuedMessage part : groups.groupOf(message)) {
+            for (QueuedMessage part : MessageGroups.groupOf(queue, message)) {
                 if (takenIds.add(part.id())) {
                     refresh(part)
                             .ifPresentOrElse(
@@ -67,10 +65,6 @@ final class DueMessages {
             selection.toSend().add(loader.load(current));
         }
         return selection;
-    }
-
-    private Duration timeLeft(QueuedMessage message) {
-        return message.isLateAt(now) ? ChronoUnit.FOREVER.getDuration() : Duration.between(now, message.readBy());
     }
 
     /** Returns whether the message has expired, is no longer true, or has lost its address. */

@@ -101,7 +101,8 @@ public final class MessageDispatcher implements AutoCloseable {
         senders.values().forEach(MessageSender::takeOver);
     }
 
-    Set<String> inFlightIds() {
+    /** Returns the messages that are being sent, or whose result is not stored yet. */
+    public Set<String> inFlightIds() {
         return inFlight.stream()
                 .flatMap(each -> each.messages().stream())
                 .map(QueuedMessage::id)

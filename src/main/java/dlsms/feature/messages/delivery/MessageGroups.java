@@ -1,57 +1,25 @@
 package dlsms.feature.messages.delivery;
 
-import dlsms.core.model.Announcement;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.ReadingDeadlines;
 import dlsms.core.model.state.MessageQueue;
 import dlsms.core.model.value.MessageChannel;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Decides which queued messages are sent as one. The queue has a message for each notice, so that each is checked,
- * replaced and recorded as sent by itself. An email has all that one action has done to its reader. A push notification
- * has room for one text only, so it combines just the dates of a series. Webhooks get each notice.
- *
- * <p>An action is one log entry, or the entries of one {@link Announcement}.
+ * replaced and recorded as sent by itself. An email has all that one log entry has done to its reader. A push
+ * notification has room for one text only, so it combines just the dates of a series. Webhooks get each notice.
  */
 final class MessageGroups {
 
-    /** A staff action that spans several entries counts as complete after this time without another. */
-    private static final Duration ACTION_PAUSE = Duration.ofSeconds(2);
-
-    /** The longest that a message waits for the rest of its action. */
-    private static final Duration ACTION_WAIT_MAX = Duration.ofMinutes(1);
-
-    private final MessageQueue queue;
-    private final List<Announcement> announcements;
-
-    MessageGroups(MessageQueue queue) {
-        this.queue = queue;
-        this.announcements = queue.announcements();
-    }
-
-    /** Returns whether the email's action may still add to it, as while staff close an area seat by seat. */
-    boolean isIncomplete(QueuedMessage message, Instant now) {
-        return message.channel() == MessageChannel.MAIL
-                && isWithin(ACTION_WAIT_MAX, message.notice().time(), now)
-                && announcementOf(message.notice())
-                        .filter(action ->
-                                action.lastIndex() > action.firstIndex() && isWithin(ACTION_PAUSE, action.time(), now))
-                        .isPresent();
-    }
-
-    private static boolean isWithin(Duration distance, Instant time, Instant now) {
-        return Duration.between(time, now).abs().compareTo(distance) < 0;
-    }
+    private MessageGroups() {}
 
     /** Returns the message and those that are sent with it. */
-    List<QueuedMessage> groupOf(QueuedMessage message) {
+    static List<QueuedMessage> groupOf(MessageQueue queue, QueuedMessage message) {
         if (message.channel() == MessageChannel.WEBHOOK) {
             return List.of(message);
         }
@@ -60,7 +28,7 @@ final class MessageGroups {
                 .toList();
     }
 
-    private boolean belongTogether(QueuedMessage one, QueuedMessage other) {
+    private static boolean belongTogether(QueuedMessage one, QueuedMessage other) {
         return one.channel() == other.channel()
                 && one.target().equals(other.target())
                 && isSameAction(one.notice(), other.notice())
@@ -68,22 +36,11 @@ final class MessageGroups {
     }
 
     /** A reminder has the position at which it was found due, so it may share the index of an entry. */
-    private boolean isSameAction(PersonalNotice one, PersonalNotice other) {
-        if (one.kind().isReminder() || other.kind().isReminder()) {
-            return false;
-        }
-        return one.id().index() == other.id().index() && one.time().equals(other.time())
-                || announcementOf(one).filter(action -> includes(action, other)).isPresent();
-    }
-
-    private Optional<Announcement> announcementOf(PersonalNotice notice) {
-        return announcements.stream().filter(action -> includes(action, notice)).findFirst();
-    }
-
-    private static boolean includes(Announcement action, PersonalNotice notice) {
-        return notice.kind().isChangeByStaff()
-                && notice.id().index() >= action.firstIndex()
-                && notice.id().index() <= action.lastIndex();
+    private static boolean isSameAction(PersonalNotice one, PersonalNotice other) {
+        return !one.kind().isReminder()
+                && !other.kind().isReminder()
+                && one.id().index() == other.id().index()
+                && one.time().equals(other.time());
     }
 
     /**

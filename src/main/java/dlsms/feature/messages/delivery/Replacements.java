@@ -116,7 +116,9 @@ record Replacements(List<QueuedMessage> added, List<QueuedMessage> replaced) {
     private static boolean isAboutSameThing(PersonalNotice newer, PersonalNotice older) {
         return switch (older.kind()) {
             case PAUSE_LIFTED -> true;
-            case PAUSED_HERE -> newer.reason().equals(older.reason());
+            // The reason is the place or the lost features.
+            case PAUSED_HERE, WAIT_SEAT_CHANGED ->
+                newer.reason().equals(older.reason()) && newer.seat().equals(older.seat());
             // A request for a moved date doesn't cover the rest of its series.
             case INVITED, APPROVAL_REQUESTED ->
                 newer.reservation()

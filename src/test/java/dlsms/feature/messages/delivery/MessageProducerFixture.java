@@ -84,13 +84,17 @@ public abstract class MessageProducerFixture {
     }
 
     MessageProducer courier() {
+        return courier(MessageQueue.USER_MESSAGES_MAX);
+    }
+
+    MessageProducer courier(int queuedMessagesMax) {
         var dispatch = new MessageDispatcher(
                 node.gateway,
                 Map.of(MessageChannel.MAIL, mail),
                 Optional.empty(),
                 LinkFactory.NONE,
                 (channel, delivery) -> {});
-        return new MessageProducer(node.gateway, node.personalNotices(), dispatch);
+        return new MessageProducer(node.gateway, node.personalNotices(), dispatch, queuedMessagesMax);
     }
 
     public Outcome does(Actor actor, LibraryCommand command) {

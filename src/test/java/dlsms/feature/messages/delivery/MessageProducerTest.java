@@ -15,6 +15,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
@@ -85,6 +86,60 @@ class MessageProducerTest extends MessageProducerFixture {
         assertThat(letter.location().orElseThrow().branch()).isNotEmpty();
         awaitAllSent();
         assertThat(mail.letters).hasSize(3);
+    }
+
+    @Test
+    void fullQueueShedsTheLeastUrgentAndSendsAnOfferFirst() {
+        courier.close();
+        courier = courier(3);
+        Reservation taken = reserve(new UserId(1), inHours(2));
+        Slot wanted = taken.slot();
+        does(
+                student(BEN),
+                new LibraryCommand.JoinWaitlist(
+                        BEN, Optional.of(SEAT), "", Optional.of(wanted.start()), Optional.of(wanted.end())));
+        switchOn();
+        mail.staysAway = true;
+        IntStream.of(96, 24, 72, 48).forEach(hours -> reserve(ANN, inHours(hours)));
+        courier.createAndSend();
+
+        does(student(taken.user()), new LibraryCommand.Cancel(taken.id()));
+        courier.createAndSend();
+
+        List<QueuedMessage> due = read(queue -> queue.findDue(MessageChannel.MAIL, node.gateway.now(), 9));
+        assertThat(due.getFirst().notice().kind()).isEqualTo(PersonalNotice.Kind.SEAT_FREE);
+        assertThat(due.stream().flatMap(each -> each.notice().reservation().stream()))
+                .map(stay -> stay.slot().start())
+                .containsExactly(inHours(24), inHours(48));
+    }
+
+    @Test
+    void untrueMessageLeavesTheQueueWhileTheServerIsDown() {
+        switchOn();
+        mail.staysAway = true;
+        Reservation stay = reserve(ANN, inHours(24));
+        courier.createAndSend();
+        assertThat(waiting()).isOne();
+
+        does(Actor.SYSTEM, new LibraryCommand.Cancel(stay.id()));
+        courier.createAndSend();
+
+        List<QueuedMessage> left = read(queue -> List.copyOf(queue.all()));
+        assertThat(left).map(each -> each.notice().kind()).containsExactly(PersonalNotice.Kind.CANCELLED);
+    }
+
+    @Test
+    void senderLearnsOnceThatItFollowsAnotherLeader() {
+        switchOn();
+        awaitAllSent();
+        assertThat(mail.takeOvers).as("in a new cluster").hasValue(0);
+        courier.close();
+        courier = courier();
+
+        courier.createAndSend();
+        courier.createAndSend();
+
+        assertThat(mail.takeOvers).hasValue(1);
     }
 
     @Test

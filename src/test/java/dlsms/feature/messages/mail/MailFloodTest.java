@@ -216,10 +216,16 @@ class MailFloodTest {
         does(new LibraryCommand.ChangePlace(Scope.ALL, defaults.toChange()));
     }
 
-    /** Runs until each due email is sent, postponed or dropped. */
+    /** Runs until the queue is empty, or the hourly limit holds back what is left. */
     private void sendDue() {
-        runUntil(() -> read(state -> state.messages().findDue(MessageChannel.MAIL, node.gateway.now(), 1))
-                .isEmpty());
+        runUntil(this::isIdle);
+    }
+
+    private boolean isIdle() {
+        Instant now = node.gateway.now();
+        return mail.isQuiet()
+                && read(state -> state.messages().findDue(MessageChannel.MAIL, now, 1)).stream()
+                        .allMatch(next -> mail.isHeldBack(next.timeLeftAt(now)));
     }
 
     private void runUntil(Callable<Boolean> condition) {

@@ -22,6 +22,7 @@ final class MailedNode implements AutoCloseable {
 
     private final GreenMail server = MailServers.of("smtp");
     private final MailSender sender;
+    private final MessageDispatcher dispatcher;
     private final MessageProducer producer;
 
     MailedNode(TestNode node, URI site, int mailsPerHour) {
@@ -37,7 +38,7 @@ final class MailedNode implements AutoCloseable {
                 mailsPerMinute);
         sender = new MailSender(
                 settings, Optional.empty(), () -> gateway.now().toEpochMilli() * 1_000_000, Duration.ofSeconds(25));
-        var dispatcher = new MessageDispatcher(
+        dispatcher = new MessageDispatcher(
                 gateway,
                 Map.of(MessageChannel.MAIL, sender),
                 Optional.of(site),
@@ -50,6 +51,15 @@ final class MailedNode implements AutoCloseable {
     /** Queues all new messages, and starts to send the next few. */
     void runRound() {
         producer.createAndSend();
+    }
+
+    /** Returns whether no email is under way. */
+    boolean isQuiet() {
+        return dispatcher.inFlightIds().isEmpty();
+    }
+
+    boolean isHeldBack(Duration timeLeft) {
+        return sender.sendsAllowedNow(timeLeft) == 0;
     }
 
     List<MimeMessage> received() {

@@ -85,6 +85,33 @@ class MinuteLimitTest {
         }
     }
 
+    @Test
+    void microsoftMailboxWithAPasswordHasThreeConnectionsAndANewLeaderWaitsAMinute() {
+        var nanos = new AtomicLong();
+        var settings = new MailSettings(
+                MailSettings.Server.parse("smtp://seats@uni.example@smtp.office365.com:587"),
+                Optional.of("secret"),
+                "seats@uni.example",
+                Optional.empty(),
+                Optional.empty(),
+                1_000,
+                Optional.empty(),
+                new EhloName(Optional.empty(), Optional.empty()),
+                Optional.empty(),
+                Optional.empty());
+        // Nothing is sent, so the sender never connects.
+        try (var sender = new MailSender(settings, Optional.empty(), nanos::get, Duration.ofSeconds(1))) {
+            assertThat(sender.sendsAllowedNow(Duration.ZERO)).isEqualTo(3);
+
+            sender.takeOver();
+
+            nanos.addAndGet(Duration.ofSeconds(59).toNanos());
+            assertThat(sender.sendsAllowedNow(Duration.ZERO)).isZero();
+            nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+            assertThat(sender.sendsAllowedNow(Duration.ZERO)).isEqualTo(3);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "smtp://SMTP.office365.com:587, , 30",

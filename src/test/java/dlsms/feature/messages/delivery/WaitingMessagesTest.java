@@ -1,0 +1,200 @@
+package dlsms.feature.messages.delivery;
+
+import static dlsms.core.rules.Campus.ANNEX_DESK;
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.OTHER_DESK;
+import static dlsms.core.rules.Campus.ROOM;
+import static dlsms.core.rules.Campus.accepted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.model.PersonalNotice.Kind;
+import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatDetails;
+import dlsms.core.model.SeatFeature;
+import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.SeatChange;
+import dlsms.core.model.command.UserChange;
+import dlsms.core.model.value.Slot;
+import dlsms.core.rules.Campus;
+import dlsms.core.rules.SeatChanges;
+import dlsms.core.rules.Student;
+import dlsms.feature.messages.text.MessageContent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Checks which of the messages that waited are sent after the state has changed again. The clock starts at 08:00. */
+class WaitingMessagesTest {
+
+    private final Campus campus = new Campus();
+    private final Mailbox mailbox = new Mailbox(campus);
+    private final Student ann = campus.ann;
+    private final Student ben = campus.ben;
+    private final List<MessageContent> sentLate = new ArrayList<>();
+    private final Slot afternoon = campus.from("14:00", "16:00");
+
+    @Test
+    void ruleThatIsSavedAndUndoneRepeatedlyLeavesOneMessageWithTheCurrentStep() {
+        ann.reserves(DESK, afternoon);
+        mailbox.hold();
+
+        for (int save = 0; save < 10; save++) {
+            campus.sets("{no_shows_max: 3}");
+            campus.sets("{}");
+        }
+
+        assertThat(waitingFor(ann)).containsExactly(Kind.NEXT_STEP_CHANGED);
+        assertThat(sentTo(ann)).containsExactly(Kind.NEXT_STEP_CHANGED);
+        assertThat(mailbox.text(ann, Kind.NEXT_STEP_CHANGED)).doesNotContain("no-show");
+    }
+
+    @Test
+    void waitingConfirmationTellsOfNewRules() {
+        mailbox.hold();
+        ann.reserves(DESK, afternoon);
+
+        campus.sets("{no_shows_max: 3}");
+
+        assertThat(sentTo(ann)).containsExactly(Kind.OWN_RESERVED);
+        assertThat(mailbox.text(ann, Kind.OWN_RESERVED)).contains("no-show");
+    }
+
+    @Test
+    void onlyTheLastOfSeveralBlocksIsTold() {
+        mailbox.hold();
+
+        List.of(true, false).forEach(isBlocked -> setBlocked(ann, isBlocked));
+        List.of(true, false, true).forEach(isBlocked -> setBlocked(ben, isBlocked));
+
+        assertThat(sentTo(ann)).containsExactly(Kind.UNBLOCKED);
+        assertThat(sentTo(ben)).containsExactly(Kind.BLOCKED);
+    }
+
+    @Test
+    void cancellationThatIsUndoneIsNotTold() {
+        Reservation stay = accepted(ann.reserves(DESK, afternoon));
+        mailbox.hold();
+
+        ann.cancels(stay);
+        accepted(ann.undoes(stay));
+
+        assertThat(sentTo(ann)).containsExactly(Kind.OWN_RESERVED);
+    }
+
+    @Test
+    void onlyTheSecondOfTwoMovesIsTold() {
+        Reservation stay = accepted(ann.reserves(DESK, afternoon));
+        mailbox.hold();
+
+        campus.library.does(new LibraryCommand.Move(stay.id(), OTHER_DESK));
+        campus.library.does(new LibraryCommand.Move(campus.open(ann).getFirst().id(), ANNEX_DESK));
+
+        assertThat(sentTo(ann)).containsExactly(Kind.MOVED);
+        assertThat(mailbox.text(ann, Kind.MOVED)).contains("Annex");
+    }
+
+    @Test
+    void guestWhoIsInvitedAgainIsNotToldOfTheRemoval() {
+        Reservation room = accepted(ann.reserves(ROOM, afternoon, ben));
+        mailbox.hold();
+
+        ann.comesWith(room, 2, campus.cem);
+        ann.comesWith(room, 2, ben);
+
+        assertThat(sentTo(ben)).containsExactly(Kind.INVITED);
+        assertThat(sentTo(campus.cem)).doesNotContain(Kind.INVITED);
+    }
+
+    @Test
+    void suspensionThatIsLiftedIsNotTold() {
+        campus.sets("{no_shows_max: 1}");
+        ann.reserves(DESK, campus.from("08:00", "12:00"));
+        mailbox.hold();
+        campus.waitsUntil("08:16");
+        assertThat(waitingFor(ann)).contains(Kind.PAUSED);
+
+        campus.passes(ann, true, "08:05");
+
+        assertThat(sentTo(ann)).contains(Kind.PAUSE_LIFTED).doesNotContain(Kind.PAUSED, Kind.NO_SHOW);
+    }
+
+    @Test
+    void closureIsToldOnlyToThoseWhoStillWait() {
+        campus.dana.reserves(DESK, campus.from("15:00", "16:00"));
+        ann.waitsFor(DESK, afternoon);
+        ben.waitsFor(DESK, afternoon);
+        mailbox.hold();
+        var closure = new SeatDetails.Closure(afternoon, "Painting");
+        campus.library.does(new LibraryCommand.ChangeSeat(
+                DESK, SeatChange.builder().closing(closure).build(), LibraryCommand.WhenReserved.CANCEL));
+
+        ann.does(new LibraryCommand.LeaveWaitlist(
+                campus.library.state.waitlistOf(ann.id()).getFirst().id()));
+
+        assertThat(sentTo(ann)).isEmpty();
+        assertThat(sentTo(ben)).containsExactly(Kind.CLOSED_THEN);
+    }
+
+    @Test
+    void closureOfAnAwaitedSeatIsNotToldOnceItHasReopened() {
+        ann.waitsFor(DESK);
+        mailbox.hold();
+        campus.changes(DESK, SeatChange.builder().maintenance(true).build());
+        assertThat(waitingFor(ann)).containsExactly(Kind.WAIT_SEAT_CLOSED);
+
+        campus.changes(DESK, SeatChange.builder().maintenance(false).build());
+
+        assertThat(sentTo(ann)).doesNotContain(Kind.WAIT_SEAT_CLOSED);
+    }
+
+    @Test
+    void roomThatIsLargeEnoughAgainNeedsNoMessage() {
+        ann.reservesFor(5, ROOM, afternoon);
+        mailbox.hold();
+        campus.changes(ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 4));
+        assertThat(waitingFor(ann)).containsExactly(Kind.ROOM_TOO_SMALL);
+
+        campus.changes(ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 6));
+
+        assertThat(sentTo(ann)).isEmpty();
+    }
+
+    @Test
+    void offerOutlastsItsFirstDeadline() {
+        campus.sets("{offer_minutes: 10}");
+        Reservation taken = accepted(ben.reserves(DESK, afternoon));
+        ann.waitsFor(DESK, afternoon);
+        mailbox.hold();
+        ben.cancels(taken);
+
+        campus.ticksUntil("10:00");
+
+        assertThat(sentTo(ann)).containsExactly(Kind.SEAT_FREE);
+        assertThat(mailbox.text(ann, Kind.SEAT_FREE)).contains("10:10");
+    }
+
+    private void setBlocked(Student student, boolean isBlocked) {
+        campus.library.does(
+                new LibraryCommand.ChangeUser(student.id(), UserChange.NONE.withBlocked(Optional.of(isBlocked))));
+    }
+
+    private List<Kind> waitingFor(Student student) {
+        return campus.library
+                .state
+                .messages()
+                .queuedFor(student.id())
+                .map(message -> message.notice().kind())
+                .toList();
+    }
+
+    /** Sends all that waits, and returns what the student has been sent since the emails were held. */
+    private List<Kind> sentTo(Student student) {
+        sentLate.addAll(mailbox.sendQueued(Integer.MAX_VALUE));
+        return sentLate.stream()
+                .flatMap(email -> email.parts().stream())
+                .filter(part -> part.recipient().id().equals(student.id()))
+                .map(part -> part.notice().kind())
+                .toList();
+    }
+}
