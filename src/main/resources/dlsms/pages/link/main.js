@@ -82,12 +82,10 @@ function linkView(shown) {
   return html`
     ${place ? html`<small>${place}</small>` : nothing}
     ${shown.seat ? html`<h1>${shown.seat}</h1>` : title(shown.waiting && say('link.waitlist'))}
-    <div class="facts" role="status">
-      <p class="state ${isDone ? 'free' : ''}">${headline}</p>
-      ${lines.filter(Boolean).map((line) => html`<p>${line}</p>`)}
-      ${warning ? html`<p><b>${warning}</b></p>` : nothing}
-      ${step ? html`<p class="next-step">${step}</p>` : nothing}
-    </div>
+    <p class="state ${isDone ? 'free' : ''}" role="status">${headline}</p>
+    ${lines.filter(Boolean).map((line) => html`<p>${line}</p>`)}
+    ${warning ? html`<p><b>${warning}</b></p>` : nothing}
+    ${step ? html`<p class="next-step">${step}</p>` : nothing}
     ${
       button
         ? html`<button class="main wide" ?disabled=${isBusy} @click=${() => requestLink(':use')}>${button}</button>`

@@ -47,7 +47,8 @@ export function signInPage(enter) {
       ${errorAlert()}
       ${
         methods?.university
-          ? html`<p class="university" @click=${() => saveReturnFragment(location.hash)}>${universityLinks(methods)}</p>`
+          ? html`<p class="university" @click=${() => saveReturnFragment(location.hash)}>
+            ${universityLinks(methods)}</p>`
           : nothing
       }
       ${

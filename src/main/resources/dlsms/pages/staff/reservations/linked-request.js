@@ -100,5 +100,9 @@ const requestDialog = (outcome, request) =>
   form(
     say('staff.request-title'),
     html`<p role="status"><b>${outcome}</b></p>
-      ${request ? html`<p>${branchName()}<br>${seatOf(request)}<br>${periodText(request)}<br>${request.user_name}</p>` : nothing}`,
+      ${
+        request
+          ? html`<p>${branchName()}<br>${seatOf(request)}<br>${periodText(request)}<br>${request.user_name}</p>`
+          : nothing
+      }`,
   );
