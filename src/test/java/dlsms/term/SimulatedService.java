@@ -141,8 +141,7 @@ final class SimulatedService {
         Instant deadline = state().nextDeadline().orElse(Instant.MAX);
         due = state().draws().nextDueTime().filter(deadline::isAfter).orElse(deadline);
         var entry = new OutboxEntry(new LogPosition(1, ++index), now(), actor, events);
-        var step =
-                new Step(now(), actor, command, outcome, events, PersonalNotices.of(entry, Optional.of(user -> true)));
+        var step = new Step(now(), actor, command, outcome, events, PersonalNotices.forMessages(entry));
         observer.accept(step);
         return step;
     }

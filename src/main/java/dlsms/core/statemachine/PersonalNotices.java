@@ -14,7 +14,6 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.NoticeId;
-import dlsms.core.model.value.UserId;
 import dlsms.core.storage.Outbox;
 import dlsms.engine.raft.LogPosition;
 import java.time.Instant;
@@ -24,7 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /** Derives users' notices from this node's outbox. Reads the disk, so it must not run on the main loop's thread. */
 public final class PersonalNotices {
@@ -48,37 +47,36 @@ public final class PersonalNotices {
 
     /** Returns the notices for the next batch of entries after {@code index}. Skips entries no longer in the outbox. */
     public Batch after(long index) {
-        return after(index, Optional.empty());
+        return after(index, PersonalNotices::forPages);
     }
 
-    /**
-     * Like {@link #after(long)}, but includes the notices that are sent only as messages.
-     *
-     * @param wantsOwnActions selects the users who want messages about their own actions
-     */
-    public Batch forMessages(long index, Predicate<UserId> wantsOwnActions) {
-        return after(index, Optional.of(wantsOwnActions));
+    /** Like {@link #after(long)}, but includes the notices that are sent only as messages. */
+    public Batch forMessages(long index) {
+        return after(index, PersonalNotices::forMessages);
     }
 
-    /** @param messageFilter empty to return only the notices shown on the website */
-    private Batch after(long index, Optional<Predicate<UserId>> messageFilter) {
+    private Batch after(long index, Function<OutboxEntry, List<PersonalNotice>> noticesOf) {
         Outbox.Batch batch = outbox.after(index, BATCH_ENTRIES_MAX, BATCH_BYTES_MAX);
         List<PersonalNotice> notices = new ArrayList<>();
         List<RuleChange> ruleChanges = new ArrayList<>();
         for (OutboxEntry entry : batch.entries()) {
-            notices.addAll(of(entry, messageFilter));
+            notices.addAll(noticesOf.apply(entry));
             RuleChange.of(entry).ifPresent(ruleChanges::add);
         }
         return new Batch(notices, ruleChanges, batch.through(), batch.after() - index);
     }
 
-    /**
-     * Returns the notices of one log entry.
-     *
-     * @param messageFilter if present, matching users also get notices about their own actions. If empty, only the
-     *     notices for the website are returned
-     */
-    public static List<PersonalNotice> of(OutboxEntry entry, Optional<Predicate<UserId>> messageFilter) {
+    /** Returns the notices of one log entry that the pages show. */
+    public static List<PersonalNotice> forPages(OutboxEntry entry) {
+        return of(entry, false);
+    }
+
+    /** Returns all notices of one log entry, including those about users' own actions. */
+    public static List<PersonalNotice> forMessages(OutboxEntry entry) {
+        return of(entry, true);
+    }
+
+    private static List<PersonalNotice> of(OutboxEntry entry, boolean isForMessages) {
         List<PersonalNotice> notices = new ArrayList<>();
         Map<Integer, PersonalNotice> loanNotices = LoanNotices.of(entry);
         Set<WaitlistEntry> withdrawnOffers = immediatelyWithdrawnOffers(entry);
@@ -86,21 +84,22 @@ public final class PersonalNotices {
             var id = new NoticeId(entry.position().index(), i + 1);
             LibraryEvent event = entry.events().get(i);
             toNotice(entry, event, id, withdrawnOffers)
-                    .or(() -> messageFilter.flatMap(wantsOwnActions -> event.recordChange()
+                    .or(() -> event.recordChange()
+                            .filter(_ -> isForMessages)
                             .flatMap(changed -> offerExpiredNotice(entry, changed, id)
-                                    .or(() -> ownActionNotice(entry, changed, id, wantsOwnActions))
-                                    .or(() -> changedStepNotice(entry, changed, id)))))
+                                    .or(() -> ownActionNotice(entry, changed, id))
+                                    .or(() -> changedStepNotice(entry, changed, id))))
                     .ifPresent(notices::add);
             Optional.ofNullable(loanNotices.get(i))
-                    .filter(notice -> messageFilter.isPresent()
-                            || notice.loan().orElseThrow().step().isShownOnPages())
+                    .filter(notice ->
+                            isForMessages || notice.loan().orElseThrow().step().isShownOnPages())
                     .ifPresent(notices::add);
         }
-        notices.addAll(RoomNotices.of(entry, messageFilter));
-        if (messageFilter.isPresent()) {
+        notices.addAll(RoomNotices.of(entry, isForMessages));
+        if (isForMessages) {
             notices.addAll(CalendarNotices.of(entry, notices));
         }
-        if (messageFilter.isPresent() && !notices.isEmpty()) {
+        if (isForMessages && !notices.isEmpty()) {
             notices.replaceAll(new ReplacedReservations(entry)::addReplacedId);
             notices.replaceAll(new EntryDetails(entry)::addDetails);
         }
@@ -112,7 +111,7 @@ public final class PersonalNotices {
 
     /** Returns the notices for the website that these events would cause. Their ids have no meaning. */
     public static List<PersonalNotice> preview(Actor actor, Instant now, List<LibraryEvent> events) {
-        return of(new OutboxEntry(new LogPosition(0, 0), now, actor, events), Optional.empty());
+        return forPages(new OutboxEntry(new LogPosition(0, 0), now, actor, events));
     }
 
     private static Optional<PersonalNotice> toNotice(
@@ -424,11 +423,10 @@ public final class PersonalNotices {
      * regardless of who recorded it.
      */
     private static Optional<PersonalNotice> ownActionNotice(
-            OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id, Predicate<UserId> wantsOwnActions) {
+            OutboxEntry entry, LibraryEvent.Changed changed, NoticeId id) {
         boolean isCheckIn = changed.cause() == Cause.CHECKED_IN || changed.cause() == Cause.SAT_DOWN;
         return changed.record() instanceof Reservation reservation
                         && (isCheckIn || entry.actor().user().equals(reservation.user()))
-                        && wantsOwnActions.test(reservation.user())
                 ? ownActionKind(changed).map(kind -> reservationNotice(entry, reservation, kind, id))
                 : Optional.empty();
     }

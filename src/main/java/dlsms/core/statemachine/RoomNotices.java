@@ -15,8 +15,6 @@ import dlsms.core.model.value.UserId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Derives one log entry's notices for guests and for the staff who approve rooms.
@@ -34,11 +32,8 @@ final class RoomNotices {
         this.entry = entry;
     }
 
-    /**
-     * @param messageFilter selects the guests who want a message when they accept or decline an invitation. If empty,
-     *     only the notices for the website are returned
-     */
-    static List<PersonalNotice> of(OutboxEntry entry, Optional<Predicate<UserId>> messageFilter) {
+    /** @param isForMessages whether to include the notices that the pages don't show */
+    static List<PersonalNotice> of(OutboxEntry entry, boolean isForMessages) {
         List<LibraryEvent.Changed> roomChanges = new ArrayList<>();
         for (LibraryEvent event : entry.events()) {
             if (event instanceof LibraryEvent.Changed changed && concernsParty(changed)) {
@@ -46,15 +41,15 @@ final class RoomNotices {
             }
         }
         // The order matters, because notices are numbered as they are added, and a notice must have the same id in
-        // every release and under all user settings. So the notices that depend on user settings come last.
+        // every release, on the pages and in messages. So the notices that are only for messages come last.
         var collector = new RoomNotices(entry);
         roomChanges.forEach(collector::addInvitations);
         roomChanges.forEach(collector::addChanges);
         roomChanges.forEach(collector::addApprovalRequest);
-        messageFilter.ifPresent(wantsOwnActions -> {
+        if (isForMessages) {
             roomChanges.forEach(collector::addEarlierDeadline);
-            roomChanges.forEach(changed -> collector.addOwnAnswer(changed, wantsOwnActions));
-        });
+            roomChanges.forEach(collector::addOwnAnswer);
+        }
         return collector.notices;
     }
 
@@ -177,7 +172,7 @@ final class RoomNotices {
         return Policy.DEFAULT.partyDeadline(room, room.party().confirmBy().orElseThrow());
     }
 
-    private void addOwnAnswer(LibraryEvent.Changed changed, Predicate<UserId> wantsOwnActions) {
+    private void addOwnAnswer(LibraryEvent.Changed changed) {
         if (changed.cause() != Cause.GUEST_CONFIRMED && changed.cause() != Cause.GUEST_DECLINED) {
             return;
         }
@@ -185,10 +180,14 @@ final class RoomNotices {
         List<UserId> currentGuests = after.party().confirmedGuests();
         List<UserId> before =
                 ((Reservation) changed.before().orElseThrow()).party().confirmedGuests();
+        addNotices(without(currentGuests, before), Kind.OWN_ACCEPTED, after);
+        // A block also withdraws a confirmation, but that is not the guest's own action.
         addNotices(
-                without(currentGuests, before).stream().filter(wantsOwnActions).toList(), Kind.OWN_ACCEPTED, after);
-        addNotices(
-                without(before, currentGuests).stream().filter(wantsOwnActions).toList(), Kind.OWN_DECLINED, after);
+                without(before, currentGuests).stream()
+                        .filter(entry.actor().user()::equals)
+                        .toList(),
+                Kind.OWN_DECLINED,
+                after);
     }
 
     private void addNotices(List<UserId> users, Kind kind, Reservation room) {

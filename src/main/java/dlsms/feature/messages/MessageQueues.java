@@ -226,7 +226,7 @@ public final class MessageQueues {
         long index = 0;
         long appliedIndex = gateway.appliedIndex();
         while (index < appliedIndex && found.size() <= REPLAY_NOTICES_MAX) {
-            PersonalNotices.Batch batch = notices.forMessages(index, user -> webhook.ownActions());
+            PersonalNotices.Batch batch = notices.forMessages(index);
             batch.notices().stream()
                     .filter(notice ->
                             webhook.isSubscribedTo(notice) && !notice.time().isBefore(from))

@@ -90,7 +90,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
                     .containsExactlyElementsOf(expected);
             assertThat(take(table.toString(), false).counts().unchanged()).isEqualTo(1_200);
         }
-        assertThat(one.personalNotices().forMessages(0, user -> true).notices())
+        assertThat(one.personalNotices().forMessages(0).notices())
                 .as("notices, apart from those for emailed calendar entries")
                 .allMatch(notice -> notice.kind() == PersonalNotice.Kind.CALENDAR_UPDATE);
     }

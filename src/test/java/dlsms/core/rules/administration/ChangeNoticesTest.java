@@ -222,8 +222,7 @@ class ChangeNoticesTest {
         int before = library.events.size();
         assertThat(library.does(command)).isNotInstanceOf(Outcome.Rejected.class);
         List<LibraryEvent> events = List.copyOf(library.events.subList(before, library.events.size()));
-        return PersonalNotices.of(
-                new OutboxEntry(new LogPosition(1, 1), library.now(), Library.STAFF.withReason("Note"), events),
-                Optional.empty());
+        return PersonalNotices.forPages(
+                new OutboxEntry(new LogPosition(1, 1), library.now(), Library.STAFF.withReason("Note"), events));
     }
 }

@@ -355,7 +355,7 @@ class DisplacedRequestsTest {
                 .extracting(entry -> entry.user())
                 .containsExactly(cem.id());
         var entry = new OutboxEntry(new LogPosition(1, 1), library.now(), Library.STAFF, List.copyOf(library.events));
-        assertThat(PersonalNotices.of(entry, Optional.empty()))
+        assertThat(PersonalNotices.forPages(entry))
                 .extracting(PersonalNotice::user, PersonalNotice::kind)
                 .contains(tuple(cem.id(), PersonalNotice.Kind.SEAT_FREE))
                 .doesNotContain(
@@ -431,7 +431,7 @@ class DisplacedRequestsTest {
                 library.now(),
                 Library.STAFF,
                 List.copyOf(library.events.subList(before, library.events.size())));
-        assertThat(PersonalNotices.of(entry, Optional.empty()))
+        assertThat(PersonalNotices.forPages(entry))
                 .extracting(PersonalNotice::user, PersonalNotice::kind)
                 .contains(tuple(ann.id(), PersonalNotice.Kind.WAITS_ON));
     }

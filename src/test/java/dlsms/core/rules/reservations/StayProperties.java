@@ -25,7 +25,6 @@ import dlsms.engine.raft.LogPosition;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -80,7 +79,7 @@ class StayProperties {
             List<LibraryEvent> events = List.copyOf(library.events.subList(before, library.events.size()));
             events.forEach(event -> Library.reservationOf(event).ifPresent(each -> all.put(each.id(), each)));
             var entry = new OutboxEntry(new LogPosition(1, before + 1), library.now(), step.toActor(), events);
-            for (PersonalNotice notice : PersonalNotices.of(entry, Optional.of(user -> true))) {
+            for (PersonalNotice notice : PersonalNotices.forMessages(entry)) {
                 notice.replaces()
                         .ifPresent(old ->
                                 assertThat(all.get(old).status().isOpen()).isFalse());

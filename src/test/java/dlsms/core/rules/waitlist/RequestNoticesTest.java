@@ -43,7 +43,7 @@ class RequestNoticesTest {
 
     @BeforeEach
     void listen() {
-        campus.library.setEntryListener(entry -> notices.addAll(PersonalNotices.of(entry, Optional.empty())));
+        campus.library.setEntryListener(entry -> notices.addAll(PersonalNotices.forPages(entry)));
     }
 
     @Test

@@ -47,7 +47,7 @@ class WaitlistTimersTest {
 
     @BeforeEach
     void listen() {
-        library.setEntryListener(entry -> notices.addAll(PersonalNotices.of(entry, Optional.empty())));
+        library.setEntryListener(entry -> notices.addAll(PersonalNotices.forPages(entry)));
     }
 
     @Test
@@ -241,7 +241,7 @@ class WaitlistTimersTest {
         old.library.waits(old.ann.id().value(), DESK.value(), afternoon.start());
         old.waitsUntil("2026-04-01 08:00");
         assertThat(old.library.state.nextDeadline()).isEmpty();
-        old.library.setEntryListener(entry -> notices.addAll(PersonalNotices.of(entry, Optional.empty())));
+        old.library.setEntryListener(entry -> notices.addAll(PersonalNotices.forPages(entry)));
 
         old.library.does(new LibraryCommand.RaiseLevel(Level.NEWEST, 0));
         old.library.tick();

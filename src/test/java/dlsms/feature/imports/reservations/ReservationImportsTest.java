@@ -125,7 +125,7 @@ class ReservationImportsTest extends ReservationImportFixture {
         String rows = row(1, 1, 2, "completed") + row(2, 4, 5, "no-show") + row(3, 6, 7, "cancelled");
 
         assertThat(take(TITLES + rows, false).counts().added()).isEqualTo(3);
-        assertThat(one.personalNotices().forMessages(0, user -> true).notices()).isEmpty();
+        assertThat(one.personalNotices().forMessages(0).notices()).isEmpty();
         Instant now = one.clock.now();
         ok(propose(ALICE, new LibraryCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(now, now.plusSeconds(60)))));
         assertThat(take(ALICE, (TITLES + row(4, 1, 2, "completed")).getBytes(StandardCharsets.UTF_8), false))

@@ -144,6 +144,17 @@ class EmailedEntriesTest {
     }
 
     @Test
+    void blockedGuestIsNotToldThatHeHasDeclined() {
+        emailedMeeting();
+        var block = UserChange.NONE.withBlocked(Optional.of(true));
+
+        step(() -> campus.library.does(new LibraryCommand.ChangeUser(ben.id(), block)));
+
+        assertThat(mailbox.of(ben, Kind.OWN_DECLINED)).isEmpty();
+        assertThat(calendars.get(ben.id()).entries()).isEmpty();
+    }
+
+    @Test
     void approvedRoomIsRemovedWhenItsHostCancels() {
         choose(ann, "reservations:none");
         campus.sets("{approval_hours: 1}");

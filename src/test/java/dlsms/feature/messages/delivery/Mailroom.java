@@ -97,7 +97,7 @@ public final class Mailroom {
     }
 
     private Stream<IdentifiedNotice> notices(OutboxEntry entry) {
-        List<PersonalNotice> ofEvents = PersonalNotices.of(entry, Optional.of(user -> true));
+        List<PersonalNotice> ofEvents = PersonalNotices.forMessages(entry);
         Stream<IdentifiedNotice> ofRules = RuleChange.of(entry).stream()
                 .flatMap(change -> ChangedSteps.notices(
                         change,

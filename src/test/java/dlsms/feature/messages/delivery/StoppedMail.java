@@ -38,7 +38,7 @@ final class StoppedMail {
             return;
         }
         var factory = new MessageFactory(library.state, Set.of(MessageChannel.MAIL));
-        List<QueuedMessage> messages = PersonalNotices.of(entry, Optional.of(user -> false)).stream()
+        List<QueuedMessage> messages = PersonalNotices.forMessages(entry).stream()
                 .flatMap(notice -> factory.create(notice, Integer.toString(++queuedCount)))
                 .toList();
         if (!messages.isEmpty()) {
