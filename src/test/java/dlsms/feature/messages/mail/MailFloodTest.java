@@ -161,7 +161,7 @@ class MailFloodTest {
         sendDue();
         assertThat(mail.received()).hasSize(BULK_SHARE);
         long earlyReminders = count(EARLY_REMINDER);
-        assertThat(earlyReminders).isEqualTo(BULK_SHARE - 2); // beside the offer and the confirmed cancellation
+        assertThat(earlyReminders).isEqualTo(BULK_SHARE - 1); // beside the offer; the cancellation can wait longer
 
         advanceTo(slot.start().minus(Duration.ofMinutes(15)));
         mail.runRound();
@@ -169,7 +169,7 @@ class MailFloodTest {
         offerOvertakes(2, 2);
         sendDue();
         assertThat(mail.received()).hasSize(BULK_SHARE + REMINDER_SHARE);
-        assertThat(count(USUAL_REMINDER)).isEqualTo(REMINDER_SHARE - 1);
+        assertThat(count(USUAL_REMINDER)).isEqualTo(REMINDER_SHARE - 2); // beside the offer and that cancellation
         assertThat(count(EARLY_REMINDER)).as("too late now").isEqualTo(earlyReminders);
 
         waitFor(3);
