@@ -30,11 +30,6 @@ public record Offer(SeatId seat, Slot slot, Instant until, Kind kind, boolean is
         this(seat, slot, until, kind, false);
     }
 
-    /** Creates an offer with a deadline. */
-    public Offer(SeatId seat, Slot slot, Instant until, boolean held) {
-        this(seat, slot, until, held ? Kind.HELD : Kind.EXPIRING);
-    }
-
     public boolean held() {
         return kind == Kind.HELD;
     }

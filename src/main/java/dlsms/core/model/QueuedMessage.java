@@ -57,11 +57,19 @@ public record QueuedMessage(
 
     /** Returns whether the message's time has passed, so that it goes after all others. */
     public boolean isLateAt(Instant time) {
-        return !ReadingDeadlines.needsAnswer(notice) && readBy().isBefore(time);
+        return !ReadingDeadlines.needsAnswer(notice) && !holdsUpDeadline() && readBy().isBefore(time);
+    }
+
+    /** Returns whether a reservation's deadline waits for this message, which doesn't need an answer. */
+    public boolean holdsUpDeadline() {
+        return channel != MessageChannel.WEBHOOK && !needsAnswer() && ReadingDeadlines.holdsUpDeadline(notice);
     }
 
     /** Returns how long the message can wait, which is without end once it is late. */
     public Duration timeLeftAt(Instant time) {
+        if (holdsUpDeadline() && readBy().isBefore(time)) {
+            return Policy.DEFAULT.noShowGrace(); // the deadline has been postponed by about this much
+        }
         return isLateAt(time) ? ChronoUnit.FOREVER.getDuration() : Duration.between(time, readBy());
     }
 

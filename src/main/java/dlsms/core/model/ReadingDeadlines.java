@@ -46,14 +46,20 @@ public final class ReadingDeadlines {
         if (notice.kind() == PersonalNotice.Kind.PASSWORD_SET) {
             return Optional.of(notice.time().plus(SECURITY_DELAY));
         }
-        // A meeting goes on without a guest who is no longer invited, so its deadlines don't concern that guest.
-        return reservationDeadline(notice)
-                .filter(_ -> notice.kind() != PersonalNotice.Kind.MEETING_CANCELLED)
-                .or(() -> periodStart(notice));
+        return reservationDeadline(notice).or(() -> periodStart(notice));
     }
 
+    /** Returns whether the notice tells of a deadline that keeps a reservation, and that waits for the notice. */
+    public static boolean holdsUpDeadline(PersonalNotice notice) {
+        return !notice.kind().isReminder() && reservationDeadline(notice).isPresent();
+    }
+
+    /** Somebody who is seated has no deadline, and neither has a guest who is no longer invited. */
     private static Optional<Instant> reservationDeadline(PersonalNotice notice) {
-        return notice.reservation().flatMap(Policy.DEFAULT::nextDeadline);
+        return notice.reservation()
+                .filter(told -> told.isAway() || told.status() == Reservation.Status.CONFIRMED)
+                .filter(_ -> notice.kind() != PersonalNotice.Kind.MEETING_CANCELLED)
+                .flatMap(Policy.DEFAULT::nextDeadline);
     }
 
     private static Optional<Instant> periodStart(PersonalNotice notice) {

@@ -131,7 +131,7 @@ public enum Refusal {
      * The undo is not possible. Users can undo only their own cancellation or check-out, only once, and only before the
      * reservation's original end.
      */
-    CANNOT_UNDO(Kind.PRECONDITION, "This reservation has no cancellation or check-out that can still be undone"),
+    CANNOT_UNDO(Kind.PRECONDITION, "This reservation has no cancellation, move or check-out that can still be undone"),
     /** A reservation that has begun cannot be moved to another time. */
     ALREADY_BEGUN(Kind.PRECONDITION, "The reservation has begun, so only its seat and its end can be changed"),
     /** Only fixed periods can be reserved. Reports these periods and the start of the next one. */

@@ -11,7 +11,6 @@ import dlsms.core.model.StateRecord;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.state.LibraryState;
-import dlsms.core.model.value.MessageChannel;
 import dlsms.core.rules.context.DelayedMessages;
 import dlsms.core.rules.context.RuleContext;
 import dlsms.core.rules.loans.PlaceOfferDeadlines;
@@ -43,9 +42,8 @@ public final class DeadlineRestarts {
         }
         List<PersonalNotice> delayed = settle.sent().stream()
                 .flatMap(id -> context.state().messages().get(id).stream())
-                .filter(message -> message.channel() != MessageChannel.WEBHOOK)
+                .filter(this::restartsDeadlines)
                 .map(QueuedMessage::notice)
-                .filter(notice -> DelayedMessages.isDelayed(context, notice))
                 .toList();
         Map<StateRecord, StateRecord> restarted = new LinkedHashMap<>();
         for (PersonalNotice notice : delayed) {
@@ -59,6 +57,11 @@ public final class DeadlineRestarts {
             }
         });
         return events;
+    }
+
+    /** Returns whether {@code whenTold} applies to the message's notice if it is sent now. */
+    public boolean restartsDeadlines(QueuedMessage message) {
+        return DelayedMessages.isDelayed(context, message);
     }
 
     /** Returns the records whose deadline the notice may state. */
@@ -81,23 +84,21 @@ public final class DeadlineRestarts {
         };
     }
 
-    /** Returns the reservation as it will be if the notice is sent now. */
+    /** Returns the reservation as it will be once the delayed notice is sent. */
     public Reservation whenTold(PersonalNotice notice, Reservation reservation) {
-        return DelayedMessages.isDelayed(context, notice) && DelayedMessages.isAbout(notice, reservation)
+        return DelayedMessages.isAbout(notice, reservation)
                 ? new DeadlineExtensions(context.state().policy()).restartFor(context, reservation, notice)
                 : reservation;
     }
 
-    /** Returns the entry as it will be if the notice is sent now. */
+    /** Returns the entry as it will be once the delayed notice is sent. */
     public WaitlistEntry whenTold(PersonalNotice notice, WaitlistEntry entry) {
-        return DelayedMessages.isDelayed(context, notice) && DelayedMessages.isAbout(notice, entry)
-                ? OfferDeadlines.restart(context, entry)
-                : entry;
+        return DelayedMessages.isAbout(notice, entry) ? OfferDeadlines.restart(context, entry) : entry;
     }
 
-    /** Returns the application as it will be if the notice is sent now. */
+    /** Returns the application as it will be once the delayed notice is sent. */
     public Application whenTold(PersonalNotice notice, Application application) {
-        return DelayedMessages.isDelayed(context, notice) && DelayedMessages.isAbout(notice, application)
+        return DelayedMessages.isAbout(notice, application)
                 ? PlaceOfferDeadlines.restart(context, application)
                 : application;
     }

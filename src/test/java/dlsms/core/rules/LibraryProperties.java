@@ -103,7 +103,7 @@ class LibraryProperties {
                     && !right.events().isEmpty()
                     && entry.requestedPeriod().isPresent()) {
                 SeatId seat = entry.seat().orElse(new SeatId(1));
-                var offer = new Offer(seat, entry.requestedPeriod().get(), now.plusSeconds(900), true);
+                var offer = new Offer(seat, entry.requestedPeriod().get(), now.plusSeconds(900), Offer.Kind.HELD);
                 WaitlistEntry notified = entry.withNotifiedAt(now).with(Optional.of(offer));
                 return right.with(LibraryEvent.WaiterNotified.of(entry, notified, seat, ""));
             }

@@ -51,7 +51,7 @@ class CommandAnswerTest {
             Optional.empty(),
             NOON,
             Optional.of(NOON),
-            Optional.of(new Offer(new SeatId(2), SLOT, NOON, true)),
+            Optional.of(new Offer(new SeatId(2), SLOT, NOON, Offer.Kind.HELD)),
             "");
 
     /** Returns at least one outcome of each type, as {@link #examplesCoverEveryOutcomeType} checks. */

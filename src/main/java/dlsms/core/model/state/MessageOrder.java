@@ -13,7 +13,8 @@ import java.util.stream.StreamSupport;
 
 /**
  * The messages of one channel, ordered by {@link QueuedMessage#readBy}. Once that time has passed, a message that asks
- * for an answer goes before all others, and any other message goes after them. Not thread-safe.
+ * for an answer goes before all others, followed by those that hold up a deadline. Any other message goes last. Not
+ * thread-safe.
  */
 final class MessageOrder {
 
@@ -34,12 +35,15 @@ final class MessageOrder {
 
     private final NavigableMap<Position, QueuedMessage> all = new TreeMap<>(Position.ORDER);
     private final NavigableMap<Position, QueuedMessage> needingAnswer = new TreeMap<>(Position.ORDER);
+    private final NavigableMap<Position, QueuedMessage> holdingUpDeadline = new TreeMap<>(Position.ORDER);
 
     void add(QueuedMessage message) {
         var position = Position.of(message);
         all.put(position, message);
         if (ReadingDeadlines.needsAnswer(message.notice())) {
             needingAnswer.put(position, message);
+        } else if (message.holdsUpDeadline()) {
+            holdingUpDeadline.put(position, message);
         }
     }
 
@@ -47,6 +51,7 @@ final class MessageOrder {
         var position = Position.of(message);
         all.remove(position);
         needingAnswer.remove(position);
+        holdingUpDeadline.remove(position);
     }
 
     int size() {
@@ -57,16 +62,18 @@ final class MessageOrder {
         var present = Position.firstAt(now);
         return Stream.concat(
                 Stream.concat(
-                        stream(needingAnswer.headMap(present).values()),
+                        Stream.concat(
+                                stream(needingAnswer.headMap(present).values()),
+                                stream(holdingUpDeadline.headMap(present).values())),
                         stream(all.tailMap(present).values())),
                 stream(all.headMap(present).values()).filter(message -> message.isLateAt(now)));
     }
 
-    /** Leaves out the messages that need an answer. */
+    /** Leaves out the messages that need an answer, and those for which a deadline is already waiting. */
     Stream<QueuedMessage> leastUrgentFirst(Instant now) {
         var present = Position.firstAt(now);
         return Stream.concat(
-                        stream(all.headMap(present).values()),
+                        stream(all.headMap(present).values()).filter(message -> message.isLateAt(now)),
                         stream(all.tailMap(present, true).descendingMap().values()))
                 .filter(message -> !message.needsAnswer());
     }

@@ -2,6 +2,7 @@ package dlsms.core.rules.context;
 
 import dlsms.core.model.Application;
 import dlsms.core.model.Guest;
+import dlsms.core.model.MessagePreferences;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Reservation;
@@ -22,10 +23,29 @@ public final class DelayedMessages {
 
     private DelayedMessages() {}
 
-    /** Returns whether a message that hasn't been sent until now is late. */
-    public static boolean isDelayed(RuleContext context, PersonalNotice notice) {
+    /** Returns whether a message that hasn't been sent until now is late, and its reader depends on it. */
+    public static boolean isDelayed(RuleContext context, QueuedMessage message) {
         return context.has(Behaviour.FAIR_DEADLINES)
-                && notice.time().plus(DELAY_TOLERATED).isBefore(context.now());
+                && message.notice().time().plus(DELAY_TOLERATED).isBefore(context.now())
+                && isReliedOn(context, message);
+    }
+
+    /** One of several browsers can be unreachable for days, so a push notification counts only without an email. */
+    private static boolean isReliedOn(RuleContext context, QueuedMessage message) {
+        return switch (message.channel()) {
+            case MAIL -> true;
+            case PHONE ->
+                context.state()
+                        .user(message.notice().user())
+                        .filter(user -> MessagePreferences.canReceive(user, MessageChannel.MAIL)
+                                && MessagePreferences.channelsFor(
+                                                user,
+                                                message.notice(),
+                                                context.state().messageDefaults())
+                                        .contains(MessageChannel.MAIL))
+                        .isEmpty();
+            case WEBHOOK -> false;
+        };
     }
 
     /** Returns whether the message with the entry's offer is delayed. */
@@ -43,14 +63,14 @@ public final class DelayedMessages {
         MessageQueue queue = context.state().messages();
         // Approvers are not stored with the room. The search of the whole queue happens only when a request expires.
         Stream<QueuedMessage> candidates = reservation.awaitsApproval()
-                ? queue.all().stream().filter(message -> message.channel() != MessageChannel.WEBHOOK)
+                ? queue.all().stream()
                 : Stream.concat(
                                 Stream.of(reservation.user()),
                                 reservation.party().distinctGuests().stream().map(Guest::user))
                         .flatMap(queue::queuedFor);
         return candidates
+                .filter(message -> isAbout(message.notice(), reservation) && isDelayed(context, message))
                 .map(QueuedMessage::notice)
-                .filter(notice -> isAbout(notice, reservation) && isDelayed(context, notice))
                 .toList();
     }
 
@@ -58,8 +78,8 @@ public final class DelayedMessages {
         return context.state()
                 .messages()
                 .queuedFor(user)
-                .map(QueuedMessage::notice)
-                .filter(notice -> isDelayed(context, notice));
+                .filter(message -> isDelayed(context, message))
+                .map(QueuedMessage::notice);
     }
 
     public static boolean isAbout(PersonalNotice notice, WaitlistEntry entry) {

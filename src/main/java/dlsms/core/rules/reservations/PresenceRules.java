@@ -17,7 +17,6 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.context.Decision;
 import dlsms.core.rules.context.RuleContext;
-import dlsms.core.rules.eligibility.LocalDayRules;
 import dlsms.core.rules.presence.BreakDeadlines;
 import dlsms.core.rules.presence.ProofRules;
 import java.time.Duration;
@@ -30,9 +29,6 @@ import java.util.Optional;
 public final class PresenceRules {
 
     private static final Duration REPORT_INTERVAL_MIN = Duration.ofHours(1);
-
-    /** The time for answering a report of an empty seat, if the place allows no breaks. */
-    private static final Duration DEFAULT_RESPONSE_TIME = Duration.ofMinutes(15);
 
     private final ArrivalRules arrivalRules;
 
@@ -99,10 +95,8 @@ public final class PresenceRules {
     }
 
     private static Decision markReportedEmpty(RuleContext context, Reservation occupied) {
-        Duration responseTime =
-                LocalDayRules.breakLength(context, occupied, context.now()).orElse(DEFAULT_RESPONSE_TIME);
-        Reservation reportedReservation = occupied.withCheckInDeadline(Optional.of(
-                        BreakDeadlines.returnBy(context, occupied, context.now().plus(responseTime))))
+        Reservation reportedReservation = occupied.withCheckInDeadline(
+                        Optional.of(BreakDeadlines.answerReportBy(context, occupied)))
                 .with(occupied.details().with(new ReservationDetails.EmptyReport(context.now(), true)));
         return Decision.of(
                 new Outcome.Changed(reportedReservation),

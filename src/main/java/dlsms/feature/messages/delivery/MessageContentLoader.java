@@ -42,6 +42,7 @@ final class MessageContentLoader {
 
     private final LibraryState state;
     private final Instant now;
+    private final DeadlineRestarts restarts;
     private final Translations translations;
     private final Optional<URI> siteUrl;
     private final LinkFactory linkFactory;
@@ -58,6 +59,7 @@ final class MessageContentLoader {
             LinkFactory linkFactory) {
         this.state = state;
         this.now = now;
+        this.restarts = new DeadlineRestarts(state, now);
         this.translations = translations;
         this.siteUrl = siteUrl;
         this.linkFactory = linkFactory;
@@ -88,7 +90,7 @@ final class MessageContentLoader {
         var factory = new MessageFactory(state, Set.of(message.channel()));
         return factory.refreshForUser(message.notice())
                 .map(this::withCurrentReservation)
-                .map(this::withRestartedDeadline)
+                .map(notice -> restarts.restartsDeadlines(message) ? withRestartedDeadline(notice) : notice)
                 .filter(notice ->
                         notice.kind() != PersonalNotice.Kind.NEXT_STEP_CHANGED || isWorthTelling(nextStep(notice)))
                 .map(message::withNotice);
@@ -134,7 +136,6 @@ final class MessageContentLoader {
 
     /** A delayed message states the deadline that the rules will set once it is sent. */
     private PersonalNotice withRestartedDeadline(PersonalNotice notice) {
-        var restarts = new DeadlineRestarts(state, now);
         if (notice.reservation().isPresent()) {
             return notice.withReservation(
                     restarts.whenTold(notice, notice.reservation().get()));
@@ -146,8 +147,11 @@ final class MessageContentLoader {
                     .map(offered -> notice.withApplication(restarts.whenTold(notice, offered)))
                     .orElse(notice);
         }
-        return OpenOffers.whenTold(state, notice, now)
-                .map(entry -> OpenOffers.withDeadlineOf(notice, entry))
+        if (notice.kind() != PersonalNotice.Kind.SEAT_FREE) {
+            return notice;
+        }
+        return OpenOffers.find(state, notice)
+                .map(entry -> OpenOffers.withDeadlineOf(notice, restarts.whenTold(notice, entry)))
                 .orElse(notice);
     }
 
@@ -219,7 +223,7 @@ final class MessageContentLoader {
                 furtherDates,
                 step,
                 actions.stream().map(ActionLink::action).toList(),
-                OpenOffers.terms(state, notice, now),
+                OpenOffers.terms(state, message, now),
                 PartyNames.read(state, notice, user));
     }
 

@@ -3,6 +3,7 @@ package dlsms.feature.messages.delivery;
 import dlsms.core.model.Offer;
 import dlsms.core.model.OfferResult;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.SeatId;
@@ -34,17 +35,20 @@ final class OpenOffers {
         return notice.withUntil(entry.offer().flatMap(Offer::deadline));
     }
 
-    /** Returns the entry as it will be if the notice is sent now. Returns empty for other kinds of notice. */
-    static Optional<WaitlistEntry> whenTold(LibraryState state, PersonalNotice notice, Instant now) {
-        return notice.kind() == PersonalNotice.Kind.SEAT_FREE
-                ? find(state, notice).map(entry -> new DeadlineRestarts(state, now).whenTold(notice, entry))
-                : Optional.empty();
-    }
-
-    static Optional<OfferTerms> terms(LibraryState state, PersonalNotice notice, Instant now) {
-        return whenTold(state, notice, now)
+    static Optional<OfferTerms> terms(LibraryState state, QueuedMessage message, Instant now) {
+        PersonalNotice notice = message.notice();
+        if (notice.kind() != PersonalNotice.Kind.SEAT_FREE) {
+            return Optional.empty();
+        }
+        var restarts = new DeadlineRestarts(state, now);
+        return find(state, notice)
+                .map(entry -> restarts.restartsDeadlines(message) ? restarts.whenTold(notice, entry) : entry)
                 .flatMap(entry -> entry.offer()
-                        .map(offer -> new OfferTerms(offer.held(), offer.keepsPosition(), givenUp(state, entry, now))));
+                        .map(offer -> new OfferTerms(
+                                offer.held(),
+                                offer.keepsPosition(),
+                                offer.slot().end(),
+                                givenUp(state, entry, now))));
     }
 
     private static Optional<OfferTerms.OwnSeat> givenUp(LibraryState state, WaitlistEntry entry, Instant now) {
@@ -52,6 +56,7 @@ final class OpenOffers {
             return Optional.empty();
         }
         return state.seat(move.reservation().seat())
+                .filter(seat -> !seat.id().equals(entry.offer().orElseThrow().seat()))
                 .map(seat -> new OfferTerms.OwnSeat(
                         seat.displayName(), seat.isRoom(), move.reservation().slot()));
     }

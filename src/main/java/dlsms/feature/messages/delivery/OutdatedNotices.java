@@ -77,7 +77,7 @@ final class OutdatedNotices {
         }
         return state.reservation(told.id())
                 .filter(current -> current.status().isOpen() && current.isExpecting(notice.user()))
-                .filter(current -> current.slot().equals(told.slot()) || isRemindedOfStart(notice))
+                .filter(current -> current.slot().equals(told.slot()) || outlastsChangeOfTime(notice))
                 .filter(current -> isUnchanged(notice, current))
                 .isPresent();
     }
@@ -88,9 +88,13 @@ final class OutdatedNotices {
                 .isPresent();
     }
 
-    private static boolean isRemindedOfStart(PersonalNotice notice) {
-        return notice.kind() == PersonalNotice.Kind.CHECK_IN_SOON
-                || notice.kind() == PersonalNotice.Kind.EARLY_REMINDER;
+    /** Returns whether the notice has news that the message about the new time doesn't repeat. */
+    private static boolean outlastsChangeOfTime(PersonalNotice notice) {
+        return switch (notice.kind()) {
+            case CHECK_IN_SOON, EARLY_REMINDER, ROOM_TOO_SMALL, ACCESSIBILITY_LOST, GUEST_DECLINED -> true;
+            case REPORTED_EMPTY, APPROVED, GUESTS_CONFIRMED, MEETING_CONFIRMED -> true;
+            default -> false;
+        };
     }
 
     private boolean isUnchanged(PersonalNotice notice, Reservation current) {
@@ -117,7 +121,7 @@ final class OutdatedNotices {
     private boolean isStillOffered(PersonalNotice notice) {
         return state.waitlistOf(notice.user()).stream()
                 .filter(entry -> notice.since().stream().allMatch(entry.created()::equals))
-                .anyMatch(entry -> entry.offer().isPresent()
+                .anyMatch(entry -> entry.hasOfferOrTurn()
                         || notice.until().isEmpty()
                                 && notice.time()
                                         .plus(MessageFactory.FREE_SEAT_LIFETIME)

@@ -8,6 +8,7 @@ import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.WaitlistEntry;
+import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.SeatId;
@@ -164,7 +165,11 @@ final class OfferLinkPlanner {
     }
 
     private boolean hasPassed(WaitlistEntry own) {
-        return own.end().filter(end -> !end.isAfter(now)).isPresent();
+        return own.end().filter(end -> !end.isAfter(now)).isPresent()
+                || own.offer().isEmpty()
+                        && own.mark()
+                                .filter(WaitlistMark.Expired.class::isInstance)
+                                .isPresent();
     }
 
     /** Returns the latest reservation of the stay that the offer has become. */

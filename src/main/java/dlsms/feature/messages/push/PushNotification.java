@@ -8,6 +8,7 @@ import dlsms.feature.messages.delivery.MessageFactory;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.feature.messages.text.MessageFormatter;
 import dlsms.feature.messages.text.MessageText;
+import dlsms.feature.messages.text.OfferTerms;
 import dlsms.integration.language.Language;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +59,10 @@ public record PushNotification(
                         .findFirst()
                         .map(link -> path(link.url()))
                         .orElse(DEFAULT_PAGE),
-                MessageFactory.expiresAt(notice),
+                content.offer()
+                        .filter(OfferTerms::keepsPosition)
+                        .map(OfferTerms::end)
+                        .orElseGet(() -> MessageFactory.expiresAt(notice)),
                 ReadingDeadlines.of(notice)
                         .filter(notice.time().plus(URGENT_WITHIN)::isAfter)
                         .isPresent());

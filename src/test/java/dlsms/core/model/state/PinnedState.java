@@ -243,7 +243,7 @@ public final class PinnedState {
     }
 
     private static WaitlistEntry waiting() {
-        var offer = new Offer(SEAT, slot(20), time(5), true);
+        var offer = new Offer(SEAT, slot(20), time(5), Offer.Kind.HELD);
         return new WaitlistEntry(
                 new WaitlistId(1),
                 BEN,

@@ -14,6 +14,7 @@ import dlsms.core.model.command.SeatChange;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Student;
 import dlsms.feature.messages.mail.MailText;
+import dlsms.feature.messages.push.PushNotification;
 import dlsms.integration.language.Translations;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -97,6 +98,19 @@ class CheckedStatementsTest {
                         .getLast())
                 .contains("Import the attached file");
         assertThat(mailbox.buttons(ann, Kind.OWN_RESERVED)).containsExactly("My seats");
+    }
+
+    @Test
+    void pushNotificationOfAStandingOfferOutlastsTheNight() {
+        Reservation bens = accepted(campus.ben.reserves(DESK, campus.from("2026-03-03 14:00", "16:00")));
+        ann.waitsFor(DESK, bens.slot());
+        campus.waitsUntil("23:40");
+
+        campus.ben.cancels(bens);
+
+        assertThat(PushNotification.of(mailbox.of(ann, Kind.SEAT_FREE).getLast())
+                        .expiresAt())
+                .isEqualTo(bens.slot().end());
     }
 
     @Test

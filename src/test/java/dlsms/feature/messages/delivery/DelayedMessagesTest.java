@@ -9,15 +9,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.PersonalNotice.Kind;
+import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.command.UserChange;
+import dlsms.core.model.state.MessageQueue;
+import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.LendingFixture;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -175,6 +181,67 @@ class DelayedMessagesTest {
         campus.ticksUntil("11:00");
 
         assertThat(campus.causes()).contains(Cause.CHECK_IN_IMPOSSIBLE).doesNotContain(Cause.NO_SHOW);
+    }
+
+    @Test
+    void lateReportOfAnEmptySeatGivesAWholeBreak() {
+        campus.sets("{away_minutes: 60, presence: 'desk'}");
+        Reservation stay = campus.library.reserved(1, 1, campus.from("08:00", "14:00"));
+        campus.library.does(new LibraryCommand.CheckIn(stay.id()));
+        campus.ticksUntil("09:00");
+        campus.library.does(new PresenceCommand.ReportEmpty(DESK, Optional.empty()));
+        campus.ticksUntil("09:50");
+
+        assertThat(mail.send(campus.ann.id(), Kind.REPORTED_EMPTY)).contains("Check in again by 10:50");
+    }
+
+    @Test
+    void stuckPushNotificationHoldsUpNothingOnceTheEmailIsSent() {
+        campus.sets("{hold_minutes: 10}");
+        offerToBenThenCem("14:00");
+        QueuedMessage email = campus.library
+                .state
+                .messages()
+                .queuedFor(campus.ben.id())
+                .findFirst()
+                .orElseThrow();
+        var push = new QueuedMessage("push", MessageChannel.PHONE, "browser", email.notice(), email.usefulUntil());
+        campus.library.does(new MessagingCommand.QueueMessages(List.of(push)));
+
+        mail.send(campus.ben.id(), Kind.SEAT_FREE);
+        campus.ticksUntil("08:10");
+
+        assertThat(campus.cem.offeredSeats()).containsExactly(DESK);
+    }
+
+    @Test
+    void messageForWhichADeadlineWaitsIsSentEarlyAndNeverShed() {
+        campus.library.reserved(1, 1, campus.from("15:00", "16:00"));
+        campus.library.does(new LibraryCommand.Reserve(campus.ben.id(), DESK, campus.from("09:00", "12:00")));
+        campus.library.does(new LibraryCommand.Reserve(campus.cem.id(), DESK, campus.from("13:00", "14:00")));
+        campus.ticksUntil("09:40");
+
+        MessageQueue queue = campus.library.state.messages();
+        assertThat(queue.findDue(MessageChannel.MAIL, campus.library.now(), 1))
+                .extracting(message -> message.notice().user())
+                .containsExactly(campus.ben.id());
+        assertThat(queue.findExcess(0, campus.library.now()))
+                .extracting(message -> message.notice().user())
+                .contains(campus.cem.id())
+                .doesNotContain(campus.ben.id());
+    }
+
+    @Test
+    void moveOfASeatedStudentIsDueAtOnce() {
+        Reservation stay = campus.library.reserved(1, 1, campus.from("08:00", "18:00"));
+        campus.ann.checksIn(stay);
+
+        campus.library.does(new LibraryCommand.Move(stay.id(), OTHER_DESK, Optional.empty(), Optional.empty()));
+
+        assertThat(campus.library.state.messages().queuedFor(campus.ann.id()))
+                .filteredOn(message -> message.notice().kind() == Kind.MOVED)
+                .extracting(QueuedMessage::readBy)
+                .containsExactly(campus.at("08:15"));
     }
 
     @Test

@@ -161,6 +161,17 @@ class WaitingMessagesTest {
     }
 
     @Test
+    void guestsRefusalIsToldAlthoughTheEndHasChanged() {
+        Reservation room = accepted(ann.reserves(ROOM, afternoon, ben));
+        mailbox.hold();
+
+        ben.declines(room);
+        ann.changesEnd(room, campus.at("15:00"));
+
+        assertThat(sentTo(ann)).contains(Kind.GUEST_DECLINED);
+    }
+
+    @Test
     void offerOutlastsItsFirstDeadline() {
         campus.sets("{offer_minutes: 10}");
         Reservation taken = accepted(ben.reserves(DESK, afternoon));
