@@ -79,7 +79,8 @@ public final class MessagePreferences {
 
     /**
      * Returns the channels for a notice. Emails about loans can't be turned off, because they are receipts or set
-     * deadlines. Receipts are never sent as push notifications. An accepted offer is confirmed wherever offers are sent.
+     * deadlines. Receipts are never sent as push notifications. An accepted offer is confirmed wherever offers are
+     * sent.
      */
     public static Set<MessageChannel> channelsFor(User user, PersonalNotice notice, MessageDefaults defaults) {
         Set<MessageChannel> chosen = new TreeSet<>(channelsFor(user, notice.kind(), defaults));

@@ -56,9 +56,11 @@ public final class ReadingDeadlines {
 
     /** Somebody who is seated has no deadline, and neither has a guest who is no longer invited. */
     private static Optional<Instant> reservationDeadline(PersonalNotice notice) {
+        if (notice.kind() == PersonalNotice.Kind.MEETING_CANCELLED) {
+            return Optional.empty();
+        }
         return notice.reservation()
                 .filter(told -> told.isAway() || told.status() == Reservation.Status.CONFIRMED)
-                .filter(_ -> notice.kind() != PersonalNotice.Kind.MEETING_CANCELLED)
                 .flatMap(Policy.DEFAULT::nextDeadline);
     }
 

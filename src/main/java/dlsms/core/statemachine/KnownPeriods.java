@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Adds to the notice of an ended stay the period that the user knew. A stay that ends early is cut off at that moment, so its
- * record has a period that the user has never seen.
+ * Adds to the notice of an ended stay the period that the user knew. A stay that ends early is cut off at that moment,
+ * so its record has a period that the user has never seen.
  */
 final class KnownPeriods {
 

@@ -84,11 +84,7 @@ public final class PersonalNotices {
             var id = new NoticeId(entry.position().index(), i + 1);
             LibraryEvent event = entry.events().get(i);
             toNotice(entry, event, id, withdrawnOffers)
-                    .or(() -> event.recordChange()
-                            .filter(_ -> isForMessages)
-                            .flatMap(changed -> offerExpiredNotice(entry, changed, id)
-                                    .or(() -> ownActionNotice(entry, changed, id))
-                                    .or(() -> changedStepNotice(entry, changed, id))))
+                    .or(() -> isForMessages ? noticeForMessagesOnly(entry, event, id) : Optional.empty())
                     .ifPresent(notices::add);
             Optional.ofNullable(loanNotices.get(i))
                     .filter(notice ->
@@ -112,6 +108,13 @@ public final class PersonalNotices {
     /** Returns the notices for the website that these events would cause. Their ids have no meaning. */
     public static List<PersonalNotice> preview(Actor actor, Instant now, List<LibraryEvent> events) {
         return forPages(new OutboxEntry(new LogPosition(0, 0), now, actor, events));
+    }
+
+    private static Optional<PersonalNotice> noticeForMessagesOnly(OutboxEntry entry, LibraryEvent event, NoticeId id) {
+        return event.recordChange()
+                .flatMap(changed -> offerExpiredNotice(entry, changed, id)
+                        .or(() -> ownActionNotice(entry, changed, id))
+                        .or(() -> changedStepNotice(entry, changed, id)));
     }
 
     private static Optional<PersonalNotice> toNotice(

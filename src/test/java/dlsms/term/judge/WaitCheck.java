@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Checks one part of {@link Promise#REQUESTS_ARE_ANSWERED}: people hear when the time that they wait for has passed, and
- * when staff close or change the seat that they wait for.
+ * Checks one part of {@link Promise#REQUESTS_ARE_ANSWERED}: people hear when the time that they wait for has passed,
+ * and when staff close or change the seat that they wait for.
  */
 final class WaitCheck {
 

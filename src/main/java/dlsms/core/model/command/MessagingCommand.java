@@ -5,6 +5,7 @@ import dlsms.core.model.MessageProgress;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Webhook;
+import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.NoticeId;
 import java.time.Instant;
@@ -50,7 +51,8 @@ public sealed interface MessagingCommand extends LibraryCommand.FeatureCommand, 
         @Override
         public Level requiredLevel() {
             return webhook.extraKinds().stream()
-                    .map(PersonalNotice.Kind::requiredLevel)
+                    .flatMap(kind -> kind.requiredBehaviour().stream())
+.map(Behaviour::level)
                     .max(Comparator.naturalOrder())
                     .orElse(Level.OLDEST);
         }

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Renders the HTML of an email: one column, and one button in each section. It uses only tables and inline styles, as Outlook requires.
- * Clients that support a dark mode use it if the reader prefers.
+ * Renders the HTML of an email: one column, and one button in each section. It uses only tables and inline styles, as
+ * Outlook requires. Clients that support a dark mode use it if the reader prefers.
  */
 final class MailHtml {
 

@@ -169,7 +169,8 @@ final class MailWriter {
 
     /**
      * Adds one update as an invitation or cancellation, which mail programs apply by themselves. Several are attached:
-     * the current entries in one file, and each cancellation in its own, because it can name only one (RFC 5546, 3.2.5).
+     * the current entries in one file, and each cancellation in its own, because it can name only one (RFC 5546,
+     * 3.2.5).
      */
     private MimeMultipart withCalendarUpdates(MimeMultipart alternatives, MessageContent content, String target)
             throws MessagingException {

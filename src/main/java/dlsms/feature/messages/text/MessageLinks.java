@@ -115,10 +115,9 @@ public final class MessageLinks implements LinkFactory {
     }
 
     private MessageContent.Link mineLink(MessageFormatter formatter, PersonalNotice notice, Scope place) {
-        String path = notice.reservation()
-                .filter(reservation -> !notice.isForSeries())
-                .map(reservation -> PagePaths.stay(reservation.stayId(), place))
-                .orElseGet(() -> PagePaths.mine(place));
+        String path = notice.reservation().isEmpty() || notice.isForSeries()
+                ? PagePaths.mine(place)
+                : PagePaths.stay(notice.reservation().get().stayId(), place);
         return link(formatter, "mine", path);
     }
 

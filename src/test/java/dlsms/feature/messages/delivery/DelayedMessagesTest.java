@@ -11,6 +11,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.command.PresenceCommand;
@@ -46,13 +47,25 @@ class DelayedMessagesTest {
     void offerWaitsForItsEmailAndThenRunsForTheFullTime() {
         campus.sets("{hold_minutes: 10}");
         offerToBenThenCem("14:00");
-        campus.ticksUntil("09:05");
+        campus.ticksUntil("08:55");
 
-        assertThat(mail.send(campus.ben.id(), Kind.SEAT_FREE)).contains("accept by 09:15");
-        campus.ticksUntil("09:14");
+        assertThat(mail.send(campus.ben.id(), Kind.SEAT_FREE)).contains("accept by 09:05");
+        campus.ticksUntil("09:04");
         assertThat(campus.cem.offeredSeats()).isEmpty();
-        campus.ticksUntil("09:15");
+        campus.ticksUntil("09:05");
         assertThat(campus.cem.offeredSeats()).containsExactly(DESK);
+    }
+
+    @Test
+    void fullMailboxKeepsTheSeatFromOthersForAnHourAtMost() {
+        campus.sets("{hold_minutes: 10}");
+        Slot slot = offerToBenThenCem("2026-03-08 14:00");
+
+        campus.ticksUntil("09:00");
+
+        assertThat(campus.ben.offeredSeats()).containsExactly(DESK);
+        accepted(campus.cem.reserves(DESK, slot));
+        assertThat(campus.library.state.waitlistOf(campus.ben.id())).allMatch(WaitlistEntry::isQueued);
     }
 
     @Test

@@ -34,8 +34,8 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /**
- * Ann and her guest Ben are emailed a meeting's calendar entry, and then turn off all messages. After each change, their
- * calendars must agree with the state. The clock starts at 08:00.
+ * Ann and her guest Ben are emailed a meeting's calendar entry, and then turn off all messages. After each change,
+ * their calendars must agree with the state. The clock starts at 08:00.
  */
 class EmailedEntriesTest {
 
