@@ -118,6 +118,19 @@ class WaitlistTimersTest {
     }
 
     @Test
+    void requestForAnySeatIsOfferedTheOneThatALimitRefused() {
+        campus.sets("{branch: 'Main', area: 'Doctoral', open_minutes_max: 180}");
+        accepted(ann.sitsDown(Campus.DOCTORAL_DESK, campus.at("10:00")));
+        List.of(DESK, OTHER_DESK, TABLE, Campus.OTHER_TABLE)
+                .forEach(seat -> library.reserved(ben.id().value(), seat.value(), friday));
+        assertThat(ann.reservesAny(friday, anyIn(""))).isInstanceOf(Outcome.WaitlistJoined.class);
+
+        runUntil(campus.at("09:00"));
+
+        assertThat(ann.offeredSeats()).containsExactly(Campus.DOCTORAL_DESK);
+    }
+
+    @Test
     void limitThatOutlastsThePeriodSetsNoTimer() {
         Reservation taken = accepted(ben.reserves(DESK, afternoon));
         ann.waitsFor(DESK, afternoon);
