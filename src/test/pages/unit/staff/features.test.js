@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { featureName, useOwnFeatures } from '/shared/api/features.js';
+import { featureName, useOwnFeatures } from '/shared/domain/features.js';
 import { columnTitle, isBooleanColumn } from '/staff/imports/mapping.js';
 import { unusedId } from '/staff/seats/own-features.js';
 import { featureChange } from '/staff/seats/seat-forms.js';

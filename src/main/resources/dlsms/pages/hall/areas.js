@@ -1,7 +1,7 @@
 /** Shows a branch's areas as cards, with free-seat counts large enough to read from a distance. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { allFeatures, featureText } from '../shared/api/features.js';
+import { allFeatures, featureText } from '../shared/domain/features.js';
 import { formatEnd } from '../shared/base/times.js';
 import { sayCount, say } from '../shared/base/words.js';
 import { loanPeriodAt } from '../shared/domain/availability.js';

@@ -2,7 +2,7 @@
 
 import { html, nothing, render } from '../lib/lit-html.js';
 import { Problem } from '../shared/api/api.js';
-import { loadOwnFeatures } from '../shared/api/features.js';
+import { loadOwnFeatures } from '../shared/domain/features.js';
 import { signInMethods } from '../shared/api/session.js';
 import { formatClock, isoDate, libraryNow, formatShortDay, formatEnd } from '../shared/base/times.js';
 import { say } from '../shared/base/words.js';

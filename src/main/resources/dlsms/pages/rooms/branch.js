@@ -1,7 +1,7 @@
 /** Shows one branch on the public page: its days, its filters, and each room's free times. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { allFeatures, featureName } from '../shared/api/features.js';
+import { allFeatures, featureName } from '../shared/domain/features.js';
 import { formatClock, formatDayAndTime, formatShortDay, libraryNow, toInstant, useZone } from '../shared/base/times.js';
 import { loadTexts, locale, say, sayCount } from '../shared/base/words.js';
 import { roomLink } from '../shared/domain/room-link.js';

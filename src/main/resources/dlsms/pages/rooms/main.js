@@ -6,7 +6,7 @@
 
 import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../shared/api/api.js';
-import { useOwnFeatures } from '../shared/api/features.js';
+import { useOwnFeatures } from '../shared/domain/features.js';
 import { say } from '../shared/base/words.js';
 import { findPlace } from '../shared/domain/places.js';
 import { languageButtons, legalLinks, nameAndLogo, useLibrary } from '../shared/ui/library.js';

@@ -1,6 +1,6 @@
 /** Turns a notice into a sentence. */
 
-import { featureName } from '../api/features.js';
+import { featureName } from './features.js';
 import { formatDatedPeriod, formatDayAndTime, formatShortDay, shownDeadline, parseTime } from '../base/times.js';
 import { say } from '../base/words.js';
 import { suspensionText } from './suspensions.js';

@@ -1,6 +1,6 @@
 /** Turns audit log entries into sentences. */
 
-import { featureText } from '../../shared/api/features.js';
+import { featureText } from '../../shared/domain/features.js';
 import {
   formatDate,
   formatClock,

@@ -1,7 +1,7 @@
 /** The state shared by all staff pages, and the functions that load data and run actions. */
 
 import { ask, Problem } from '../../shared/api/api.js';
-import { loadOwnFeatures } from '../../shared/api/features.js';
+import { loadOwnFeatures } from '../../shared/domain/features.js';
 import { LiveSeats } from '../../shared/api/live.js';
 import { markSignedIn } from '../../shared/api/session.js';
 import { useZone, currentZone, useWeekStart } from '../../shared/base/times.js';

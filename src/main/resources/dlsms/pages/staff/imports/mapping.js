@@ -4,7 +4,7 @@
  */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { featureName, isOwnFeature } from '../../shared/api/features.js';
+import { featureName, isOwnFeature } from '../../shared/domain/features.js';
 import { say } from '../../shared/base/words.js';
 import { inputValue } from '../common/components.js';
 import { weekdayName, weekdays } from '../common/weekdays.js';

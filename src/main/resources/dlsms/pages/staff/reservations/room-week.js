@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { featureText } from '../../shared/api/features.js';
+import { featureText } from '../../shared/domain/features.js';
 import {
   formatClock,
   formatEnd,

@@ -1,7 +1,7 @@
 /** Describes an area in the list of areas: a thumbnail of its plan, its seats' features, and what needs attention. */
 
 import { html, nothing, svg } from '../../lib/lit-html.js';
-import { allFeatures, featureText, isOwnFeature } from '../../shared/api/features.js';
+import { allFeatures, featureText, isOwnFeature } from '../../shared/domain/features.js';
 import { say, sayCount } from '../../shared/base/words.js';
 import { isClosed } from '../../shared/domain/availability.js';
 import { planBackground, planExtent, rescaled } from '../../shared/ui/plan-picture.js';

@@ -2,14 +2,14 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { featureName, loadOwnFeatures, ownFeatures, ownPrefix, useOwnFeatures } from '../../shared/api/features.js';
+import { featureName, loadOwnFeatures, ownFeatures, ownPrefix, useOwnFeatures } from '../../shared/domain/features.js';
 import { languages, say } from '../../shared/base/words.js';
 import { field, form } from '../common/components.js';
 import { attempt, showDialog } from '../common/desk.js';
 import { changedValues, conflictingFields, conflictText, guardedSave } from '../common/guarded-save.js';
 import { localNames } from './place-forms.js';
 
-/** @typedef {import('../../shared/api/features.js').OwnFeature} OwnFeature */
+/** @typedef {import('../../shared/domain/features.js').OwnFeature} OwnFeature */
 
 const featuresMax = 30;
 const nameCharsMax = 50;

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../shared/api/api.js';
-import { allFeatures, featureText, isOwnFeature } from '../../shared/api/features.js';
+import { allFeatures, featureText, isOwnFeature } from '../../shared/domain/features.js';
 import { formatDayAndTime, isoDate, libraryNow, toInstant, parseTime, isoTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { isClosed, isRoom, labelCharsMax } from '../../shared/domain/availability.js';

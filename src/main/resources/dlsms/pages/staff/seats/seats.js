@@ -1,7 +1,7 @@
 /** Shows the seats by area, and lets staff select seats to edit, close or retire. The plan editor is in plan.js. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { featureText } from '../../shared/api/features.js';
+import { featureText } from '../../shared/domain/features.js';
 import { formatFullDate, formatLastDay, libraryNow, parseTime } from '../../shared/base/times.js';
 import { sayCount, say } from '../../shared/base/words.js';
 import { isClosed, isRoom, loanPeriodAt } from '../../shared/domain/availability.js';

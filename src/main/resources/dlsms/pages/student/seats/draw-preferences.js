@@ -1,7 +1,7 @@
 /** The editable list of seat preferences for the daily draw. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { featureName } from '../../shared/api/features.js';
+import { featureName } from '../../shared/domain/features.js';
 import { say } from '../../shared/base/words.js';
 import { isRoom } from '../../shared/domain/availability.js';
 import { lastSeat } from '../state/last-seat.js';

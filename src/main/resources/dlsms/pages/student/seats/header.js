@@ -1,7 +1,7 @@
 /** The header in which users choose the branch, area, time and seat features. */
 
 import { html } from '../../lib/lit-html.js';
-import { allFeatures, featureName } from '../../shared/api/features.js';
+import { allFeatures, featureName } from '../../shared/domain/features.js';
 import { formatEnd, formatTimeOrDate } from '../../shared/base/times.js';
 import { byName, say } from '../../shared/base/words.js';
 import { isRoom } from '../../shared/domain/availability.js';

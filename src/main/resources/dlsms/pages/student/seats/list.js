@@ -1,7 +1,7 @@
 /** Shows an area's seats as a list, as a text alternative to the plan. Each group room has a timeline. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { featureName } from '../../shared/api/features.js';
+import { featureName } from '../../shared/domain/features.js';
 import { byName, sayCount, say } from '../../shared/base/words.js';
 import { isRoom, seatLabel } from '../../shared/domain/availability.js';
 import { seatStateText } from '../../shared/ui/seat-plan.js';

@@ -1,7 +1,7 @@
 /** Group room titles and the room size filter. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { allFeatures } from '../../shared/api/features.js';
+import { allFeatures } from '../../shared/domain/features.js';
 import { say } from '../../shared/base/words.js';
 import { isRoom, seatLabel } from '../../shared/domain/availability.js';
 import { watchArea } from '../state/load.js';

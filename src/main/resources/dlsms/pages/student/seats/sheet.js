@@ -1,7 +1,7 @@
 /** The detail sheet for the selected seat, with the button that reserves it. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { featureName } from '../../shared/api/features.js';
+import { featureName } from '../../shared/domain/features.js';
 import { formatEnd, formatMinutes, formatPeriod, parseTime, formatTimeOrDate } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { isReported, isRoom, seatLabel, overlaps, textContext } from '../../shared/domain/availability.js';

@@ -1,7 +1,7 @@
 /** Loads data for the student pages. */
 
 import { ask, Problem } from '../../shared/api/api.js';
-import { useOwnFeatures } from '../../shared/api/features.js';
+import { useOwnFeatures } from '../../shared/domain/features.js';
 import { LiveSeats } from '../../shared/api/live.js';
 import { markSignedIn, mayHaveSession } from '../../shared/api/session.js';
 import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../../shared/base/times.js';
