@@ -6,6 +6,7 @@ import dlsms.core.model.AccountHistory;
 import dlsms.core.model.AccountSecurity;
 import dlsms.core.model.BlockCause;
 import dlsms.core.model.IssuedKey;
+import dlsms.core.model.Offer;
 import dlsms.core.model.Ownership;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
@@ -13,6 +14,7 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.SeatDetails;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.StateRecord;
+import dlsms.core.model.Stay;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.WaitlistMark;
@@ -44,7 +46,13 @@ final class PinnedLevelSeven {
                 markedEntry(new WaitlistMark.Turn(PinnedState.time(1), new SeatId(1), LATER)),
                 markedEntry(new WaitlistMark.Expired()),
                 new Seat(new SeatId(70), "Main", "", false, false, false, "", SeatDetails.DEFAULT)
-                        .withLoanEnded(PinnedState.time(1)));
+                        .withLoanEnded(PinnedState.time(1)),
+                markedEntry(new WaitlistMark.Expired())
+                        .withNotifiedAt(PinnedState.time(0))
+                        .with(Optional.of(new Offer(new SeatId(1), LATER, PinnedState.time(1), Offer.Kind.HELD, true))),
+                quietWindowSeat()
+                        .with(ReservationDetails.DEFAULT.with(Stay.SINGLE_RESERVATION.with(
+                                new Stay.UndoableMove(new ReservationId(69), PinnedState.time(2))))));
     }
 
     private static WaitlistEntry markedEntry(WaitlistMark mark) {
