@@ -84,9 +84,7 @@ final class PlantedRuleDefects {
     static Defect roomsAreNeverPending() {
         return mutatingCommands(command -> command instanceof LibraryCommand.SetBookingRules set
                         && set.scope().equals(PresenceCommandGenerator.ROOMS)
-                ? new LibraryCommand.SetBookingRules(
-                        set.scope(),
-                        new TreeMap<>(Map.of(BookingRule.NO_SHOWS_MAX, PresenceCommandGenerator.NO_SHOWS_MAX)))
+                ? new LibraryCommand.SetBookingRules(set.scope(), new TreeMap<>(PresenceCommandGenerator.PENALTIES))
                 : command);
     }
 

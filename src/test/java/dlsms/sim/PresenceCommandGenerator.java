@@ -47,8 +47,12 @@ final class PresenceCommandGenerator {
     /** The area in which a reservation needs one confirmed guest and approval by staff. */
     static final Scope ROOMS = new Scope(BRANCH, "Rooms");
 
-    /** A no-show limit that no run reaches. It is set because no-shows are stored only if a rule counts them. */
-    static final int NO_SHOWS_MAX = 100;
+    /**
+     * No-shows are stored only under a limit, which no run reaches. A run lasts only seconds, so its no-shows are late
+     * cancellations.
+     */
+    static final Map<BookingRule, Integer> PENALTIES =
+            Map.of(BookingRule.NO_SHOWS_MAX, 100, BookingRule.LATE_CANCEL_COUNTS, 1);
 
     static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, PresenceClients.NAME);
 
@@ -160,16 +164,11 @@ final class PresenceCommandGenerator {
 
     private static List<LibraryCommand.SetBookingRules> rules() {
         var code = new RuleTerms(new TreeMap<>(Map.of(BookingRule.PRESENCE, "code")), Optional.empty(), "");
-        var waits = Map.of(
-                BookingRule.CONFIRMATIONS_MIN,
-                1,
-                BookingRule.APPROVAL_HOURS,
-                1,
-                BookingRule.NO_SHOWS_MAX,
-                NO_SHOWS_MAX);
+        var rooms = new TreeMap<>(Map.of(BookingRule.CONFIRMATIONS_MIN, 1, BookingRule.APPROVAL_HOURS, 1));
+        rooms.putAll(PENALTIES);
         return List.of(
                 new LibraryCommand.SetBookingRules(DESKS, new TreeMap<>(), code),
-                new LibraryCommand.SetBookingRules(ROOMS, new TreeMap<>(waits)));
+                new LibraryCommand.SetBookingRules(ROOMS, rooms));
     }
 
     private ClientCommand deviceCommand(Instant now) {
@@ -200,10 +199,7 @@ final class PresenceCommandGenerator {
         if (!isRoom && random.nextInt(4) == 0) {
             return by(user, new LibraryCommand.SitDown(user, seat, now.plus(STAY_LENGTH), proof()));
         }
-        // A run lasts only seconds, so some reservations are made just before their release.
-        Instant start = random.nextInt(3) == 0
-                ? now.minus(TimingInvariants.GRACE).plusMillis(random.nextLong(100, 1_500))
-                : now;
+        Instant start = random.nextInt(3) == 0 ? now.minus(TimingInvariants.GRACE) : now;
         var slot = new Slot(start, start.plus(STAY_LENGTH));
         return by(user, new LibraryCommand.Reserve(user, seat, slot, false, isRoom ? party(user) : PartyRequest.ALONE));
     }
@@ -232,11 +228,12 @@ final class PresenceCommandGenerator {
             return by(host, new LibraryCommand.Cancel(taken.id()));
         }
         UserId guest = pick(taken.party().guests()).user();
-        return switch (random.nextInt(12)) {
+        return switch (random.nextInt(13)) {
             case 0, 1, 2, 3 -> by(guest, new PartyCommand.AnswerInvitation(taken.id(), guest, random.nextInt(4) > 0));
             case 4, 5, 6 -> byStaff(new PartyCommand.DecideApproval(taken.id(), random.nextInt(6) > 0));
             case 7 -> by(host, new PartyCommand.ChangeParty(taken.id(), party(host)));
             case 8 -> random.nextBoolean() ? arrive(host, now) : passGate(host, true, now);
+            case 9 -> by(host, new LibraryCommand.Cancel(taken.id()));
             default -> by(host, new LibraryCommand.CheckIn(taken.id()));
         };
     }

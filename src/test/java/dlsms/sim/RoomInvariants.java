@@ -92,14 +92,14 @@ final class RoomInvariants {
         }
     }
 
-    /** Checks that no room no-show was still pending. Accounts store each no-show as the reservation's start time. */
+    /** Checks that no room no-show was still pending. Accounts store a no-show as the start of its reservation's use. */
     private void checkNoShowsWereSettled(User user) {
         List<Instant> noShows = user.details().noShows();
         boolean wereSettled = noShows.stream()
                 .allMatch(start -> meetings.values().stream()
                         .map(Meeting::reservation)
                         .anyMatch(made -> made.user().equals(user.id())
-                                && made.slot().start().equals(start)
+                                && (made.slot().start().equals(start) || made.usableFrom().equals(start))
                                 && isSettled(made.id())));
         checker.check(PENDING_IS_NO_NO_SHOW, wereSettled, () -> user.id() + " has the no-shows " + noShows);
     }
