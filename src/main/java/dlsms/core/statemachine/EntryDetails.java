@@ -25,10 +25,17 @@ final class EntryDetails {
             if (event instanceof LibraryEvent.Changed changed
                     && (changed.cause() == Cause.OFFER_TAKEN || changed.cause() == Cause.WAIT_FULFILLED)
                     && changed.before().orElseThrow() instanceof WaitlistEntry before
-                    && before.offer().isPresent()) {
+                    && (before.offer().isPresent() || isReservedByItsUser(before))) {
                 acceptingUsers.add(before.user());
             }
         }
+    }
+
+    /** The button of a withdrawn offer still works if its seat is free again. */
+    private boolean isReservedByItsUser(WaitlistEntry fulfilled) {
+        return entry.actor().user().equals(fulfilled.user())
+                && entry.events().getFirst() instanceof LibraryEvent.Changed first
+                && first.cause() == Cause.RESERVED;
     }
 
     PersonalNotice addDetails(PersonalNotice notice) {

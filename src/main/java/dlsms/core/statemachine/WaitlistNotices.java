@@ -19,8 +19,8 @@ import java.util.Optional;
 /** Derives the notices that a wait has ended, or that what a user waits for has changed. */
 final class WaitlistNotices {
 
-    /** Entries from before an upgrade can expire months late, when their users no longer care. */
-    private static final Duration EXPIRY_NOTICE_DELAY_MAX = Duration.ofDays(1);
+    /** Entries from before an upgrade can expire months late, when nobody cares. An outage can last days. */
+    private static final Duration EXPIRY_NOTICE_DELAY_MAX = Duration.ofDays(7);
 
     private final OutboxEntry entry;
     private final WaitlistEntry waiting;

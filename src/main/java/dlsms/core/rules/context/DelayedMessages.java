@@ -48,9 +48,13 @@ public final class DelayedMessages {
         };
     }
 
-    /** Returns whether the message with the entry's offer is delayed. */
+    /** Returns whether the message with the entry's offer is still queued. An offer can last only seconds. */
     public static boolean includeOffer(RuleContext context, WaitlistEntry entry) {
-        return delayedFor(context, entry.user()).anyMatch(notice -> isAbout(notice, entry));
+        return context.has(Behaviour.FAIR_DEADLINES)
+                && context.state()
+                        .messages()
+                        .queuedFor(entry.user())
+                        .anyMatch(each -> isAbout(each.notice(), entry) && isReliedOn(context, each));
     }
 
     /** Returns whether the message with the application's offer is delayed. */

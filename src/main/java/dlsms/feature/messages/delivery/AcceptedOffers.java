@@ -8,6 +8,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Turns the notice of an accepted offer into its confirmation, which is sent on the offer's channels. */
 final class AcceptedOffers {
@@ -30,22 +31,31 @@ final class AcceptedOffers {
     }
 
     /**
-     * Returns whether a new reservation answers a notification that has no open offer, so that no event records the
-     * acceptance. That is the case for an entry from the original system's API, and shortly after an offer's deadline.
+     * Returns whether a new reservation may come from the button of an offer that isn't open, so that no event records
+     * the acceptance. The button works as long as the seat is free: after a mere notification, and after the offer has
+     * ended or been replaced.
      */
     private static boolean answers(LibraryState state, Reservation reservation, WaitlistEntry entry) {
-        if (entry.notified().stream().allMatch(reservation.created()::isBefore)
-                || entry.offer().isPresent()
-                || !reservation.stayId().equals(reservation.id())) {
-            return false;
-        }
         boolean isForSeat = entry.seat()
                 .map(reservation.seat()::equals)
                 .orElseGet(() -> state.seat(reservation.seat())
                         .filter(seat -> entry.isForPlaceOf(seat) && entry.accepts(seat))
                         .isPresent());
-        Instant from = entry.desired().orElse(entry.notified().orElseThrow());
-        return isForSeat
+        if (!isForSeat
+                || !reservation.stayId().equals(reservation.id())
+                || reservation.created().isBefore(entry.created())) {
+            return false;
+        }
+        if (entry.notified().isEmpty() || entry.offer().isPresent()) {
+            return reservation.slot().contains(notBefore(reservation.created(), entry.desired()));
+        }
+        Instant notified = entry.notified().orElseThrow();
+        Instant from = notBefore(notified, entry.desired());
+        return !reservation.created().isBefore(notified)
                 && reservation.slot().overlaps(new Slot(from, entry.end().orElse(from.plus(OPEN_PERIOD))));
+    }
+
+    private static Instant notBefore(Instant earliest, Optional<Instant> desired) {
+        return desired.filter(earliest::isBefore).orElse(earliest);
     }
 }

@@ -90,9 +90,10 @@ final class MessageContentLoader {
         var factory = new MessageFactory(state, Set.of(message.channel()));
         return factory.refreshForUser(message.notice())
                 .map(this::withCurrentReservation)
-                .map(notice -> restarts.restartsDeadlines(message) ? withRestartedDeadline(notice) : notice)
+                // The stored deadline decides, because dropping the message would not restart it.
                 .filter(notice ->
                         notice.kind() != PersonalNotice.Kind.NEXT_STEP_CHANGED || isWorthTelling(nextStep(notice)))
+                .map(notice -> restarts.restartsDeadlines(message) ? withRestartedDeadline(notice) : notice)
                 .map(message::withNotice);
     }
 

@@ -69,6 +69,36 @@ class DelayedMessagesTest {
     }
 
     @Test
+    void offerOfAFewSecondsCostsNoEntryWhileItsEmailIsQueued() {
+        campus.sets("{hold_minutes: 10, reserve_before_minutes: 60}");
+        Slot slot = campus.from("10:00", "12:00");
+        Reservation anns = accepted(campus.ann.reserves(DESK, slot));
+        campus.ben.waitsFor(DESK, slot);
+        campus.waitsUntil(campus.at("09:00").minusSeconds(5));
+        campus.ann.cancels(anns);
+        assertThat(campus.ben.offeredSeats()).containsExactly(DESK);
+
+        campus.ticksUntil("09:02");
+
+        assertThat(campus.library.state.waitlistOf(campus.ben.id()))
+                .singleElement()
+                .matches(WaitlistEntry::isQueued);
+    }
+
+    @Test
+    void emailAboutABreakStaysQueuedAsLongAsItsDeadlineCanCostTheSeat() {
+        campus.sets("{away_minutes: 15}");
+        campus.ann.reserves(DESK, campus.from("08:00", "10:00"));
+        campus.passes(campus.ann, true, "08:00");
+        campus.waitsUntil("09:25");
+        campus.passes(campus.ann, false, "09:25");
+
+        campus.ticksUntil("09:50");
+
+        assertThat(mail.stillToSend(campus.ann.id())).contains(Kind.NEXT_STEP_CHANGED);
+    }
+
+    @Test
     void emailThatIsMinutesLateRestartsTheDeadline() {
         campus.sets("{hold_minutes: 10}");
         offerToBenThenCem("08:00");

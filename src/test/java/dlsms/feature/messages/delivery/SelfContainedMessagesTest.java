@@ -112,6 +112,45 @@ class SelfContainedMessagesTest {
         }
 
         @Test
+        void isConfirmedIfItsButtonIsPressedAfterItsTime() {
+            Reservation taken = accepted(ben.reserves(DESK, morning));
+            campus.library.does(
+                    Library.student(ann.id().value()),
+                    new LibraryCommand.JoinWaitlist(ann.id(), Optional.of(DESK), "", Optional.empty(), Optional.empty())
+                            .keepingPosition());
+            ben.cancels(taken);
+            assertThat(ann.offeredSeats()).containsExactly(DESK);
+            campus.ticksUntil("12:30");
+
+            ann.reserves(DESK, campus.from("12:30", "13:30"));
+
+            assertThat(mailbox.text(ann, Kind.OWN_RESERVED)).contains("Check in by 12:45");
+        }
+
+        @Test
+        void isConfirmedIfTheSeatIsOfferedToSomebodyElseByNow() {
+            campus.sets("{offer_minutes: 10}");
+            Reservation taken = accepted(ben.reserves(DESK, morning));
+            campus.dana.reserves(OTHER_DESK, morning);
+            campus.cem.waitsFor(DESK, morning);
+            campus.library.does(
+                    Library.student(ann.id().value()),
+                    new LibraryCommand.JoinWaitlist(
+                            ann.id(),
+                            Optional.empty(),
+                            "Main",
+                            Optional.of(morning.start()),
+                            Optional.of(morning.end()),
+                            campus.library.state.seat(DESK).orElseThrow().area()));
+            ben.cancels(taken);
+            assertThat(ann.offeredSeats()).isEmpty();
+
+            ann.reserves(DESK, morning);
+
+            assertThat(mailbox.text(ann, Kind.OWN_RESERVED)).contains("Check in by 10:15");
+        }
+
+        @Test
         void reservationOfSomebodyWhoOnlyWaitsIsNotConfirmed() {
             ben.reserves(DESK, morning);
             ann.waitsFor(DESK, morning);
