@@ -99,7 +99,8 @@ final class RoomInvariants {
                 .allMatch(start -> meetings.values().stream()
                         .map(Meeting::reservation)
                         .anyMatch(made -> made.user().equals(user.id())
-                                && (made.slot().start().equals(start) || made.usableFrom().equals(start))
+                                && (made.slot().start().equals(start)
+                                        || made.usableFrom().equals(start))
                                 && isSettled(made.id())));
         checker.check(PENDING_IS_NO_NO_SHOW, wereSettled, () -> user.id() + " has the no-shows " + noShows);
     }

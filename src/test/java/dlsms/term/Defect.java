@@ -1,22 +1,27 @@
 package dlsms.term;
 
+import dlsms.core.model.Actor;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
 import dlsms.core.model.DrawPriority;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.NextStep;
+import dlsms.core.model.Offer;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.SeatCriteria;
 import dlsms.core.model.SeatPreference;
 import dlsms.core.model.SeatRequirements;
+import dlsms.core.model.StateRecord;
 import dlsms.core.model.Stay;
 import dlsms.core.model.User;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.command.PresenceCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.WaitlistId;
@@ -27,6 +32,8 @@ import dlsms.core.rules.presence.CarriedBreaks;
 import dlsms.feature.messages.text.MessageContent;
 import dlsms.integration.auth.ActionLink;
 import dlsms.service.ReservationChange;
+import dlsms.term.judge.Step;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +80,14 @@ public enum Defect {
     STRICT_QUOTAS,
     /** Confirmations and the page of an accepted offer don't mention the check-in. */
     OMITTED_STEPS,
+    /** No message confirms an accepted offer. */
+    UNCONFIRMED_OFFERS,
+    /** The time to answer an offer runs at night too. */
+    OFFERS_EXPIRE_AT_NIGHT,
+    /** An offer that lasts until the morning isn't passed on before its time is over. */
+    OVERLONG_NIGHT_OFFERS,
+    /** Deadlines pass as if no message were queued. */
+    IGNORED_MAIL_QUEUE,
     /** A closure of seats moves nobody if that takes a seat in another area. */
     NO_MOVES_TO_OTHER_AREAS;
 
@@ -80,7 +95,18 @@ public enum Defect {
         return (state, actor, now, command) -> {
             Decision right = rules.decide(state, actor, now, command);
             return switch (this) {
-                case NONE, OMITTED_STEPS -> right;
+                case NONE, OMITTED_STEPS, UNCONFIRMED_OFFERS -> right;
+                case OFFERS_EXPIRE_AT_NIGHT ->
+                    changeNightOffers(
+                            state, command, right, offer -> offer.withUntil(now.plus(Duration.ofMinutes(10))));
+                case OVERLONG_NIGHT_OFFERS ->
+                    changeNightOffers(
+                            state,
+                            command,
+                            right,
+                            offer -> offer.withUntil(offer.slot().end()));
+                case IGNORED_MAIL_QUEUE ->
+                    command instanceof LibraryCommand.Tick ? tickWithEmptyQueue(rules, state, now) : right;
                 case DEAF_GATES ->
                     command instanceof PresenceCommand.PassGate pass
                                     && pass.passage().entered()
@@ -190,11 +216,19 @@ public enum Defect {
                 case SILENT_CANCELLATIONS ->
                     mapChanges(
                             right,
-                            changed -> changed.cause() == Cause.CANCELLED
+                            changed -> changed.cause() == Cause.CANCELLED && isAtDesk(state, changed.record())
                                     ? new LibraryEvent.Changed(Cause.COMPLETED, changed.before(), changed.after())
                                     : changed);
             };
         };
+    }
+
+    /** Returns whether the command's messages get lost. */
+    boolean silences(Step step) {
+        return this == UNCONFIRMED_OFFERS
+                && step.events().stream()
+                        .flatMap(event -> event.recordChange().stream())
+                        .anyMatch(changed -> changed.cause() == Cause.OFFER_TAKEN);
     }
 
     MessageContent injectInto(MessageContent message) {
@@ -224,6 +258,49 @@ public enum Defect {
                 message.possibleActions(),
                 message.offer(),
                 message.names());
+    }
+
+    /** Offers are made after the decision, so they are changed by the command that queues their message. */
+    private static Decision changeNightOffers(
+            LibraryState state, LibraryCommand command, Decision right, UnaryOperator<Offer> change) {
+        if (!(command instanceof MessagingCommand.QueueMessages queue)) {
+            return right;
+        }
+        return followedBy(
+                right,
+                queue.messages().stream()
+                        .map(QueuedMessage::notice)
+                        .flatMap(notice -> state.waitlistOf(notice.user()).stream()
+                                .filter(entry -> entry.notified().equals(Optional.of(notice.time()))))
+                        .distinct()
+                        .filter(Defect::hasOfferUntilMorning)
+                        .map(entry -> LibraryEvent.Changed.updated(
+                                Cause.OFFER_ADJUSTED,
+                                entry,
+                                entry.with(entry.offer().map(change)))));
+    }
+
+    /** No rules of a term give three hours to answer. */
+    private static boolean hasOfferUntilMorning(WaitlistEntry entry) {
+        return entry.offer()
+                .flatMap(Offer::deadline)
+                .filter(entry.notified().orElseThrow().plus(Duration.ofHours(3))::isBefore)
+                .isPresent();
+    }
+
+    private static Decision tickWithEmptyQueue(LibraryRules rules, LibraryState state, Instant now) {
+        List<QueuedMessage> queued = List.copyOf(state.messages().all());
+        List<String> ids = queued.stream().map(QueuedMessage::id).toList();
+        state.messages().apply(new LibraryEvent.MessagesChanged(Optional.empty(), List.of(), ids));
+        Decision decision = rules.decide(state, Actor.SYSTEM, now, new LibraryCommand.Tick());
+        queued.forEach(state.messages()::restore);
+        return decision;
+    }
+
+    /** The rules expect that somebody has checked in at a room whose reservation is completed. */
+    private static boolean isAtDesk(LibraryState state, StateRecord record) {
+        return record instanceof Reservation one
+                && !state.seat(one.seat()).orElseThrow().isShared();
     }
 
     private static boolean movesToOtherArea(LibraryState state, Decision decision) {

@@ -182,16 +182,21 @@ final class InstructedAttendance {
         boolean endsSoon = !there.slot().end().isAfter(service.now().plus(SimulatedTerm.STEP.multipliedBy(2)));
         if (dice.chance(endsSoon ? 15 : 1.5)) {
             takeBreak(there, dice);
-        } else if (dice.chance(1.4)) {
+        } else if (readsAnswers() && dice.chance(1.4)) {
             requests.changeStay(there, dice);
         }
+    }
+
+    /** No email answers a change of the stay or an announced break. */
+    private boolean readsAnswers() {
+        return person.kind() != Person.Kind.SLEEPER;
     }
 
     /** Where breaks are allowed, the student announces one, or just walks out and leaves that to a gate. */
     private void takeBreak(Reservation there, SeededRandom dice) {
         var stepAway = new LibraryCommand.StepAway(there.id());
         Outcome outcome;
-        if (dice.chance(50)) {
+        if (readsAnswers() && dice.chance(50)) {
             outcome = service.send(person.actor(), stepAway);
             answers.accept(outcome);
         } else {

@@ -1,13 +1,8 @@
 package dlsms.term;
 
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
-import java.time.Month;
 import java.time.ZonedDateTime;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,8 +12,7 @@ import java.util.stream.Stream;
  */
 record Instruction(Kind kind, Optional<Instant> deadline, Source source) {
 
-    private static final Pattern DEADLINE = Pattern.compile(
-            "(?:[Cc]heck in|again|confirm) by (?:\\p{L}+,? (?<day>\\d+) (?<month>\\p{L}+), )?(?<time>\\d\\d:\\d\\d)");
+    private static final Pattern BEFORE_DEADLINE = Pattern.compile("(?:[Cc]heck in|again|confirm) by ");
 
     /** The first kind whose words are in a text applies. */
     enum Kind {
@@ -50,23 +44,7 @@ record Instruction(Kind kind, Optional<Instant> deadline, Source source) {
                 .filter(each -> each.words.matcher(text).find())
                 .findFirst()
                 .orElseThrow();
-        return new Instruction(kind, parseDeadline(text, reference), source);
-    }
-
-    private static Optional<Instant> parseDeadline(String text, ZonedDateTime reference) {
-        Matcher found = DEADLINE.matcher(text);
-        if (!found.find()) {
-            return Optional.empty();
-        }
-        LocalDate day = found.group("day") == null
-                ? reference.toLocalDate()
-                : LocalDate.of(
-                        reference.getYear(),
-                        Month.valueOf(found.group("month").toUpperCase(Locale.ROOT)),
-                        Integer.parseInt(found.group("day")));
-        return Optional.of(day.atTime(LocalTime.parse(found.group("time")))
-                .atZone(reference.getZone())
-                .toInstant());
+        return new Instruction(kind, new WrittenTimes(text, reference).after(BEFORE_DEADLINE), source);
     }
 
     /** Returns the instruction as it is once the student has followed it. */

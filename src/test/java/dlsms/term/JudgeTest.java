@@ -29,7 +29,9 @@ class JudgeTest {
         "SHORT_BREAKS, a seat is lost before its check-in deadline",
         "UNCARRIED_BREAKS, a seat is lost during a break that began in the previous reservation",
         "UNNOTICED_REOPENINGS, a seat whose closure or report has ended is not offered",
-        "KEPT_OFFERS, a seat that is free 15 minutes after a notification is not offered",
+        "KEPT_OFFERS, a seat that is free after the time to answer is not offered",
+        "OVERLONG_NIGHT_OFFERS, a seat that is free after the time to answer is not offered",
+        "IGNORED_MAIL_QUEUE, a seat is lost while its email is queued",
         "STRICT_QUOTAS, week_minutes_max refuses what it allows"
     })
     void findsAPlantedFault(Defect defect, String summary) {

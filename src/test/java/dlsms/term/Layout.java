@@ -47,7 +47,7 @@ final class Layout {
 
     private static final List<String> NAMES = List.of(
             "Ada", "Bo", "Cem", "Dee", "Eli", "Fay", "Gus", "Hao", "Ida", "Jon", "Kim", "Lea", "Max", "Nia", "Oto",
-            "Pia", "Quin", "Raj", "Sue", "Tom", "Uma", "Val", "Wen", "Xia", "Yan", "Zoe");
+            "Pia", "Quin", "Raj", "Sue", "Tom", "Uma", "Val", "Wen", "Xia", "Yan", "Zoe", "Abe");
 
     /** The term begins in March, so that the clocks change during it in all zones but one. */
     final Instant start;
@@ -141,7 +141,19 @@ final class Layout {
         addParty(List.of(Person.Kind.HOST, Person.Kind.GUEST, Person.Kind.GUEST));
         addParty(List.of(Person.Kind.HOST, Person.Kind.GUEST, Person.Kind.GUEST).subList(0, random.between(2, 3)));
         addParty(List.of(Person.Kind.GREEDY, Person.Kind.GREEDY, Person.Kind.GREEDY));
-        addParty(List.of(Person.Kind.READS_PUSH, Person.Kind.READS_EMAIL, Person.Kind.READS_ONLY_EMAIL));
+        addReaders();
+    }
+
+    /** The readers invite each other to rooms, except that one of them invites the sleepers. */
+    private void addReaders() {
+        List<UserId> ids = IntStream.rangeClosed(1, 5)
+                .mapToObj(number -> new UserId(people.size() + number))
+                .toList();
+        add(Person.Kind.READS_PUSH, MAIN, List.of(), List.of(ids.get(1), ids.get(2)));
+        add(Person.Kind.READS_EMAIL, MAIN, List.of(), List.of(ids.get(3), ids.get(4)));
+        add(Person.Kind.READS_ONLY_EMAIL, MAIN, List.of(), List.of(ids.get(0), ids.get(1)));
+        add(Person.Kind.SLEEPER, MAIN, List.of(), List.of());
+        add(Person.Kind.SLEEPER, MAIN, List.of(), List.of());
     }
 
     private void addParty(List<Person.Kind> kinds) {

@@ -2,8 +2,11 @@ package dlsms.term;
 
 import dlsms.core.model.NextStep;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.MessageChannel;
+import dlsms.core.model.value.SeatId;
 import dlsms.core.rules.LibraryRules;
 import dlsms.feature.messages.links.Buttons;
 import dlsms.feature.messages.text.MessageContent;
@@ -13,10 +16,18 @@ import dlsms.integration.auth.ActionLink;
 import dlsms.integration.language.TimeFormatter;
 import dlsms.integration.language.Translations;
 import dlsms.term.Instruction.Source;
+import dlsms.term.judge.GroundTruth;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A student who never looks at "My seats". They learn what to do only from the answers to their own requests and from
@@ -25,8 +36,13 @@ import java.util.List;
  * <p>They parse their next step from the English text of emails, push notifications and link pages. They come late and
  * take long breaks, also across the end of a reservation, and check in, return or confirm only as the latest text says.
  * If one of them still loses a seat or gets a penalty, promise 1 is broken.
+ *
+ * <p>A {@link Person.Kind#SLEEPER} reads no answer and no link page, takes even the period of a stay from an email's
+ * words, and reads nothing at night.
  */
 final class MessageReader implements Participant {
+
+    private static final Pattern BEFORE_OFFER_DEADLINE = Pattern.compile("[Aa]ccept by ");
 
     private final Person person;
     private final SimulatedTerm term;
@@ -34,7 +50,16 @@ final class MessageReader implements Participant {
     private final UserView pages;
     private final SeatRequester requests;
     private final InstructedAttendance attendance;
+    private final Sleep sleep;
+    private final Deque<Delivered> inbox = new ArrayDeque<>();
     private final List<OpenQuestion> questions = new ArrayList<>();
+
+    private final Map<OfferKey, GroundTruth.ReadOffer> latestOffers = new HashMap<>();
+
+    /** A message identifies an offer by its seat and by the time at which the waitlist entry was made. */
+    private record OfferKey(SeatId seat, Instant entryCreated) {}
+
+    private record Delivered(MessageChannel channel, MessageContent message, ZonedDateTime time) {}
 
     /** A message with buttons that the student has yet to answer or ignore. */
     private record OpenQuestion(List<ActionLink> buttons, Instruction instruction) {}
@@ -46,6 +71,7 @@ final class MessageReader implements Participant {
         this.pages = new UserView(service, person);
         this.requests = new SeatRequester(pages, new WaitlistUse(pages, taken -> {}), this::readConfirmation);
         this.attendance = new InstructedAttendance(pages, term, requests, this::readAnswer);
+        this.sleep = new Sleep(pages);
         term.messages.register(person.id(), this);
     }
 
@@ -57,13 +83,21 @@ final class MessageReader implements Participant {
     @Override
     public void act(SeededRandom dice) {
         term.messages.sendReminders(person);
-        if (!questions.isEmpty() && !service.isDown()) {
+        if (isSleeper()) {
+            sleep.act(dice);
+            readInbox();
+        }
+        if (!questions.isEmpty() && !service.isDown() && !sleep.isAsleep()) {
             List.copyOf(questions).forEach(question -> consider(question, dice));
         }
         attendance.act(dice);
-        requests.act(dice);
-        if (dice.chance(0.08)) {
-            requests.reserveRoomForEvening(dice);
+        if (!isSleeper()) {
+            requests.act(dice);
+            if (dice.chance(0.08)) {
+                requests.reserveRoomForEvening(dice);
+            }
+        } else if (!sleep.isAsleep()) {
+            requests.enterDrawOrWait(dice);
         }
     }
 
@@ -75,17 +109,46 @@ final class MessageReader implements Participant {
         }
     }
 
-    /** Reads a message as soon as it arrives. A push notification has no details, and so no further dates. */
-    void read(MessageChannel channel, MessageContent message) {
+    boolean isAsleep() {
+        return sleep.isAsleep();
+    }
+
+    Optional<GroundTruth.ReadOffer> offerAsRead(WaitlistEntry entry) {
+        return entry.offer()
+                .map(offer -> latestOffers.get(new OfferKey(offer.seat(), entry.created())))
+                .filter(offer -> !offer.time().isBefore(entry.notified().orElseThrow()));
+    }
+
+    /** Reads a message as soon as it arrives, or on waking. */
+    void deliver(MessageChannel channel, MessageContent message) {
+        inbox.add(new Delivered(
+                channel, message, service.now().atZone(message.library().zone())));
+        readInbox();
+    }
+
+    private void readInbox() {
+        while (!inbox.isEmpty() && !sleep.isAsleep()) {
+            read(inbox.remove());
+        }
+    }
+
+    /** A push notification has no details, and so no further dates. */
+    private void read(Delivered delivered) {
+        MessageContent message = delivered.message();
         MessageText text = MessageText.of(message);
-        Source source = channel == MessageChannel.MAIL ? Source.EMAIL : Source.PUSH;
-        ZoneId zone = message.library().zone();
+        Source source = delivered.channel() == MessageChannel.MAIL ? Source.EMAIL : Source.PUSH;
         String words = text.subject() + ". " + text.body();
         note(source, words);
-        var instruction = Instruction.parse(words, service.now().atZone(zone), source);
-        message.notice().reservation().ifPresent(reservation -> attendance.learn(reservation, instruction));
+        var instruction = Instruction.parse(words, delivered.time(), source);
+        var times = new WrittenTimes(words + "\n" + String.join("\n", text.details()), delivered.time());
+        message.notice().reservation().ifPresent(reservation -> learn(reservation, times, instruction));
         if (source == Source.EMAIL) {
-            readFurtherDates(message.furtherDates(), text.details(), zone);
+            readFurtherDates(message.furtherDates(), text.details(), delivered.time());
+        }
+        if (message.notice().kind() == PersonalNotice.Kind.SEAT_FREE) {
+            var offer = new GroundTruth.ReadOffer(service.now(), times.after(BEFORE_OFFER_DEADLINE));
+            SeatId seat = message.notice().seat().orElseThrow();
+            message.notice().since().ifPresent(created -> latestOffers.put(new OfferKey(seat, created), offer));
         }
         List<ActionLink> buttons = Buttons.of(message);
         if (!buttons.isEmpty()) {
@@ -94,13 +157,26 @@ final class MessageReader implements Participant {
     }
 
     /** The dates of a series are the last lines. */
-    private void readFurtherDates(List<MessageContent> dates, List<String> details, ZoneId zone) {
+    private void readFurtherDates(List<MessageContent> dates, List<String> details, ZonedDateTime sent) {
         for (int at = 0; at < dates.size(); at++) {
             Reservation date = dates.get(at).notice().reservation().orElseThrow();
             String line = details.get(details.size() - dates.size() + at);
             note(Source.EMAIL, line);
-            attendance.learn(date, Instruction.parse(line, date.slot().start().atZone(zone), Source.EMAIL));
+            ZonedDateTime start = date.slot().start().atZone(sent.getZone());
+            learn(date, new WrittenTimes(line, sent), Instruction.parse(line, start, Source.EMAIL));
         }
+    }
+
+    private void learn(Reservation reservation, WrittenTimes times, Instruction instruction) {
+        if (isSleeper() && reservation.status().isOpen()) {
+            times.period().ifPresent(period -> attendance.learn(reservation.withSlot(period), instruction));
+        } else {
+            attendance.learn(reservation, instruction);
+        }
+    }
+
+    private boolean isSleeper() {
+        return person.kind() == Person.Kind.SLEEPER;
     }
 
     private void consider(OpenQuestion question, SeededRandom dice) {
@@ -108,7 +184,8 @@ final class MessageReader implements Participant {
         switch (first.action()) {
             case ACCEPT_INVITATION, DECLINE_INVITATION -> {
                 Instruction told = question.instruction();
-                if (told.deadline().isPresent() && !told.isLastChance(service.now()) && !dice.chance(1)) {
+                boolean canWait = !isSleeper() && told.deadline().isPresent() && !told.isLastChance(service.now());
+                if (canWait && !dice.chance(1)) {
                     return;
                 }
                 if (press(first)) {
@@ -171,6 +248,9 @@ final class MessageReader implements Participant {
 
     /** The pages' scripts don't run in a term, so a page's step is put into words like that of a message. */
     private void readStep(Reservation reservation, NextStep step, Source source) {
+        if (isSleeper()) {
+            return;
+        }
         var seat = pages.seat(reservation.seat());
         ZoneId zone = ZoneId.of(service.state().calendars().at(seat).zone().zone());
         Instant now = service.now();

@@ -90,6 +90,16 @@ class OtherOffersTest {
         }
 
         @Override
+        public boolean isAsleep(UserId user) {
+            return false;
+        }
+
+        @Override
+        public Optional<ReadOffer> offerAsRead(WaitlistEntry entry) {
+            return Optional.empty();
+        }
+
+        @Override
         public boolean isInside(UserId user, String branch) {
             return false;
         }

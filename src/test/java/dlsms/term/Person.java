@@ -48,10 +48,15 @@ record Person(
         /** Knows only the answers to their own requests, and the emails that are sent by default. */
         READS_EMAIL,
         /** Has their own reservations confirmed by email, and reads that instead of the page's answer. */
-        READS_ONLY_EMAIL;
+        READS_ONLY_EMAIL,
+        /**
+         * Knows only the words of the emails that are sent by default, and so gets seats only from the waitlist, the
+         * draw and staff. Sleeps at night.
+         */
+        SLEEPER;
 
         boolean isMessageReader() {
-            return this == READS_PUSH || this == READS_EMAIL || this == READS_ONLY_EMAIL;
+            return this == READS_PUSH || this == READS_EMAIL || this == READS_ONLY_EMAIL || this == SLEEPER;
         }
 
         boolean isGreedy() {

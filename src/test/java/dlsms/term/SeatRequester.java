@@ -65,6 +65,22 @@ final class SeatRequester {
         waitlist.tidyUp(dice);
     }
 
+    /** Makes the daily plan of somebody who asks only in the ways that an email answers: by draw or waitlist. */
+    void enterDrawOrWait(SeededRandom dice) {
+        if (service.now().isBefore(nextPlan)) {
+            return;
+        }
+        nextPlan = service.now().plus(dice.minutes(6 * 60, 20 * 60));
+        Optional<LocalDate> draw = pages.nextDraw();
+        Slot tomorrow = pages.period("", pages.today().plusDays(1), dice.oneOf(480, 540, 540, 780), 240);
+        if (draw.isPresent() && dice.chance(50)) {
+            enterDraw(draw.get(), dice);
+        } else if (pages.hasNothingDuring(tomorrow)) {
+            waitlist.joinForTakenDesk(tomorrow, dice);
+        }
+        waitlist.tidyUp(dice);
+    }
+
     private SeatCriteria defaultCriteria(LocalDate day, SeededRandom dice) {
         if (person.kind() == Person.Kind.HOST) {
             return criteria(pages.period(Layout.ROOMS, day, 600, 120));

@@ -124,6 +124,11 @@ final class SimulatedService {
         return send(Library.STAFF, byStaff);
     }
 
+    /** Applies a command of the leader's own, which takes no time. */
+    void propose(LibraryCommand command) {
+        apply(Actor.SYSTEM, command);
+    }
+
     private Step apply(Actor actor, LibraryCommand command) {
         Duration gapMax = OutageDetector.DEFAULT.gapMax();
         if (lastCommandTime.isBefore(downUntil)

@@ -3,6 +3,7 @@ package dlsms.term;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Scope;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.UserId;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -54,7 +56,7 @@ final class SimulatedTerm implements GroundTruth {
         building = new Building(layout, service, story);
         judge = new Judge(service.state(), this);
         service.showTimeTo(judge);
-        messages = new MessageDelivery(service, spec.defect());
+        messages = new MessageDelivery(service, story, spec);
         layout.people.forEach(person -> people.put(person.id(), participant(person)));
     }
 
@@ -63,7 +65,7 @@ final class SimulatedTerm implements GroundTruth {
             case RELIABLE, FORGETFUL, WITH_NEED, HOST, GUEST, NIGHT_WORKER -> new Student(person, this);
             case SWITCHED -> new Visitor(person, building);
             case GREEDY, DESK_ASSISTANT -> new Opportunist(person, this);
-            case READS_PUSH, READS_EMAIL, READS_ONLY_EMAIL -> new MessageReader(person, this);
+            case READS_PUSH, READS_EMAIL, READS_ONLY_EMAIL, SLEEPER -> new MessageReader(person, this);
         };
     }
 
@@ -84,6 +86,7 @@ final class SimulatedTerm implements GroundTruth {
             for (Instant time = begin; time.isBefore(begin.plus(Duration.ofDays(1))); time = time.plus(STEP)) {
                 service.advanceTo(time);
                 building.reportPassages();
+                messages.sendWhatIsDue();
                 for (int at = 0; at < participants.size(); at++) {
                     participants.get(at).act(dice.get(at));
                 }
@@ -101,7 +104,9 @@ final class SimulatedTerm implements GroundTruth {
                         people.values(),
                         new Staff(this).actions(),
                         new ServiceDesk(this).actions(),
-                        new RuleChanges(this).actions())
+                        new RuleChanges(this).actions(),
+                        new LateCancellations(this).actions(),
+                        messages.actions())
                 .flatMap(Collection::stream)
                 .filter(each -> !spec.excluded().contains(each.name()))
                 .toList();
@@ -113,8 +118,8 @@ final class SimulatedTerm implements GroundTruth {
         step.notices().stream()
                 .filter(notice -> people.containsKey(notice.user()))
                 .forEach(notice -> people.get(notice.user()).receive(notice));
-        messages.sendMessagesAbout(step);
         observer.accept(step);
+        messages.sendMessagesAbout(step);
     }
 
     Person person(UserId id) {
@@ -132,7 +137,18 @@ final class SimulatedTerm implements GroundTruth {
 
     @Override
     public boolean knowsOnlyMessages(UserId user) {
-        return person(user).kind().isMessageReader();
+        return person(user).kind().isMessageReader()
+                && !spec.excluded().contains(person(user).name());
+    }
+
+    @Override
+    public boolean isAsleep(UserId user) {
+        return people.get(user) instanceof MessageReader reader && reader.isAsleep();
+    }
+
+    @Override
+    public Optional<ReadOffer> offerAsRead(WaitlistEntry entry) {
+        return people.get(entry.user()) instanceof MessageReader reader ? reader.offerAsRead(entry) : Optional.empty();
     }
 
     @Override

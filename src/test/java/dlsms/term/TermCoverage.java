@@ -33,7 +33,8 @@ import java.util.stream.Stream;
 final class TermCoverage {
 
     private static final String ACCOUNTS = "concerns an account, and neither gives nor takes a seat";
-    private static final String MESSAGES = "messages arrive at once, without a queue";
+    private static final String WEBHOOKS = "a term has no webhooks";
+    private static final String ADDRESSES = "readers keep their addresses and the default settings";
     private static final String CLUSTER = "a term has no cluster, one level and a correct clock";
     private static final String HISTORY = "concerns only reservations that are over";
     private static final String APPEARANCE = "changes only the pages' texts and the delivery of messages";
@@ -49,8 +50,9 @@ final class TermCoverage {
             Map.entry(LibraryCommand.SignOut.class, ACCOUNTS),
             Map.entry(LibraryCommand.ImportUsers.class, "the bulk form of Register and ChangeUser"),
             Map.entry(LibraryCommand.EraseUser.class, "happens about once in a whole term, so short terms miss it"),
-            Map.entry(MessagingCommand.class, MESSAGES),
-            Map.entry(LibraryCommand.MessageSettingsCommand.class, MESSAGES),
+            Map.entry(MessagingCommand.SetWebhook.class, WEBHOOKS),
+            Map.entry(MessagingCommand.RemoveWebhook.class, WEBHOOKS),
+            Map.entry(LibraryCommand.MessageSettingsCommand.class, ADDRESSES),
             Map.entry(LendingCommand.class, "the promises don't cover loans; terms use them only to take seats away"),
             Map.entry(LibraryCommand.InitializeCluster.class, CLUSTER),
             Map.entry(LibraryCommand.RaiseLevel.class, CLUSTER),

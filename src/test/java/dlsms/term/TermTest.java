@@ -3,6 +3,7 @@ package dlsms.term;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.value.Level;
+import dlsms.term.judge.Finding;
 import dlsms.term.judge.Promise;
 import dlsms.tier.Tier;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -109,6 +111,17 @@ class TermTest {
         assertFound(defect, promise, firstSeed, days);
     }
 
+    @ParameterizedTest
+    @Tier.All
+    @CsvSource({
+        "UNCONFIRMED_OFFERS, a seat is lost at a deadline that its user was not told, 2",
+        "OFFERS_EXPIRE_AT_NIGHT, an entry is lost while its reader sleeps, 17",
+        "IGNORED_MAIL_QUEUE, an entry is lost while its email is queued, 17"
+    })
+    void judgeFindsWhatAReaderOfEmailsLoses(Defect defect, String summary, long firstSeed) {
+        assertFound(defect, finding -> finding.summary().equals(summary), firstSeed, DAYS);
+    }
+
     @Test
     @Tier.All
     void judgeFindsUnequalChancesInAWholeTerm() {
@@ -116,10 +129,14 @@ class TermTest {
     }
 
     private static void assertFound(Defect defect, Promise promise, long firstSeed, int days) {
+        assertFound(defect, finding -> finding.promise() == promise, firstSeed, days);
+    }
+
+    private static void assertFound(Defect defect, Predicate<Finding> expected, long firstSeed, int days) {
         OptionalLong seed = LongStream.range(firstSeed, firstSeed + SEEDS_MAX)
                 .filter(each ->
                         SimulatedTerm.run(TermSpec.of(each, Level.NEWEST, days).with(defect)).judge.findings().stream()
-                                .anyMatch(finding -> finding.promise() == promise))
+                                .anyMatch(expected))
                 .findFirst();
         assertThat(seed).isPresent();
         System.out.println(defect + " is found with seed " + seed.getAsLong());

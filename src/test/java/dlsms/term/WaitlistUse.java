@@ -5,6 +5,7 @@ import dlsms.core.model.Outcome;
 import dlsms.core.model.PartyRequest;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.SeatId;
@@ -46,8 +47,20 @@ final class WaitlistUse {
 
     /** Waits for a desk, an area or the branch: mostly for the period, or else for its start or for any time. */
     void join(Slot period, SeededRandom dice) {
-        dice.anyOf(pages.usableSeats()).filter(seat -> !seat.isRoom()).ifPresent(desk -> {
-            boolean namesDesk = !person.needs().isEmpty() || dice.chance(40);
+        join(pages.usableSeats(), period, 40, dice);
+    }
+
+    /** Like {@link #join}, but mostly for a desk that somebody else has then, if there is one. */
+    void joinForTakenDesk(Slot period, SeededRandom dice) {
+        List<Seat> taken = pages.usableSeats().stream()
+                .filter(seat -> !pages.isFree(seat.id(), period))
+                .toList();
+        join(taken.isEmpty() ? pages.usableSeats() : taken, period, 70, dice);
+    }
+
+    private void join(List<Seat> seats, Slot period, double namingChance, SeededRandom dice) {
+        dice.anyOf(seats).filter(seat -> !seat.isRoom()).ifPresent(desk -> {
+            boolean namesDesk = !person.needs().isEmpty() || dice.chance(namingChance);
             boolean namesPeriod = dice.chance(70);
             var join = new LibraryCommand.JoinWaitlist(
                     person.id(),

@@ -1,19 +1,34 @@
 package dlsms.term.judge;
 
 import dlsms.core.model.Outcome;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.UserId;
 import java.time.Instant;
+import java.util.Optional;
 
 /** What really happens in the library, which the system doesn't see. */
 public interface GroundTruth {
+
+    /**
+     * The message about an offer, as its user has read it.
+     *
+     * @param time when they read it
+     * @param deadline the time by which its words ask them to accept
+     */
+    record ReadOffer(Instant time, Optional<Instant> deadline) {}
 
     /** Returns whether the user has done everything that they were told about this stay. */
     boolean hasComplied(UserId user, ReservationId stay);
 
     /** Returns whether the user knows only their messages and the answers to their own requests. */
     boolean knowsOnlyMessages(UserId user);
+
+    boolean isAsleep(UserId user);
+
+    /** Returns empty unless the user knows only their messages, and has read the one about the entry's offer. */
+    Optional<ReadOffer> offerAsRead(WaitlistEntry entry);
 
     /** Returns whether the user is in the building of this branch. */
     boolean isInside(UserId user, String branch);

@@ -23,9 +23,11 @@ import java.util.function.Consumer;
  * <ul>
  *   <li>The API, the pages' scripts, the preview of rules, allocations, seat imports, account expiry and a change of
  *       level.
- *   <li>Late or lost messages, the early reminder, calendar entries, and other languages than English.
- *   <li>Any wording but the next step and its deadline. A reader takes the seat and the period from the message's data,
- *       gives whatever proof of presence is required, and gets a page's next step in the words of an email.
+ *   <li>Lost or deferred emails, a full queue, late push notifications, messages to staff, the early reminder, calendar
+ *       entries, and other languages than English.
+ *   <li>Any wording but the next step, deadlines and periods. A reader takes the seat, and whether a stay is over, from
+ *       the message's data, gives whatever proof of presence is required, and gets a page's next step in the words of
+ *       an email.
  *   <li>Check-in rules that differ between groups, a seat that moves to another area, and what guests are told after
  *       they have confirmed.
  *   <li>Whether a deadline leaves enough time. People act every five minutes, so readers don't ask for a start in the
@@ -64,6 +66,7 @@ public final class Judge {
                 new LossCheck(observations)::check,
                 new ReplacementCheck(observations)::check,
                 new PositionCheck(observations)::check,
+                new DeadlineCheck(observations)::check,
                 new SuspensionCheck(observations)::check,
                 new EvasionCheck(observations)::check,
                 new ChoiceCheck(observations)::check,

@@ -56,7 +56,7 @@ final class MessageCheck {
                 .map(Step.Change::record)
                 .toList();
         changed.forEach(each -> each.members().stream().filter(step::isBy).forEach(member -> learn(member, each)));
-        step.notices()
+        step.news()
                 .forEach(notice -> notice.reservation().ifPresent(told -> learn(notice.user(), latest(changed, told))));
         boolean changesSettings = !step.changes(OpeningHours.class).isEmpty();
         Stream<Reservation> shown = changesSettings

@@ -11,10 +11,8 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.WaitlistId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +21,8 @@ import java.util.stream.Stream;
 /** Knows whom the waitlist has told of a free seat, with or without an offer, and how long others must then wait. */
 final class Notifications {
 
-    /** The time after which the next user is told, unless a rule sets another. */
-    private static final Duration DEFAULT_TURN = Duration.ofMinutes(15);
-
     private final Observations observations;
+    private final Turns turns;
     private final Map<WaitlistId, Notification> byEntry = new HashMap<>();
     private final List<Notification> withoutOffer = new ArrayList<>();
     private final List<Notification> latest = new ArrayList<>();
@@ -37,12 +33,14 @@ final class Notifications {
 
     Notifications(Observations observations) {
         this.observations = observations;
+        this.turns = new Turns(observations);
     }
 
     void record(Step step) {
         latest.clear();
         latestTurns.clear();
-        withoutOffer.removeIf(each -> !(each.isRuled() ? each.slot().end() : endOfTurn(each)).isAfter(step.time()));
+        turns.record(step);
+        withoutOffer.removeIf(each -> !endOfTurn(each).isAfter(step.time()));
         for (LibraryEvent event : step.events()) {
             if (event instanceof LibraryEvent.WaiterNotified told
                     && !(step.command() instanceof LibraryCommand.Notify)) {
@@ -60,6 +58,7 @@ final class Notifications {
         BookingRules settings = observations.settings(entry.user(), seat, slot.start());
         boolean isRuled = settings.isEnabled(BookingRule.HOLD_MINUTES) || settings.has(BookingRule.OFFER_MINUTES);
         var notification = new Notification(entry, seat, slot, step.time(), isRuled);
+        turns.begin(notification);
         latestTurns.add(notification);
         if (entry.offer().isPresent() || entry.getsStandingOffers()) {
             latest.add(notification);
@@ -76,7 +75,7 @@ final class Notifications {
                 .filter(each -> each.seat().equals(seat))
                 .map(Reservation::slot)
                 .findFirst()
-                .orElse(new Slot(step.time(), step.time().plus(DEFAULT_TURN)));
+                .orElse(new Slot(step.time(), step.time().plus(Turns.DEFAULT_LENGTH)));
     }
 
     /** Returns the notifications of the step that is being judged. */
@@ -98,16 +97,19 @@ final class Notifications {
         return byEntry.get(offered.id());
     }
 
-    /** Returns when the next user must be told if no rule says so. An outage can delay that until it ends. */
+    /** Returns the latest time at which the next user must be told. */
     Instant endOfTurn(Notification notification) {
-        return Collections.max(List.of(notification.time().plus(DEFAULT_TURN), observations.state.outageEnd()));
+        return turns.end(notification);
     }
 
     /** Returns whether somebody has their turn to take the seat for a part of the slot. */
     boolean isSomebodysTurn(SeatId seat, Slot slot) {
-        return Stream.concat(observations.state.offersOf(seat).stream().map(this::of), withoutOffer.stream())
+        Stream<Notification> offers = observations.state.offersOf(seat).stream()
+                .filter(entry -> !entry.offer().orElseThrow().isPassedOn())
+                .map(this::of);
+        return Stream.concat(offers, withoutOffer.stream())
                 .anyMatch(each -> each.seat().equals(seat)
                         && each.slot().overlaps(slot)
-                        && (each.isRuled() || endOfTurn(each).isAfter(observations.now())));
+                        && endOfTurn(each).isAfter(observations.now()));
     }
 }

@@ -113,6 +113,7 @@ final class Observations {
         return step.command() instanceof LibraryCommand.CheckIn
                 || step.command() instanceof LibraryCommand.SitDown
                 || step.command() instanceof LibraryCommand.Move
+                || step.command() instanceof LibraryCommand.Undo
                 || step.command() instanceof PresenceCommand.Arrive;
     }
 

@@ -4,7 +4,6 @@ import dlsms.core.model.AccountDetails;
 import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Cause;
-import dlsms.core.model.Guest;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.ReservationDetails;
 import dlsms.core.model.User;
@@ -54,10 +53,6 @@ final class PenaltyCheck {
                     checkRelease(released);
                 }
             }
-            if (change.cause() == Cause.NOT_CONFIRMED
-                    && step.time().isBefore(released.slot().end())) {
-                checkInvitations(change.before().orElseThrow());
-            }
         }
         suspectReleases.removeIf(released -> {
             boolean isFinal = areGatesUpToDate(released);
@@ -70,26 +65,23 @@ final class PenaltyCheck {
 
     private void checkRelease(Reservation released) {
         if (observations.groundTruth.knowsOnlyMessages(released.user())) {
-            report("a seat is lost at a deadline that its user was not told", released);
+            report(
+                    hasQueuedMessage(released)
+                            ? "a seat is lost while its email is queued"
+                            : "a seat is lost at a deadline that its user was not told",
+                    released);
         } else if (observations.groundTruth.isInUse(released.id())) {
             report("a seat is released while it is in use", released);
         }
     }
 
-    /** A guest who knows only their messages answers each invitation in time, unless their account is erased. */
-    private void checkInvitations(Reservation room) {
-        if (room.party().guests().stream()
-                .map(Guest::user)
-                .anyMatch(guest -> observations.groundTruth.knowsOnlyMessages(guest)
-                        && room.party().awaitsAnswerOf(guest)
-                        && !observations
-                                .state
-                                .accounts()
-                                .getOrPlaceholder(guest)
-                                .isErased()
-                        && observations.groundTruth.hasComplied(guest, room.stayId()))) {
-            report("a room is lost at a deadline that a guest was not told", room);
-        }
+    private boolean hasQueuedMessage(Reservation stay) {
+        return observations
+                .state
+                .messages()
+                .queuedFor(stay.user())
+                .flatMap(message -> message.notice().reservation().stream())
+                .anyMatch(told -> told.stayId().equals(stay.stayId()) || told.isInSeriesWith(stay));
     }
 
     private void checkDeadline(Step step, Step.Change<Reservation> change) {

@@ -76,14 +76,9 @@ final class PositionCheck {
                         observations.state.seats().stream()
                                 .filter(seat -> Waiting.matches(entry, seat))
                                 .allMatch(seat -> seat.details().retired()))
-                && !observations.excuses(Exemption.ENTRIES_MERGED, hasTwin(entry))) {
+                && !observations.excuses(Exemption.ENTRIES_MERGED, Waiting.hasTwin(observations, entry))) {
             report("a waitlist position is lost through " + change.cause(), entry);
         }
-    }
-
-    private boolean hasTwin(WaitlistEntry entry) {
-        return observations.state.waitlistOf(entry.user()).stream()
-                .anyMatch(other -> !Waiting.isSpent(other) && other.isSameRequest(entry));
     }
 
     private void checkTakenByAnother(Step step, Notifications.Notification told) {

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A command with everything that it changed, and the messages that people got about it. */
 public record Step(
@@ -82,8 +83,13 @@ public record Step(
         return actor.user().equals(user);
     }
 
+    /** Returns the notices without the calendar updates, which reach only those who were emailed an entry. */
+    Stream<PersonalNotice> news() {
+        return notices.stream().filter(notice -> notice.kind() != PersonalNotice.Kind.CALENDAR_UPDATE);
+    }
+
     boolean notifies(UserId user) {
-        return notices.stream().anyMatch(notice -> notice.user().equals(user));
+        return news().anyMatch(notice -> notice.user().equals(user));
     }
 
     boolean notifies(UserId user, PersonalNotice.Kind kind) {

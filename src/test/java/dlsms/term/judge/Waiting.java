@@ -46,6 +46,12 @@ final class Waiting {
         return entry.notified().isPresent() && entry.offer().isEmpty();
     }
 
+    /** Returns whether the user still waits with another entry for the same request. */
+    static boolean hasTwin(Observations observations, WaitlistEntry entry) {
+        return observations.state.waitlistOf(entry.user()).stream()
+                .anyMatch(other -> !isSpent(other) && other.isSameRequest(entry));
+    }
+
     /** Returns the rest of the entry's period, or else the shortest reservation that it could make of free time. */
     static Slot wantedTime(Observations observations, WaitlistEntry entry, SeatId seat, Slot free) {
         return entry.requestedPeriod()

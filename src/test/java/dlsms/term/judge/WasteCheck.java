@@ -1,6 +1,7 @@
 package dlsms.term.judge;
 
 import dlsms.core.model.Cause;
+import dlsms.core.model.Offer;
 import dlsms.core.model.Outcome;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.Reservation;
@@ -59,7 +60,7 @@ final class WasteCheck {
         RELEASE("a released seat"),
         END_OF_RESERVATION("a seat whose reservation is over"),
         END_OF_OFFER("a seat whose offer has ended"),
-        END_OF_TURN("a seat that is free 15 minutes after a notification"),
+        END_OF_TURN("a seat that is free after the time to answer"),
         END_OF_CLOSURE("a seat whose closure or report has ended"),
         END_OF_LOAN("a seat whose loan is over"),
         END_OF_LIMIT("a seat that is free when a suspension or a quota ends"),
@@ -93,9 +94,7 @@ final class WasteCheck {
         step.changes(Seat.class).forEach(this::checkSeat);
         entries.forEach(this::checkEntry);
         for (Notifications.Notification told : observations.notifications.latestTurns()) {
-            if (!told.isRuled()) {
-                checkAt(observations.notifications.endOfTurn(told), () -> checkEndOfTurn(told));
-            }
+            checkAt(told.time(), () -> checkEndOfTurn(told));
         }
     }
 
@@ -163,12 +162,14 @@ final class WasteCheck {
 
     private void checkEntry(Step.Change<WaitlistEntry> change) {
         WaitlistEntry entry = change.record();
-        if (change.after().flatMap(WaitlistEntry::offer).isEmpty()) {
+        Optional<Offer> after = change.after().flatMap(WaitlistEntry::offer);
+        if (after.stream().allMatch(Offer::isPassedOn)) {
+            Occasion occasion = after.isEmpty() ? Occasion.END_OF_OFFER : Occasion.END_OF_TURN;
             change.before()
                     .flatMap(WaitlistEntry::offer)
                     .filter(offer -> !offer.isPassedOn())
-                    .ifPresent(offer -> check(
-                            new Vacancy(Occasion.END_OF_OFFER, offer.seat(), offer.slot(), Optional.of(entry.user()))));
+                    .ifPresent(offer ->
+                            check(new Vacancy(occasion, offer.seat(), offer.slot(), Optional.of(entry.user()))));
         }
         if (entry.equals(waiting.get(entry.id())) && !change.before().equals(change.after())) {
             observations.state.seats().forEach(seat -> checkMatch(entry, seat));
@@ -182,16 +183,23 @@ final class WasteCheck {
                         Occasion.NEW_MATCH, seat.id(), new Slot(observations.now(), Instant.MAX), Optional.empty()));
     }
 
+    /** A turn can become shorter when its message is sent, so a long one is looked at again and again. */
     private void checkEndOfTurn(Notifications.Notification told) {
-        Instant end = observations.notifications.endOfTurn(told);
-        if (end.isAfter(observations.now())) {
-            checkAt(end, () -> checkEndOfTurn(told));
-        } else if (observations
+        boolean isUnanswered = observations
                 .state
                 .waitlistEntry(told.entry().id())
                 .filter(entry -> entry.notified().equals(told.entry().notified())
-                        && entry.offer().isPresent() == told.entry().offer().isPresent())
-                .isPresent()) {
+                        && entry.offer().isPresent() == told.entry().offer().isPresent()
+                        && entry.offer().stream().noneMatch(Offer::isPassedOn))
+                .isPresent();
+        if (!isUnanswered) {
+            return;
+        }
+        Instant end = observations.notifications.endOfTurn(told);
+        if (end.isAfter(observations.now())) {
+            Instant next = observations.now().plus(Turns.DEFAULT_LENGTH);
+            checkAt(end.isBefore(next) ? end : next, () -> checkEndOfTurn(told));
+        } else {
             check(new Vacancy(
                     Occasion.END_OF_TURN,
                     told.seat(),

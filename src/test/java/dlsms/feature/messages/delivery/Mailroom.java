@@ -1,14 +1,15 @@
 package dlsms.feature.messages.delivery;
 
 import dlsms.core.codec.OutboxEntry;
-import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.Actor;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.Slot;
-import dlsms.core.rules.settings.EmailedEntryRules;
+import dlsms.core.rules.LibraryRules;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.core.statemachine.RuleChange;
 import dlsms.feature.messages.text.MessageContent;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -35,13 +37,29 @@ public final class Mailroom {
     private final LibraryState state;
     private final Translations translations;
     private final MessageLinks links;
+    private final BiConsumer<MessagingCommand, Instant> log;
     private final List<OutboxEntry> unread = new ArrayList<>();
     private Instant remindedUntil;
 
     /** A message as its sender gets it. */
     public record Letter(MessageChannel channel, MessageContent content) {}
 
+    /** Creates a mailroom that applies its commands to the state itself. */
     public Mailroom(LibraryState state, Translations translations, Instant start) {
+        this(
+                state,
+                translations,
+                start,
+                (command, now) -> new LibraryRules(state.policy())
+                        .decide(state, Actor.SYSTEM, now, command)
+                        .events()
+                        .forEach(state::apply));
+    }
+
+    /** @param log applies a command at a time */
+    public Mailroom(
+            LibraryState state, Translations translations, Instant start, BiConsumer<MessagingCommand, Instant> log) {
+        this.log = log;
         this.state = state;
         this.translations = translations;
         this.links = new MessageLinks(SITE, new ActionLinks(() -> new byte[32]), () -> translations);
@@ -69,31 +87,52 @@ public final class Mailroom {
                 .toList();
         unread.clear();
         var messages = Replacements.of(state.messages(), created, Set.of());
-        change(messages.added(), messages.replaced());
-        EmailedEntryRules.afterQueueing(state, messages.added(), now).ifPresent(state::apply);
+        if (!messages.added().isEmpty()) {
+            log.accept(new MessagingCommand.QueueMessages(messages.added()), now);
+        }
+        settle(List.of(), messages.replaced(), now);
     }
 
     /** Sends the most urgent letters of a channel, and drops the obsolete messages before them. */
     public List<Letter> sendQueued(MessageChannel channel, Instant now, int lettersMax) {
-        var due = new DueMessages(
-                state, now, new MessageContentLoader(state, now, translations, Optional.of(SITE), links));
+        DueMessages due = dueMessages(now);
         List<Letter> letters = new ArrayList<>();
         DueMessages.Selection selection;
         do {
             int capacity = lettersMax - letters.size();
             selection = due.select(channel, Set.of(), _ -> capacity);
-            change(List.of(), selection.obsolete());
+            settle(List.of(), selection.obsolete(), now);
             for (MessageContentLoader.AddressedMessage each : selection.toSend()) {
                 letters.add(new Letter(channel, each.content()));
-                change(List.of(), each.messages());
+                settle(each.messages(), List.of(), now);
             }
         } while (!selection.toSend().isEmpty() || !selection.obsolete().isEmpty());
         return letters;
     }
 
-    private void change(List<QueuedMessage> added, List<QueuedMessage> removed) {
-        List<String> removedIds = removed.stream().map(QueuedMessage::id).toList();
-        state.messages().apply(new LibraryEvent.MessagesChanged(Optional.empty(), added, removedIds));
+    /** Drops the obsolete messages, as a leader does even while nothing can be sent. */
+    public void dropObsolete(Instant now) {
+        settle(
+                List.of(),
+                state.messages().all().stream()
+                        .filter(dueMessages(now)::isObsolete)
+                        .toList(),
+                now);
+    }
+
+    private DueMessages dueMessages(Instant now) {
+        return new DueMessages(
+                state, now, new MessageContentLoader(state, now, translations, Optional.of(SITE), links));
+    }
+
+    private void settle(List<QueuedMessage> sent, List<QueuedMessage> dropped, Instant now) {
+        if (!sent.isEmpty() || !dropped.isEmpty()) {
+            log.accept(new MessagingCommand.SettleMessages(ids(sent), ids(dropped), List.of()), now);
+        }
+    }
+
+    private static List<String> ids(List<QueuedMessage> messages) {
+        return messages.stream().map(QueuedMessage::id).toList();
     }
 
     private Stream<IdentifiedNotice> notices(OutboxEntry entry) {
