@@ -2,7 +2,6 @@ package dlsms.core.model.command;
 
 import dlsms.core.model.Announcement;
 import dlsms.core.model.MessageProgress;
-import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.value.Behaviour;
@@ -52,7 +51,7 @@ public sealed interface MessagingCommand extends LibraryCommand.FeatureCommand, 
         public Level requiredLevel() {
             return webhook.extraKinds().stream()
                     .flatMap(kind -> kind.requiredBehaviour().stream())
-.map(Behaviour::level)
+                    .map(Behaviour::level)
                     .max(Comparator.naturalOrder())
                     .orElse(Level.OLDEST);
         }
