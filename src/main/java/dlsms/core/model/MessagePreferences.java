@@ -79,13 +79,16 @@ public final class MessagePreferences {
 
     /**
      * Returns the channels for a notice. Emails about loans can't be turned off, because they are receipts or set
-     * deadlines. Receipts are never sent as push notifications. An accepted offer is confirmed wherever offers are
-     * sent.
+     * deadlines. Receipts are never sent as push notifications. An accepted offer or invitation is also confirmed
+     * wherever offers or invitations are sent.
      */
     public static Set<MessageChannel> channelsFor(User user, PersonalNotice notice, MessageDefaults defaults) {
         Set<MessageChannel> chosen = new TreeSet<>(channelsFor(user, notice.kind(), defaults));
         if (notice.details().acceptsOffer()) {
             chosen.addAll(channelsFor(user, Group.OFFERS, defaults));
+        }
+        if (notice.kind() == PersonalNotice.Kind.OWN_ACCEPTED) {
+            chosen.addAll(channelsFor(user, PersonalNotice.Kind.INVITED, defaults));
         }
         return notice.loan()
                 .<Set<MessageChannel>>map(update ->

@@ -43,7 +43,7 @@ public final class ActionLinks {
     public static List<ActionLink> linksFor(PersonalNotice notice) {
         return switch (notice.kind()) {
             case SEAT_FREE -> offerLinks(notice);
-            case DRAW_WON, EARLY_REMINDER -> reservationLinks(notice, Action.GIVE_BACK);
+            case DRAW_WON, EARLY_REMINDER, MOVED -> reservationLinks(notice, Action.GIVE_BACK);
             case RESERVED, OWN_RESERVED, CHECK_IN_SOON -> reservationLinks(notice, Action.CHECK_IN, Action.GIVE_BACK);
             case MEETING_SOON -> reservationLinks(notice, Action.CHECK_IN);
             case NEXT_STEP_CHANGED ->

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Looks up the current data needed to render each message. Reads the state, so it must run on the main loop. */
 final class MessageContentLoader {
@@ -113,11 +114,14 @@ final class MessageContentLoader {
     }
 
     private MessageContent loadPart(User user, List<QueuedMessage> dates) {
-        List<MessageContent> furtherDates = dates.stream()
-                .skip(1)
-                .map(date -> buildMessage(date, user, date.notice(), nextStep(date.notice()), List.of(), List.of()))
-                .toList();
         PersonalNotice notice = dates.getFirst().notice();
+        // A request for a series is queued once for all its dates.
+        Stream<QueuedMessage> further = notice.isForSeries()
+                ? OpenRequests.furtherDates(state, notice).map(dates.getFirst()::withNotice)
+                : dates.stream().skip(1);
+        List<MessageContent> furtherDates = further.map(
+                        date -> buildMessage(date, user, date.notice(), nextStep(date.notice()), List.of(), List.of()))
+                .toList();
         NextStep step = nextStep(notice);
         // Other links are for one date, so they would mislead in a text about several.
         List<ActionLink> actions = possibleActions(user, notice, step).stream()

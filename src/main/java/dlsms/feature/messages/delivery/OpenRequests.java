@@ -6,6 +6,7 @@ import dlsms.core.model.state.LibraryState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Keeps unsent invitations and approval requests up to date. One such message covers all reservations of a series, so
@@ -28,12 +29,22 @@ final class OpenRequests {
         Reservation original = request.reservation().orElseThrow();
         return state.reservation(original.id())
                 .filter(room -> awaitsAnswer(request, original, room))
-                .or(() -> state.reservationsOf(original.user()).stream()
-                        .filter(room -> awaitsAnswer(request, original, room))
-                        .min(Comparator.comparing(room -> room.slot().start())))
-                .map(room -> PersonalNotice.of(request.id(), request.user(), request.kind(), request.time(), room)
-                        .withReason(request.reason())
-                        .withHostName(state::user));
+                .or(() -> openDates(state, request).findFirst())
+                .map(room -> forDate(state, request, room));
+    }
+
+    /** Returns the request for each other date that its answer covers, the earliest first. */
+    static Stream<PersonalNotice> furtherDates(LibraryState state, PersonalNotice request) {
+        Reservation named = request.reservation().orElseThrow();
+        return openDates(state, request)
+                .filter(room -> !room.id().equals(named.id()))
+                .map(room -> forDate(state, request, room));
+    }
+
+    private static PersonalNotice forDate(LibraryState state, PersonalNotice request, Reservation room) {
+        return PersonalNotice.of(request.id(), request.user(), request.kind(), request.time(), room)
+                .withReason(request.reason())
+                .withHostName(state::user);
     }
 
     /**
@@ -44,11 +55,14 @@ final class OpenRequests {
         if (!isRequest(notice)) {
             return Optional.empty();
         }
-        Reservation original = notice.reservation().orElseThrow();
+        return openDates(state, notice).map(room -> room.slot().end()).max(Comparator.naturalOrder());
+    }
+
+    private static Stream<Reservation> openDates(LibraryState state, PersonalNotice request) {
+        Reservation original = request.reservation().orElseThrow();
         return state.reservationsOf(original.user()).stream()
-                .filter(room -> awaitsAnswer(notice, original, room))
-                .map(room -> room.slot().end())
-                .max(Comparator.naturalOrder());
+                .filter(room -> awaitsAnswer(request, original, room))
+                .sorted(Comparator.comparing(room -> room.slot().start()));
     }
 
     private static boolean awaitsAnswer(PersonalNotice request, Reservation original, Reservation room) {

@@ -113,6 +113,9 @@ final class MessageKeys {
     }
 
     private static Optional<String> forDetails(PersonalNotice notice) {
+        if (notice.kind() == PersonalNotice.Kind.APPROVAL_REQUESTED) {
+            return Optional.of("next.approval-by");
+        }
         if (notice.details().acceptsOffer() && notice.replaces().isPresent()) {
             return Optional.of("replaces-earlier");
         }

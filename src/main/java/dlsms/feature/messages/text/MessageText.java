@@ -2,6 +2,7 @@ package dlsms.feature.messages.text;
 
 import dlsms.core.model.NextStep;
 import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.Policy;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.value.Slot;
 import dlsms.feature.reservations.NextStepText;
@@ -210,10 +211,12 @@ public record MessageText(Language language, String subject, String advice, Stri
         });
         notice.until().ifPresent(until -> {
             putIfNotBlank(values, "until", times.relativeTo(notice.time(), times.shownDeadline(until)));
-            putIfNotBlank(values, "day", times.day(until));
+            boolean isSuspension =
+                    notice.kind() == PersonalNotice.Kind.PAUSED || notice.kind() == PersonalNotice.Kind.PAUSED_HERE;
+            putIfNotBlank(values, "day", isSuspension ? times.dayAndTime(until) : times.day(until));
         });
         stepTextFor(content)
-                .deadline(content.nextStep())
+                .deadline(approvalStep(notice).orElse(content.nextStep()))
                 .ifPresent(deadline -> putIfNotBlank(values, "deadline", deadline));
         notice.period().or(() -> notice.reservation().map(Reservation::slot)).ifPresent(slot -> {
             putIfNotBlank(values, "when", formatSlot(slot, times, formatter));
@@ -221,6 +224,16 @@ public record MessageText(Language language, String subject, String advice, Stri
             putIfNotBlank(values, "end", times.relativeTo(notice.time(), slot.end()));
         });
         return values;
+    }
+
+    /** Returns the step that a request for approval asks of staff, who have none in the reservation itself. */
+    private static Optional<NextStep> approvalStep(PersonalNotice notice) {
+        return notice.reservation()
+                .filter(room -> notice.kind() == PersonalNotice.Kind.APPROVAL_REQUESTED && room.awaitsApproval())
+                .map(room -> NextStep.of(
+                        NextStep.Kind.AWAIT_APPROVAL,
+                        room.party().approveBy().map(time -> Policy.DEFAULT.partyDeadline(room, time)),
+                        NextStep.Consequence.CANCELLED));
     }
 
     /** Removes everything from user-written text that an email client would display as a link. */

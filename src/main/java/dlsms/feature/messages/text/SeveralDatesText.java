@@ -3,6 +3,7 @@ package dlsms.feature.messages.text;
 import dlsms.core.model.NextStep;
 import dlsms.core.model.Reservation;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,9 @@ final class SeveralDatesText {
         if (!hasCommonPlace) {
             lines.removeAll(MessageText.placeLines(first));
         }
+        if (first.notice().isForSeries()) {
+            return writeRequest(ofFirst, lines);
+        }
         dates.forEach(date -> lines.add(line(date)));
         return new MessageText(
                 formatter.language(),
@@ -49,6 +53,21 @@ final class SeveralDatesText {
                 hasCommonAdvice ? ofFirst.advice() : "",
                 nextStep(ofFirst),
                 List.copyOf(lines));
+    }
+
+    /** One answer covers all dates of an invitation or a request for approval, so they need no steps of their own. */
+    private MessageText writeRequest(MessageText ofFirst, List<String> commonLines) {
+        Stream<String> dateLines = dates.stream()
+                .sorted(Comparator.comparing(date -> reservation(date).slot().start()))
+                .map(date -> withPlace(Stream.of(when(date)), date));
+        return new MessageText(
+                formatter.language(),
+                hasCommonPlace
+                        ? ofFirst.subject()
+                        : format("INVITED-series.subject-rooms", Map.of("when", when(first))),
+                ofFirst.advice(),
+                ofFirst.nextStep(),
+                Stream.concat(commonLines.stream(), dateLines).toList());
     }
 
     private String subject(MessageText ofFirst) {
@@ -85,12 +104,13 @@ final class SeveralDatesText {
         MessageText text = MessageText.ofOneDate(date);
         String step = MessageText.stepTextFor(date)
                 .ofDate(date.nextStep(), reservation(date).slot().start(), first.nextStep());
-        return Stream.concat(
-                        Stream.of(
-                                hasCommonSubject ? when(date) : text.subject(),
-                                hasCommonAdvice ? "" : text.advice(),
-                                step),
-                        hasCommonPlace ? Stream.empty() : MessageText.placeLines(date).stream())
+        return withPlace(
+                Stream.of(hasCommonSubject ? when(date) : text.subject(), hasCommonAdvice ? "" : text.advice(), step),
+                date);
+    }
+
+    private String withPlace(Stream<String> parts, MessageContent date) {
+        return Stream.concat(parts, hasCommonPlace ? Stream.empty() : MessageText.placeLines(date).stream())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" · "));
     }

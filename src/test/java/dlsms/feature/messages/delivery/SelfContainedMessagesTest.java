@@ -48,6 +48,28 @@ class SelfContainedMessagesTest {
     private final Student ben = campus.ben;
     private final Slot morning = campus.from("10:00", "12:00");
 
+    @Test
+    void replacementCanBeCancelledWithAButton() {
+        ann.reserves(Campus.TABLE, morning);
+
+        campus.library.does(
+                Library.STAFF.withReason("Broken lamp"),
+                new LibraryCommand.ChangeSeat(Campus.TABLE, Library.maintenance(true), LibraryCommand.WhenReserved.MOVE));
+
+        assertThat(mailbox.text(ann, Kind.MOVED)).contains("cancel without any penalty");
+        assertThat(mailbox.buttons(ann, Kind.MOVED)).containsExactly("My seats", "Cancel");
+    }
+
+    @Test
+    void suspensionEndsAtAStatedTime() {
+        campus.sets("{no_shows_max: 1}");
+        ann.reserves(DESK, morning);
+
+        campus.waitsUntil("10:15");
+
+        assertThat(mailbox.text(ann, Kind.PAUSED)).containsPattern("can’t reserve until .* March, 10:15");
+    }
+
     @Nested
     class AcceptedOffer {
 

@@ -115,7 +115,7 @@ class OneEmailPerActionTest extends MessageProducerFixture {
         does(Actor.SYSTEM, new LibraryCommand.ChangeSeat(new SeatId(1), CLOSE, LibraryCommand.WhenReserved.CANCEL));
 
         MimeMessage mail = onlyEmail();
-        assertThat(mail.getSubject()).contains("is cancelled").endsWith("(and 2 more)");
+        assertThat(mail.getSubject()).contains("is cancelled").endsWith("(and 2 more dates)");
         assertThat(calendars(mail)).hasSize(3).allMatch(file -> file.getMethod().isCancel());
     }
 

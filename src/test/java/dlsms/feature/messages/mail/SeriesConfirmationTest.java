@@ -72,7 +72,7 @@ class SeriesConfirmationTest extends MessageProducerFixture {
         sendAll();
 
         assertThat(mailed.subjects()).hasSize(2);
-        assertCalendarHas(mailWith("(and 1 more)"), series.subList(1, 3));
+        assertCalendarHas(mailWith("(and 1 more date)"), series.subList(1, 3));
     }
 
     @Test
