@@ -54,7 +54,8 @@ class SelfContainedMessagesTest {
 
         campus.library.does(
                 Library.STAFF.withReason("Broken lamp"),
-                new LibraryCommand.ChangeSeat(Campus.TABLE, Library.maintenance(true), LibraryCommand.WhenReserved.MOVE));
+                new LibraryCommand.ChangeSeat(
+                        Campus.TABLE, Library.maintenance(true), LibraryCommand.WhenReserved.MOVE));
 
         assertThat(mailbox.text(ann, Kind.MOVED)).contains("cancel without any penalty");
         assertThat(mailbox.buttons(ann, Kind.MOVED)).containsExactly("My seats", "Cancel");
