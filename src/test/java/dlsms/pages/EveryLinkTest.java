@@ -144,8 +144,12 @@ class EveryLinkTest {
         String wanted = holder.reserve(limited.first, 14, 16, "");
         seated.await(limited, 14, 16);
         holder.does(wanted, "cancel", "{}");
-        reader.open("Accept: gives up another seat", link(seated.email(Kind.SEAT_FREE), "Accept offer"))
-                .contains("you give up seat " + limited.secondLabel, ACCEPT);
+        URI accept = link(seated.email(Kind.SEAT_FREE), "Accept offer");
+        String givenUp = "you give up seat " + limited.secondLabel + " (";
+        reader.openAs(seated, "My seats: the offer gives up another seat", fixture.node.uri("/#mine"))
+                .contains(givenUp + limited.name + " · " + BRANCH, "your waitlist entry ends")
+                .doesNotContain("approval");
+        reader.open("Accept: gives up another seat", accept).contains(givenUp + BRANCH + " · " + limited.name, ACCEPT);
         reader.picture("offer-gives-up");
         reader.press("Accept: has given it up").contains("Reserved for you").doesNotContain("give up");
         assertThat(seated.calls().get(own).get("status").getAsString()).isEqualTo("CANCELLED");
@@ -160,6 +164,8 @@ class EveryLinkTest {
                 .doesNotContain("expired", ACCEPT);
         reader.picture("offer-taken");
         reader.open("Leave: waiting again", taken.leave()).contains("You are on the waitlist.", taken.area.name);
+        reader.openAs(taken.student, "My seats: waiting in another time zone", fixture.node.uri("/#mine"))
+                .containsPattern(FROM_TWO);
         library.staff().ok("POST " + taken.rival + ":cancel", "{}");
         reader.open("Accept: another seat is offered now", taken.accept())
                 .contains("a new offer")
@@ -227,6 +233,34 @@ class EveryLinkTest {
     }
 
     @Test
+    void offerThatWasNotAnsweredIsNoReservationOfAnotherSeat() {
+        Area area = library.desks(TIMED);
+        Person student = library.student();
+        String entry = "{'seat_id':%d,'desired_time':'%s','desired_end_time':'%s'}";
+        student.calls().ok("POST /v1/waitlist", entry.formatted(area.first, library.at(14), library.at(16)));
+        URI accept = link(student.email(Kind.SEAT_FREE), "Accept offer");
+        student.reserve(area.second, 14, 16, "");
+        library.travelTo(9, 12);
+
+        reader.open("Accept: expired, and she has reserved another seat", accept)
+                .contains(area.firstLabel, "expired")
+                .doesNotContain("Reserved for you", "has changed");
+    }
+
+    @Test
+    void offerThatNeedsApproval() {
+        Person student = library.student();
+        student.await(library.rooms(TIMED + ",'approval_hours':2"), 14, 16);
+        URI accept = link(student.email(Kind.SEAT_FREE), "Accept offer");
+        String condition = "If you accept, the reservation still needs the library’s approval.";
+
+        reader.openAs(student, "My seats: the offer needs approval", fixture.node.uri("/#mine"))
+                .contains(condition);
+        reader.open("Accept: needs approval", accept).contains(condition).doesNotContain("Awaiting approval");
+        reader.press("Accept: awaits approval").contains("Awaiting approval");
+    }
+
+    @Test
     void offerWithoutDeadlineOutlastsADay() {
         Area area = library.desks("'no_shows_max':3");
         Person student = library.student();
@@ -245,6 +279,8 @@ class EveryLinkTest {
         late.await(library.desks("'hold_minutes':10"), 24 + 14, 24 + 16);
         URI passedOn = link(early.email(Kind.SEAT_FREE), "Accept offer");
         URI postponed = link(late.email(Kind.SEAT_FREE), "Accept offer");
+        reader.openAs(early, "My seats: the offer ends at night", fixture.node.uri("/#mine"))
+                .contains("but you stay on the waitlist");
         library.travelTo(23, 55);
         reader.open("Accept: lasts until the morning", postponed)
                 .contains("Accept by", "held for you until then", ACCEPT);

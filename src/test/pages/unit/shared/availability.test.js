@@ -9,6 +9,7 @@ import {
   availability,
   isStillWaiting,
   isTaken,
+  keepsPosition,
 } from '/shared/domain/availability.js';
 import { setNow } from '../environment.js';
 
@@ -97,6 +98,11 @@ test('an offer is open until its deadline, if it has one, whether or not the sea
   assert.ok(hasOffer({ available_seat_id: 1, offer_end_time: at('10:10').toJSON() }));
   assert.ok(!hasOffer({ available_seat_id: 1, offer_end_time: at('10:00').toJSON() }));
   assert.ok(!hasOffer({ notify_time: at('09:00').toJSON() }));
+});
+
+test('the server says whether an entry outlasts its offer', () => {
+  const offered = { notify_time: at('10:00').toJSON(), available_seat_id: 1, offer_end_time: at('10:10').toJSON() };
+  assert.deepEqual([{}, offered, { ...offered, keeps_position: true }].map(keepsPosition), [true, false, true]);
 });
 
 test('an entry without a period is shown a usable seat that it asks for', () => {

@@ -33,6 +33,11 @@ test('a period in the skipped hour keeps its length', () => {
   assert.deepEqual(ends, ['03:00', '04:00']);
 });
 
+test('a time can be formatted in another zone than that of the page', () => {
+  const time = () => isoTime(new Date('2026-03-04T08:00:00Z'));
+  assert.deepEqual([times.inZone('Asia/Tokyo', time), time(), times.inZone('', time)], ['17:00', '09:00', '09:00']);
+});
+
 test('dates and times follow a change of the time zone, but calendar days do not', () => {
   const instant = new Date('2026-12-31T23:30:00Z');
   assert.deepEqual([isoDate(instant), isoTime(instant)], ['2027-01-01', '00:30']);

@@ -39,6 +39,10 @@ final class LinkProtos {
                 .ifPresent(givenUp -> message.getGivenUpBuilder()
                         .setSeat(givenUp.seat().seat())
                         .setGroupRoom(givenUp.seat().isRoom())
+                        .setBranch(givenUp.seat().branch().displayName())
+                        .putAllBranchNames(givenUp.seat().branch().translatedNames())
+                        .setArea(givenUp.seat().area().displayName())
+                        .putAllAreaNames(givenUp.seat().area().translatedNames())
                         .setStartTime(Convert.timestamp(givenUp.slot().start()))
                         .setEndTime(Convert.timestamp(givenUp.slot().end())));
         return message.build();

@@ -156,7 +156,6 @@ public final class OverviewApi extends OverviewServiceGrpc.OverviewServiceImplBa
                 .forEach(each -> message.addOfferedSeatsBuilder()
                         .setWaitlistEntryId(each.entry().value())
                         .setArea(each.seat().area())
-                        .setTimeZone(each.timeZone())
                         .setPeople(each.seat().details().people())
                         .setBookingRules(BookingRulesApi.message(each.rules())));
         for (PersonalNotice each : found.notices().orElse(List.of())) {

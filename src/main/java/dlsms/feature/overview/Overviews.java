@@ -80,7 +80,7 @@ public final class Overviews {
             List<PublicNotice> publicNotices) {}
 
     /** @param rules those of the seat's area on the offered day */
-    record OfferedSeat(WaitlistId entry, Seat seat, BookingRules rules, String timeZone) {
+    record OfferedSeat(WaitlistId entry, Seat seat, BookingRules rules) {
 
         static Optional<OfferedSeat> of(LibraryState state, WaitlistEntry entry) {
             return entry.offer().map(offer -> {
@@ -88,8 +88,7 @@ public final class Overviews {
                 return new OfferedSeat(
                         entry.id(),
                         seat,
-                        LibraryRules.rulesFor(state, seat, entry.user(), entry.startIn(offer.slot())),
-                        state.calendars().at(seat).zone().zone());
+                        LibraryRules.rulesFor(state, seat, entry.user(), entry.startIn(offer.slot())));
             });
         }
     }
@@ -179,7 +178,7 @@ public final class Overviews {
                 reservations.stream().map(each -> Scope.of(each.seat())).toList();
         String group = User.groupOf(Optional.of(user));
         List<PlaceView> ownPlaces = Stream.concat(
-                        reservedAreas.stream(), waiting.stream().map(each -> areaOf(state, each.entry())))
+                        reservedAreas.stream(), waiting.stream().map(each -> Waitlist.areaOf(state, each.entry())))
                 .distinct()
                 .filter(views.catalogue()::hasArea)
                 .map(area -> views.getOrCreate(state, area.of(group), now))
@@ -212,15 +211,6 @@ public final class Overviews {
                 cachedViews.filter(known -> known.isCurrent(state)).orElseGet(() -> new PlaceViewCache(state));
         cachedViews = Optional.of(views);
         return views;
-    }
-
-    private static Scope areaOf(LibraryState state, WaitlistEntry entry) {
-        return entry.offer()
-                .map(offer -> offer.seat())
-                .or(entry::seat)
-                .flatMap(state::seat)
-                .map(seat -> Scope.of(seat))
-                .orElseGet(() -> new Scope(entry.branch(), entry.area()));
     }
 
     private static List<Scope> preferredPlaces(LibraryState state, Query query, List<Scope> reservedAreas) {

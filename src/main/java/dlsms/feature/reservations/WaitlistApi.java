@@ -131,6 +131,8 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
                 .setArea(entry.area())
                 .setCreateTime(Convert.timestamp(entry.created()))
                 .setPlace(view.position())
+                .setTimeZone(view.timeZone())
+                .setNeedsApproval(view.offerEffects().needsApproval())
                 .setStudentId(view.user().studentId())
                 .setUserName(view.user().name());
         entry.requirements().ifPresent(needs -> message.addAllFeatures(needs.features()));
@@ -140,12 +142,14 @@ public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBa
         entry.notified().map(Convert::timestamp).ifPresent(message::setNotifyTime);
         entry.offer().ifPresent(offer -> {
             message.setAvailableSeatId(offer.seat().value())
+                    .setKeepsPosition(offer.keepsPosition())
                     .setOfferedStartTime(Convert.timestamp(entry.startIn(offer.slot())));
             offer.deadline()
                     .ifPresent(deadline -> message.setOfferedSeatId(offer.seat().value())
                             .setOfferEndTime(Convert.timestamp(deadline))
                             .setHeld(offer.held()));
         });
+        view.offerEffects().givenUp().ifPresent(own -> message.setGivenUpReservationId(own.number()));
         view.offeredPeriod()
                 .ifPresent(period -> message.setOfferedStartTime(Convert.timestamp(period.start()))
                         .setOfferedEndTime(Convert.timestamp(period.end())));

@@ -6,10 +6,10 @@
 import { html, nothing, render } from '../lib/lit-html.js';
 import { ask, Problem } from '../shared/api/api.js';
 import { useZone } from '../shared/base/times.js';
-import { localName, say } from '../shared/base/words.js';
+import { say } from '../shared/base/words.js';
 import { nameAndLogo, legalLinks, loadLibrary } from '../shared/ui/library.js';
 import '../shared/ui/prompts.js';
-import { wordingOf } from './wording.js';
+import { placeText, wordingOf } from './wording.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ActionLink']} ActionLink */
 
@@ -76,9 +76,7 @@ const title = (text = say('seats.title')) => html`<h1 class="title">${text}</h1>
 function linkView(shown) {
   const isDone = shown.state === 'DONE';
   const { headline, lines, warning, step, button, onward } = wordingOf(shown, isDone && isAfterPress);
-  const place = [localName(shown.branch_names) ?? shown.branch, localName(shown.area_names) ?? shown.area]
-    .filter(Boolean)
-    .join(' · ');
+  const place = placeText(shown);
   return html`
     ${place ? html`<small>${place}</small>` : nothing}
     ${shown.seat ? html`<h1>${shown.seat}</h1>` : title(shown.waiting && say('link.waitlist'))}

@@ -9,7 +9,7 @@ import {
   formatTimeOrDate,
   parseTime,
 } from '../shared/base/times.js';
-import { say } from '../shared/base/words.js';
+import { localName, say } from '../shared/base/words.js';
 import { isTaken, textContext } from '../shared/domain/availability.js';
 import { nextStepText } from '../shared/domain/next-step.js';
 
@@ -49,6 +49,12 @@ const periodLine = ({ start_time: start, end_time: end }) =>
   && (+parseTime(end) - +parseTime(start) < minute
     ? formatDayAndTime(parseTime(start))
     : formatDatedPeriod(start, end));
+
+/** @param {Pick<ActionLink, 'branch' | 'branch_names' | 'area' | 'area_names'>} place */
+export const placeText = (place) =>
+  [localName(place.branch_names) ?? place.branch, localName(place.area_names) ?? place.area]
+    .filter(Boolean)
+    .join(' · ');
 
 /** @param {ActionLink} link */
 const refusalOf = ({ reason, text, details }) => refusalText({ reason, detail: text, details });
@@ -96,12 +102,14 @@ function ofOffer(link) {
   if (link.state === 'POSSIBLE') {
     const warning =
       givenUp
-      && say('link.gives-up', {
+      && say('waiting.gives-up', {
         seat: givenUp.seat,
+        where: placeText(givenUp),
         context: textContext(givenUp.group_room),
         when: formatDatedPeriod(givenUp.start_time, givenUp.end_time),
       });
-    return { ...available, warning, step: stepOf(link), button: sayOf(link, 'link.take') };
+    const step = link.next_step?.kind === 'AWAIT_APPROVAL' ? say('waiting.needs-approval') : stepOf(link);
+    return { ...available, warning, step, button: sayOf(link, 'link.take') };
   }
   if (link.needs_sign_in) {
     const isAboutTerms = link.reason === 'TERMS_NOT_ACCEPTED';

@@ -78,7 +78,8 @@ public final class SampleMessages {
                 nextStep(notice.kind()),
                 ActionLinks.linksFor(notice).stream().map(ActionLink::action).toList(),
                 notice.kind() == PersonalNotice.Kind.SEAT_FREE
-                        ? Optional.of(new OfferTerms(notice.until().isPresent(), false, TIME.end(), Optional.empty()))
+                        ? Optional.of(new OfferTerms(
+                                notice.until().isPresent(), false, TIME.end(), Optional.empty(), false, false))
                         : Optional.empty(),
                 PartyNames.NONE);
     }

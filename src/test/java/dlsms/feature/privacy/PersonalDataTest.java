@@ -39,6 +39,7 @@ import dlsms.feature.audit.AuditLog;
 import dlsms.feature.loans.ApplicationView;
 import dlsms.feature.loans.Loans;
 import dlsms.feature.reservations.DailyDraws;
+import dlsms.feature.reservations.OfferEffects;
 import dlsms.feature.reservations.Reservations;
 import dlsms.feature.reservations.Waitlist;
 import dlsms.integration.projection.PersonalAuditRow;
@@ -135,7 +136,8 @@ class PersonalDataTest {
                 user,
                 own,
                 own,
-                List.of(new Waitlist.EntryView(full(WaitlistEntry.class), user, 1, Optional.empty())),
+                List.of(new Waitlist.EntryView(
+                        full(WaitlistEntry.class), user, 1, Optional.empty(), OfferEffects.NONE, "UTC")),
                 List.of(new DailyDraws.EntryView(
                         full(DrawEntry.class),
                         NOW,

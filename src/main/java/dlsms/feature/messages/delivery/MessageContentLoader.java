@@ -228,7 +228,7 @@ final class MessageContentLoader {
                 furtherDates,
                 step,
                 actions.stream().map(ActionLink::action).toList(),
-                OpenOffers.terms(state, message, now),
+                OpenOffers.terms(state, message, now, own -> toSeatLocation(own, language, false)),
                 PartyNames.read(state, notice, user));
     }
 

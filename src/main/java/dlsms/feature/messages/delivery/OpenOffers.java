@@ -1,17 +1,19 @@
 package dlsms.feature.messages.delivery;
 
 import dlsms.core.model.Offer;
-import dlsms.core.model.OfferResult;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.rules.DeadlineRestarts;
-import dlsms.core.rules.LibraryRules;
+import dlsms.feature.messages.text.MessageContent.SeatLocation;
 import dlsms.feature.messages.text.OfferTerms;
+import dlsms.feature.reservations.OfferEffects;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Looks up the waitlist offer that a notice of a free seat stands for. */
 final class OpenOffers {
@@ -35,7 +37,8 @@ final class OpenOffers {
         return notice.withUntil(entry.offer().flatMap(Offer::deadline));
     }
 
-    static Optional<OfferTerms> terms(LibraryState state, QueuedMessage message, Instant now) {
+    static Optional<OfferTerms> terms(
+            LibraryState state, QueuedMessage message, Instant now, Function<Seat, SeatLocation> locate) {
         PersonalNotice notice = message.notice();
         if (notice.kind() != PersonalNotice.Kind.SEAT_FREE) {
             return Optional.empty();
@@ -43,21 +46,18 @@ final class OpenOffers {
         var restarts = new DeadlineRestarts(state, now);
         return find(state, notice)
                 .map(entry -> restarts.restartsDeadlines(message) ? restarts.whenTold(notice, entry) : entry)
-                .flatMap(entry -> entry.offer()
-                        .map(offer -> new OfferTerms(
-                                offer.held(),
-                                offer.keepsPosition(),
-                                offer.slot().end(),
-                                givenUp(state, entry, now))));
-    }
-
-    private static Optional<OfferTerms.OwnSeat> givenUp(LibraryState state, WaitlistEntry entry, Instant now) {
-        if (!(LibraryRules.resultOfAccepting(state, entry, now) instanceof OfferResult.Move move)) {
-            return Optional.empty();
-        }
-        return state.seat(move.reservation().seat())
-                .filter(seat -> !seat.id().equals(entry.offer().orElseThrow().seat()))
-                .map(seat -> new OfferTerms.OwnSeat(
-                        seat.displayName(), seat.isRoom(), move.reservation().slot()));
+                .flatMap(entry -> entry.offer().map(offer -> {
+                    OfferEffects effects = OfferEffects.of(state, entry, now);
+                    Optional<OfferTerms.OwnSeat> givenUp = effects.givenUp()
+                            .flatMap(own -> state.seat(own.seat())
+                                    .map(seat -> new OfferTerms.OwnSeat(locate.apply(seat), own.slot())));
+                    return new OfferTerms(
+                            offer.held(),
+                            offer.keepsPosition(),
+                            offer.slot().end(),
+                            givenUp,
+                            effects.needsApproval(),
+                            effects.needsGuests());
+                }));
     }
 }

@@ -13,6 +13,7 @@ import dlsms.core.rules.LibraryRules;
 import dlsms.core.rules.context.Decision;
 import dlsms.feature.messages.links.LinkedAction.Effects;
 import dlsms.feature.messages.links.LinkedAction.GivenUp;
+import dlsms.feature.reservations.OfferEffects;
 import dlsms.integration.auth.ActionLink;
 import dlsms.net.gate.CallerAddress;
 import dlsms.service.DryRun;
@@ -63,13 +64,13 @@ record LinkContext(
     }
 
     private LinkedAction withResultOf(LibraryCommand.Reserve reserve, LinkedAction planned) {
-        if (!(LibraryRules.resultOfAccepting(state, actor(), now, reserve) instanceof OfferResult.Move move)) {
+        OfferResult result = LibraryRules.resultOfAccepting(state, actor(), now, reserve);
+        if (!(result instanceof OfferResult.Move move)) {
             return planned.withSlot(Optional.of(reserve.slot()));
         }
-        Optional<GivenUp> givenUp = state.seat(move.reservation().seat())
-                .filter(seat -> !seat.id().equals(reserve.seat()))
-                .map(seat -> new GivenUp(
-                        LinkedSeat.of(state, seat), move.reservation().slot()));
+        Optional<GivenUp> givenUp = OfferEffects.givenUp(result, reserve.seat())
+                .flatMap(own ->
+                        state.seat(own.seat()).map(seat -> new GivenUp(LinkedSeat.of(state, seat), own.slot())));
         return planned.withSlot(Optional.of(move.period()))
                 .with(new Effects(false, planned.effects().countsAsNoShow(), givenUp));
     }

@@ -193,12 +193,15 @@ final class OfferLinkPlanner {
                         || entry.filter(this::isOnWaitlist).isEmpty());
     }
 
+    /** An entry is offered only the seat that it names, or else seats of its place that meet its requirements. */
     private boolean couldBeFromLaterOffer(Reservation reservation) {
         return reservation.status().isOpen()
                 && entry.filter(own ->
                                 !isOnWaitlist(own) && own.requestedPeriod().isPresent())
+                        .filter(own -> own.seat().stream().allMatch(reservation.seat()::equals))
                         .filter(own -> state.seat(reservation.seat())
                                 .filter(own::isForPlaceOf)
+                                .filter(own::accepts)
                                 .isPresent())
                         .isPresent();
     }

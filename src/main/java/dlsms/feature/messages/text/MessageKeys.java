@@ -135,7 +135,14 @@ final class MessageKeys {
             keys.add("SEAT_FREE.advice-short");
         }
         offer.flatMap(OfferTerms::givenUp)
-                .ifPresent(own -> keys.add(own.isRoom() ? "SEAT_FREE.gives-up-room" : "SEAT_FREE.gives-up-seat"));
+                .ifPresent(own ->
+                        keys.add(own.location().isRoom() ? "SEAT_FREE.gives-up-room" : "SEAT_FREE.gives-up-seat"));
+        if (offer.filter(OfferTerms::needsGuests).isPresent()) {
+            keys.add("SEAT_FREE.needs-guests");
+        }
+        if (offer.filter(OfferTerms::needsApproval).isPresent()) {
+            keys.add("SEAT_FREE.needs-approval");
+        }
         return keys;
     }
 

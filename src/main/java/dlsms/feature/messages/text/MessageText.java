@@ -168,7 +168,11 @@ public record MessageText(Language language, String subject, String advice, Stri
         String floor = NUMBER.matcher(place.floor()).matches()
                 ? formatter.format("floor", Map.of("floor", place.floor())).orElseThrow()
                 : place.floor();
-        return Stream.of(formatter.format("seat", values).orElse(""), place.area(), floor, place.branch())
+        return joinNames(formatter.format("seat", values).orElse(""), place.area(), floor, place.branch());
+    }
+
+    private static String joinNames(String... names) {
+        return Stream.of(names)
                 .map(SingleLine::of)
                 .filter(name -> !name.isEmpty())
                 .distinct()
@@ -206,7 +210,9 @@ public record MessageText(Language language, String subject, String advice, Stri
         }
         putIfNotBlank(values, "answer", withoutLinks(content.roomAnswer()));
         content.offer().flatMap(OfferTerms::givenUp).ifPresent(own -> {
-            putIfNotBlank(values, "own", own.name());
+            MessageContent.SeatLocation place = own.location();
+            putIfNotBlank(values, "own", place.seat());
+            putIfNotBlank(values, "where", joinNames(place.area(), place.branch()));
             putIfNotBlank(values, "period", formatSlot(own.slot(), times, formatter));
         });
         notice.until().ifPresent(until -> {

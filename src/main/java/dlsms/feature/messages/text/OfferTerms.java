@@ -10,8 +10,15 @@ import java.util.Optional;
  * @param keepsPosition whether the reader stays on the waitlist without answering
  * @param end the end of the offered time
  * @param givenUp the reservation that accepting the offer replaces
+ * @param needsGuests whether guests must confirm the reservation
  */
-public record OfferTerms(boolean isHeld, boolean keepsPosition, Instant end, Optional<OwnSeat> givenUp) {
+public record OfferTerms(
+        boolean isHeld,
+        boolean keepsPosition,
+        Instant end,
+        Optional<OwnSeat> givenUp,
+        boolean needsApproval,
+        boolean needsGuests) {
 
-    public record OwnSeat(String name, boolean isRoom, Slot slot) {}
+    public record OwnSeat(MessageContent.SeatLocation location, Slot slot) {}
 }

@@ -26,6 +26,21 @@ export function useZone(name) {
 export const currentZone = () => zone;
 
 /**
+ * Formats the times of something that may be in another time zone than the page.
+ * @template T
+ * @param {string | undefined} name @param {() => T} produce
+ */
+export function inZone(name, produce) {
+  const pageZone = zone;
+  useZone(name || pageZone);
+  try {
+    return produce();
+  } finally {
+    useZone(pageZone);
+  }
+}
+
+/**
  * @param {Date} moment
  * @param {Intl.DateTimeFormatOptions} options
  * @param {string} [formatLocale] the locale, by default the user's

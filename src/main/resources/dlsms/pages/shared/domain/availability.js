@@ -291,10 +291,10 @@ export function hasPressingOffer(entry, { from, until }) {
 }
 
 /**
- * Whether a waitlist entry stays in the queue if its user does nothing: it is waiting, or its offer has no deadline.
+ * Whether a waitlist entry stays in the queue if its user does nothing: it is waiting, or outlasts its offer.
  * @param {WaitlistEntry} entry
  */
-export const keepsPosition = (entry) => !entry.notify_time || (hasOffer(entry) && !entry.offer_end_time);
+export const keepsPosition = (entry) => !entry.notify_time || Boolean(entry.keeps_position);
 
 /**
  * Returns a seat that is already free for a waitlist entry without a period. The server offers such an entry only seats

@@ -2,17 +2,17 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import {
-  currentZone,
+  formatDatedPeriod,
   formatDeadline,
   formatEnd,
   formatTimeLeft,
+  inZone,
   libraryNow,
   formatPeriod,
   parseTime,
-  useZone,
 } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
-import { alreadyFreeSeat, nextClosing } from '../../shared/domain/availability.js';
+import { alreadyFreeSeat, keepsPosition, nextClosing } from '../../shared/domain/availability.js';
 import { reserve, leaveWaitlist } from '../actions/actions.js';
 import { enablePushButton } from '../messages/phone.js';
 import { rulesAt, showSeatOnPlan } from '../state/load.js';
@@ -29,17 +29,23 @@ import { entryRow } from './rows.js';
 /** @typedef {import('../state/types.js').WaitlistEntry} WaitlistEntry */
 
 export const waitlistCards = (entries = mine.waiting) =>
-  entries.map((each) => (each.available_seat_id ? offerCardInOwnZone(each) : [freeSeatCard(each), waitingCard(each)]));
+  entries.map((each) =>
+    each.available_seat_id
+      ? inZone(each.time_zone, () => offerCard(each))
+      : [freeSeatCard(each), inZone(each.time_zone, () => waitingCard(each))],
+  );
 
 /** @param {WaitlistEntry} entry */
 export const waitlistRow = (entry) =>
-  entryRow(`wait-${entry.id}`, {
-    start: entry.desired_time,
-    end: entry.desired_end_time,
-    title: titleOf(entry),
-    details: [say('waiting.place', { place: entry.place ?? 0 })],
-    card: () => waitingCard(entry),
-  });
+  inZone(entry.time_zone, () =>
+    entryRow(`wait-${entry.id}`, {
+      start: entry.desired_time,
+      end: entry.desired_end_time,
+      title: titleOf(entry),
+      details: [say('waiting.place', { place: entry.place ?? 0 })],
+      card: () => waitingCard(entry),
+    }),
+  );
 
 /** @param {WaitlistEntry} entry */
 const titleOf = ({ seat_id: id }) => (id ? say('waiting.for-seat', seatTextValues(id)) : say('waiting.for-any'));
@@ -99,13 +105,19 @@ function waitingCard(entry) {
 /** @param {WaitlistEntry} entry */
 const offeredSeatOf = (entry) => mine.overview?.offered_seats?.find((each) => each.waitlist_entry_id === entry.id);
 
-/** An offer may come from a branch in another time zone, and must name the times that its message does. */
-function offerCardInOwnZone(/** @type {WaitlistEntry} */ entry) {
-  const pageZone = currentZone();
-  useZone(offeredSeatOf(entry)?.time_zone || pageZone);
-  const card = offerCard(entry);
-  useZone(pageZone);
-  return card;
+/** Says what accepting an offer means besides getting the seat. @param {WaitlistEntry} entry */
+function offerEffects(entry) {
+  const own = mine.reservations.find(({ id }) => id === entry.given_up_reservation_id);
+  const texts = [
+    own
+      && say('waiting.gives-up', {
+        ...seatTextValues(own.seat_id),
+        where: locationText(own),
+        when: formatDatedPeriod(own.start_time, own.end_time),
+      }),
+    entry.needs_approval && say('waiting.needs-approval'),
+  ].filter(Boolean);
+  return texts.length ? html`<small role="note"><b>${texts.join(' ')}</b></small>` : nothing;
 }
 
 /**
@@ -124,7 +136,11 @@ function offerCard(entry) {
   const rules = offeredSeat?.booking_rules ?? rulesAt({ ...entry, area: room?.area });
   const answerBy = entry.offer_end_time;
   const deadlineText =
-    answerBy && say('waiting.answer-by', { time: formatDeadline(answerBy), left: formatTimeLeft(parseTime(answerBy)) });
+    answerBy
+    && say(keepsPosition(entry) ? 'waiting.answer-by-passed-on' : 'waiting.answer-by', {
+      time: formatDeadline(answerBy),
+      left: formatTimeLeft(parseTime(answerBy)),
+    });
   return html`
     <section class="card offer urgent" aria-label=${say('waiting.offer-title', seat)}>
       <div class="grow"><h2>${
@@ -133,7 +149,8 @@ function offerCard(entry) {
           : say('waiting.offer', { ...seat, time: formatEnd(offered.until) })
       }</h2>
         ${locationLine({ ...entry, area: room?.area ?? entry.area })}
-        <small>${deadlineText} ${entry.held ? nothing : say('waiting.not-held')}</small></div>
+        <small>${deadlineText} ${entry.held ? nothing : say('waiting.not-held')}</small>
+        ${offerEffects(entry)}</div>
       ${
         seat.context || peopleMin(room, rules) > 1
           ? peopleForm({ seat: room, rules }, say('waiting.take', seat), (people) =>

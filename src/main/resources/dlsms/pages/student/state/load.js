@@ -4,7 +4,7 @@ import { ask, Problem } from '../../shared/api/api.js';
 import { useOwnFeatures } from '../../shared/domain/features.js';
 import { LiveSeats } from '../../shared/api/live.js';
 import { markSignedIn, mayHaveSession } from '../../shared/api/session.js';
-import { isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../../shared/base/times.js';
+import { inZone, isoDate, formatDeadline, libraryNow, parseTime, useZone } from '../../shared/base/times.js';
 import { say } from '../../shared/base/words.js';
 import { availability, hasOffer, isRoom, offersFingerprint, isStillWaiting } from '../../shared/domain/availability.js';
 import { noticeText } from '../../shared/domain/notice-texts.js';
@@ -283,7 +283,7 @@ function useOverview(overview) {
     const seat = seatAndArea(offer.available_seat_id);
     feedback.announce(
       offer.offer_end_time
-        ? say('waiting.heard', { ...seat, time: formatDeadline(offer.offer_end_time) })
+        ? say('waiting.heard', { ...seat, time: inZone(offer.time_zone, () => formatDeadline(offer.offer_end_time)) })
         : say('news.free', seat),
     );
   }

@@ -135,7 +135,28 @@ class DelayedMessagesTest {
         assertThat(mail.send(campus.ben.id(), Kind.SEAT_FREE)).contains("""
                 Accept by 08:10, or the offer expires and your waitlist entry ends. \
                 It isn’t held for you: whoever reserves first gets it. \
-                If you accept, you give up seat 2 (Monday 2 March, 14:00 – 16:00).""");
+                If you accept, you give up seat 2 (Silent · Main, Monday 2 March, 14:00 – 16:00).""");
+    }
+
+    @Test
+    void offerOfARoomSaysThatItNeedsApproval() {
+        Slot slot = campus.from("14:00", "16:00");
+        campus.sets("{offer_minutes: 10, approval_hours: 2}");
+        campus.ben.waitsFor(ROOM, slot);
+
+        assertThat(mail.send(campus.ben.id(), Kind.SEAT_FREE))
+                .contains("If you accept, the reservation still needs the library’s approval.")
+                .doesNotContain("guests");
+    }
+
+    @Test
+    void offerOfARoomSaysThatGuestsMustConfirm() {
+        campus.sets("{offer_minutes: 10, confirmations_min: 1}");
+        campus.ben.waitsFor(ROOM, campus.from("14:00", "16:00"));
+
+        assertThat(mail.send(campus.ben.id(), Kind.SEAT_FREE))
+                .contains("you must invite guests, and enough of them must confirm")
+                .doesNotContain("approval");
     }
 
     @Test
