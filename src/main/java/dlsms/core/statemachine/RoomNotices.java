@@ -65,7 +65,9 @@ final class RoomNotices {
             case RESERVED -> invite(isFirstOfSeries(after) ? currentGuests : List.of(), after);
             case MOVED, UNDONE -> {
                 if (changed.before().isEmpty()) {
-                    addNotices(currentGuests, Kind.MEETING_MOVED, after);
+                    List<UserId> added = guestsAddedByMove(after);
+                    addNotices(without(currentGuests, added), Kind.MEETING_MOVED, after);
+                    invite(added, after);
                 }
             }
             case CANCELLED, NOT_CONFIRMED, NOT_APPROVED, APPROVAL_REFUSED ->
@@ -85,6 +87,22 @@ final class RoomNotices {
             }
             default -> {}
         }
+    }
+
+    /** Returns the guests whom the host has named when accepting an offer, and who weren't invited before. */
+    private List<UserId> guestsAddedByMove(Reservation room) {
+        if (!isByHost(room)) {
+            return List.of();
+        }
+        return entry.events().stream()
+                .flatMap(event -> event.recordChange().stream())
+                .filter(changed -> changed.cause() == Cause.MOVED)
+                .flatMap(changed -> changed.before().stream())
+                .filter(Reservation.class::isInstance)
+                .map(Reservation.class::cast)
+                .filter(old -> old.stayId().equals(room.stayId()))
+                .flatMap(old -> without(expectedGuests(room), expectedGuests(old)).stream())
+                .toList();
     }
 
     private static boolean isFirstOfSeries(Reservation room) {
