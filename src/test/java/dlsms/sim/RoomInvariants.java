@@ -92,7 +92,7 @@ final class RoomInvariants {
         }
     }
 
-    /** Checks that no room no-show was still pending. Accounts store a no-show as the start of its reservation's use. */
+    /** Checks that no room no-show was still pending. Accounts store a no-show as the start of its use. */
     private void checkNoShowsWereSettled(User user) {
         List<Instant> noShows = user.details().noShows();
         boolean wereSettled = noShows.stream()

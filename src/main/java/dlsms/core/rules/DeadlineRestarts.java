@@ -35,13 +35,14 @@ public final class DeadlineRestarts {
         this.context = new RuleContext(state, Actor.SYSTEM, now);
     }
 
-    /** Returns the events that follow from the messages that the command records as sent. */
+    /** Returns the events that follow from the messages that the command records as sent or expired. */
     List<LibraryEvent> after(MessagingCommand command) {
         if (!(command instanceof MessagingCommand.SettleMessages settle)) {
             return List.of();
         }
-        List<PersonalNotice> delayed = settle.sent().stream()
-                .flatMap(id -> context.state().messages().get(id).stream())
+        // A confirmation expires with its stay, whose deadline for checking in can be later. That must be no no-show.
+        Stream<QueuedMessage> expired = queued(settle.dropped()).filter(message -> message.isExpiredAt(context.now()));
+        List<PersonalNotice> delayed = Stream.concat(queued(settle.sent()), expired)
                 .filter(this::restartsDeadlines)
                 .map(QueuedMessage::notice)
                 .toList();
@@ -57,6 +58,10 @@ public final class DeadlineRestarts {
             }
         });
         return events;
+    }
+
+    private Stream<QueuedMessage> queued(List<String> ids) {
+        return ids.stream().flatMap(id -> context.state().messages().get(id).stream());
     }
 
     /** Returns whether {@code whenTold} applies to the message's notice if it is sent now. */

@@ -248,6 +248,24 @@ class DelayedMessagesTest {
     }
 
     @Test
+    void shortStayWhoseEmailExpiresInTheQueueIsNoNoShow() {
+        campus.sets("{no_shows_max: 3, check_in_late_minutes: 60}");
+        campus.library.does(new LibraryCommand.Reserve(campus.ann.id(), DESK, campus.from("08:00", "08:05")));
+        campus.ticksUntil("08:05");
+        List<String> expired = campus.library
+                .state
+                .messages()
+                .queuedFor(campus.ann.id())
+                .map(QueuedMessage::id)
+                .toList();
+
+        campus.library.does(new MessagingCommand.SettleMessages(List.of(), expired, List.of()));
+        campus.ticksUntil("10:00");
+
+        assertThat(campus.causes()).contains(Cause.CHECK_IN_IMPOSSIBLE).doesNotContain(Cause.NO_SHOW);
+    }
+
+    @Test
     void lateReportOfAnEmptySeatGivesAWholeBreak() {
         campus.sets("{away_minutes: 60, presence: 'desk'}");
         Reservation stay = campus.library.reserved(1, 1, campus.from("08:00", "14:00"));

@@ -179,10 +179,10 @@ class WaitingMessagesTest {
         mailbox.hold();
         ben.cancels(taken);
 
-        campus.ticksUntil("10:00");
+        campus.ticksUntil("08:50");
 
         assertThat(sentTo(ann)).containsExactly(Kind.SEAT_FREE);
-        assertThat(mailbox.text(ann, Kind.SEAT_FREE)).contains("10:10");
+        assertThat(mailbox.text(ann, Kind.SEAT_FREE)).contains("09:00");
     }
 
     private void setBlocked(Student student, boolean isBlocked) {
