@@ -18,6 +18,7 @@ import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import java.time.Duration;
 import java.util.Map;
@@ -81,6 +82,21 @@ class HeldOfferTest {
                         .retryableFrom(library.now().plus(Duration.ofMinutes(10))));
         assertThat(reserve(3, hours(3, 4))).isInstanceOf(Outcome.Reserved.class);
         assertThat(reserve(2, hours(1, 3))).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void offerThatMovesAReservationHoldsAllOfItsTime() {
+        var campus = new Campus();
+        campus.sets("{hold_minutes: 30, seats_at_a_time_max: 1}");
+        Slot wanted = campus.from("10:00", "12:00");
+        var bens = Campus.accepted(campus.ben.reserves(Campus.DESK, wanted));
+        campus.ann.reserves(Campus.OTHER_DESK, campus.from("09:00", "17:00"));
+        campus.ann.waitsFor(Campus.DESK, wanted);
+        campus.ben.cancels(bens);
+
+        Campus.refused(Refusal.OFFERED, campus.cem.reserves(Campus.DESK, campus.from("14:00", "16:00")));
+        assertThat(Campus.accepted(campus.ann.reserves(Campus.DESK, wanted)).slot())
+                .isEqualTo(campus.from("09:00", "17:00"));
     }
 
     @Test
