@@ -126,6 +126,7 @@ final class LimitCheck {
                 || step.command() instanceof LibraryCommand.ReportProblem
                 || change.cause() == Cause.MOVED
                         && !(step.command() instanceof LibraryCommand.Move
+                                || step.command() instanceof LibraryCommand.Undo
                                 || step.command() instanceof LibraryCommand.Reserve);
         boolean isByUser = step.isBy(got.user()) && !observations.groundTruth.isExempt(got.user())
                 || change.cause() == Cause.GIVEN_AGAIN;
@@ -145,6 +146,10 @@ final class LimitCheck {
                 && (change.cause() == Cause.SAT_DOWN || before.isAfter(step.time()))
                 && settings.isEnabled(BookingRule.SITTING_DOWN_IS_FREE)
                 && !settings.isEnabled(BookingRule.RESERVATION_NEEDED);
+        if (step.command() instanceof LibraryCommand.Undo undo) {
+            // A move of an imported reservation ends its exemption, and undoing the move gives it back.
+            return observations.usage.exemptionOf(undo.reservation()).orElse(before);
+        }
         if (isContinuation) {
             return before;
         }

@@ -110,6 +110,10 @@ final class Usage {
         exemptUntil.put(reservation.id(), until);
     }
 
+    Optional<Instant> exemptionOf(ReservationId reservation) {
+        return Optional.ofNullable(exemptUntil.get(reservation));
+    }
+
     /** Returns the window around a moment, if the quota applies then. */
     Optional<Window> window(Quota quota, UserId user, SeatId seat, Instant moment) {
         return observations.source(quota.rule, user, seat, moment).map(source -> {
