@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -84,6 +85,14 @@ public final class LaneLibrary {
     public void setCard(int student, String card) {
         var change = WebNode.patch(node.byStaff("/v1/users/" + student), "{\"card\":\"%s\"}".formatted(card));
         assertThat(node.send(change).statusCode()).isEqualTo(200);
+    }
+
+    /** Advances the node's clock to the next 09:00 in UTC, because the time to answer doesn't run at night. */
+    public void startInTheMorning() {
+        Instant now = node.testNode.clock.now();
+        Instant morning =
+                now.plus(Duration.ofHours(15)).truncatedTo(ChronoUnit.DAYS).plus(Duration.ofHours(9));
+        node.testNode.clock.advance(Duration.between(now, morning));
     }
 
     /** Advances the node's clock, and waits until the reservation has the given status. */

@@ -73,6 +73,7 @@ class RoomsOverHttpTest {
 
     @Test
     void unconfirmedRoomIsCancelledAndHostAndGuestsAreNotified() {
+        lane.startInTheMorning();
         lane.setRules("'confirmations_min':2,'confirm_minutes':60");
         String room = LaneLibrary.path(lane.reserve(ALICE, seat, TOMORROW, BOB_AND_CHARLIE));
         lane.postAs(BOB, room + ":answer", "{'accept':true}");
@@ -273,6 +274,7 @@ class RoomsOverHttpTest {
 
     @Test
     void roomRequestsAreApprovedRefusedOrExpire() {
+        lane.startInTheMorning();
         lane.setRules("'approval_hours':4");
         String approved = LaneLibrary.path(lane.reserve(ALICE, seat, TOMORROW, ""));
         String refused = LaneLibrary.path(lane.reserve(BOB, seat, Duration.ofDays(2), ""));
