@@ -97,8 +97,9 @@ final class OfferLinkPlanner {
         }
         List<Slot> slots = candidateSlots(entry.get());
         var party = new PartyRequest(entry.get().people(), List.of());
+        Slot period = LibraryRules.offeredPeriod(state, entry.get(), now).orElse(slots.getFirst());
         return context.planFirstPossible(
-                hasOfferOfSeat(entry.get()) ? offered.withSlot(Optional.of(slots.getFirst())) : offered,
+                hasOfferOfSeat(entry.get()) ? offered.withSlot(Optional.of(period)) : offered,
                 slots.stream()
                         .map(slot -> new LibraryCommand.Reserve(link.user(), seatId, slot, false, party))
                         .toList());
