@@ -16,6 +16,7 @@ import dlsms.core.model.Webhook;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.MessagingCommand;
+import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
@@ -84,6 +85,21 @@ class RequestNoticesTest {
 
         campus.library.does(new LibraryCommand.ChangeSeat(
                 OTHER_TABLE, SeatChanges.closed(afternoon, ""), LibraryCommand.WhenReserved.CANCEL));
+
+        assertThat(kindsOf(ann)).containsExactly(Kind.CLOSED_THEN);
+    }
+
+    @Test
+    void entryIsToldWhenOnlySeatsBeyondItsQuotaKeepItsFeature() {
+        List.of(TABLE, Campus.DOCTORAL_DESK)
+                .forEach(seat -> campus.changes(seat, SeatChanges.equipped(SeatFeature.WINDOW, 1)));
+        accepted(ben.reserves(TABLE, afternoon));
+        campus.sets("{branch: 'Main', area: 'Doctoral', day_minutes_max: 60}");
+        ann.reservesAny(afternoon, anyIn("", "window"));
+        assertThat(kindsOf(ann)).isEmpty();
+
+        campus.changes(
+                TABLE, SeatChange.builder().feature(SeatFeature.WINDOW, false).build());
 
         assertThat(kindsOf(ann)).containsExactly(Kind.CLOSED_THEN);
     }
