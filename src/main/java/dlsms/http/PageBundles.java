@@ -92,6 +92,11 @@ final class PageBundles {
                     "DEVICE_KEY_",
                     "NOT_AWAITING_APPROVAL",
                     "NO_OPEN_REPORT",
+                    "ALREADY_DRAWN",
+                    "NOT_LEADER",
+                    "PICTURE_UNKNOWN",
+                    "METHOD_NOT_ALLOWED",
+                    "SEAT_OR_BRANCH_NEEDED",
                     "BUSY-screen"));
 
     /** Defers reading the files until the first use. */

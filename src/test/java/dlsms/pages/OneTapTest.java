@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
+import dlsms.http.JsonCalls;
 import dlsms.service.Readiness;
 import dlsms.tier.NeedsBrowser;
 import dlsms.tier.Tier;
@@ -74,8 +75,10 @@ class OneTapTest {
         return ((List<?>) all).stream().map(String::valueOf).toList();
     }
 
+    /** Fills the other areas first, or the page may look one of them up to suggest it. */
     private void othersTakeUpTo(int last) {
-        IntStream.rangeClosed(FIRST_SEAT, last).forEach(seat -> alice.othersTake(seat, Duration.ofHours(4)));
+        IntStream.iterate(last, seat -> seat >= FIRST_SEAT, seat -> seat - 1)
+                .forEach(seat -> alice.othersTake(seat, Duration.ofHours(4)));
     }
 
     @Test
@@ -127,6 +130,7 @@ class OneTapTest {
 
     @Test
     void losingTheLastSeatGivesAPlaceOnTheWaitlist() {
+        JsonCalls.staff(alice.node).ok("PATCH /v1/users/1", "{'email':'alice@uni.example'}"); // or she is asked for one
         reopen(HOLD_WRITES);
         browser.press(".any .main");
         othersTakeUpTo(LAST_IN_BRANCH);

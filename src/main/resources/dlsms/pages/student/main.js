@@ -111,7 +111,8 @@ const tabs = /** @type {const} */ (['seats', 'mine', 'scan', 'me']).filter(
 
 /** Asks a user who has started to wait for an email address. The account page has the same form. */
 function emailPrompt() {
-  const settings = feedback.isAskedForEmail && route.tab !== 'me' ? settingsRead().value : undefined;
+  const hasAddress = session.user?.email && !session.user.email_bounce_time; // saves a request in the morning rush
+  const settings = feedback.isAskedForEmail && !hasAddress && route.tab !== 'me' ? settingsRead().value : undefined;
   return settings && lacksEmail(settings) ? onDemand((views) => views.emailPrompt(settings)) : nothing;
 }
 
