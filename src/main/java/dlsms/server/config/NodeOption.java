@@ -246,8 +246,8 @@ public enum NodeOption {
     MAIL_PER_HOUR(
             "COUNT",
             "20000",
-            "with --mail-server: maximum number of emails that this node sends per hour. The last 30 %"
-                    + " are reserved for emails that must be read within an hour"),
+            "with --mail-server: maximum number of emails that this node sends per hour. The last three"
+                    + " tenths are reserved for emails that must be read within an hour"),
     MAIL_PER_MINUTE(
             "COUNT",
             "",

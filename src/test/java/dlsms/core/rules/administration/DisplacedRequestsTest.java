@@ -25,6 +25,7 @@ import dlsms.core.model.SeatFeature;
 import dlsms.core.model.User;
 import dlsms.core.model.command.DrawCommand;
 import dlsms.core.model.command.LibraryCommand;
+import dlsms.core.model.value.Level;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.WaitlistId;
@@ -342,24 +343,27 @@ class DisplacedRequestsTest {
 
     @Test
     void offerIsWithdrawnUnannouncedIfAnotherOfferBlocksItsMove() {
-        campus.sets("{hold_minutes: 30, seats_at_a_time_max: 1}");
-        Reservation taken = accepted(ben.reserves(Campus.DOCTORAL_DESK, campus.from("09:00", "12:00")));
-        ann.reservesAny(campus.from("10:00", "12:00"), anyIn("Doctoral"));
-        cem.reservesAny(campus.from("09:00", "10:00"), anyIn("Doctoral"));
-        accepted(ann.reserves(Campus.DESK, campus.from("09:00", "11:00")));
+        var old = new Campus(Level.SIX); // later levels hold all the time of the move
+        old.sets("{hold_minutes: 30, seats_at_a_time_max: 1}");
+        Reservation taken = accepted(old.ben.reserves(Campus.DOCTORAL_DESK, old.from("09:00", "12:00")));
+        old.ann.reservesAny(old.from("10:00", "12:00"), anyIn("Doctoral"));
+        old.cem.reservesAny(old.from("09:00", "10:00"), anyIn("Doctoral"));
+        accepted(old.ann.reserves(Campus.DESK, old.from("09:00", "11:00")));
 
-        accepted(ben.cancels(taken));
+        accepted(old.ben.cancels(taken));
 
-        assertThat(campus.causes()).contains(Cause.OFFER_WITHDRAWN);
-        assertThat(library.state.offersOf(Campus.DOCTORAL_DESK))
+        assertThat(old.causes()).contains(Cause.OFFER_WITHDRAWN);
+        assertThat(old.library.state.offersOf(Campus.DOCTORAL_DESK))
                 .extracting(entry -> entry.user())
-                .containsExactly(cem.id());
-        var entry = new OutboxEntry(new LogPosition(1, 1), library.now(), Library.STAFF, List.copyOf(library.events));
+                .containsExactly(old.cem.id());
+        var entry = new OutboxEntry(
+                new LogPosition(1, 1), old.library.now(), Library.STAFF, List.copyOf(old.library.events));
         assertThat(PersonalNotices.forPages(entry))
                 .extracting(PersonalNotice::user, PersonalNotice::kind)
-                .contains(tuple(cem.id(), PersonalNotice.Kind.SEAT_FREE))
+                .contains(tuple(old.cem.id(), PersonalNotice.Kind.SEAT_FREE))
                 .doesNotContain(
-                        tuple(ann.id(), PersonalNotice.Kind.SEAT_FREE), tuple(ann.id(), PersonalNotice.Kind.WAITS_ON));
+                        tuple(old.ann.id(), PersonalNotice.Kind.SEAT_FREE),
+                        tuple(old.ann.id(), PersonalNotice.Kind.WAITS_ON));
     }
 
     @Test
