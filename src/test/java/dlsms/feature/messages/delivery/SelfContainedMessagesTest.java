@@ -14,6 +14,7 @@ import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.ProfileField;
 import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Reservation;
+import dlsms.core.model.SeatFeature;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.SeatChange;
 import dlsms.core.model.command.UserChange;
@@ -23,6 +24,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
+import dlsms.core.rules.SeatChanges;
 import dlsms.core.rules.Student;
 import dlsms.core.statemachine.PersonalNotices;
 import dlsms.feature.messages.SampleMessages;
@@ -169,6 +171,32 @@ class SelfContainedMessagesTest {
             assertThat(ann.offeredSeats()).isEmpty();
 
             ann.reserves(DESK, morning);
+
+            assertThat(mailbox.text(ann, Kind.OWN_RESERVED)).contains("Check in by 10:15");
+        }
+
+        @Test
+        void isConfirmedIfAnExpiredOfferWasForAnotherDay() {
+            campus.sets("{offer_minutes: 10}");
+            Slot friday = campus.from("2026-03-06 10:00", "12:00");
+            Reservation taken = accepted(ben.reserves(DESK, friday));
+            ann.waitsFor(DESK);
+            ben.cancels(taken);
+            campus.ticksUntil("08:10");
+
+            ann.reserves(DESK, friday);
+
+            assertThat(mailbox.text(ann, Kind.OWN_RESERVED)).contains("Check in by Friday 6 March, 10:15");
+        }
+
+        @Test
+        void isConfirmedIfStaffNamedASeatThatLacksTheRequestedFeature() {
+            campus.changes(DESK, SeatChanges.equipped(SeatFeature.WINDOW, 1));
+            ben.reserves(DESK, morning);
+            ann.reservesAny(morning, Campus.anyIn("", "window"));
+            campus.library.does(new LibraryCommand.Notify(OTHER_DESK, ""));
+
+            ann.reserves(OTHER_DESK, morning);
 
             assertThat(mailbox.text(ann, Kind.OWN_RESERVED)).contains("Check in by 10:15");
         }
