@@ -226,10 +226,11 @@ final class Observations {
                 && calendar(seat.id()).isOpen(slot.start(), slot.end());
     }
 
-    /** Returns whether the page shows the seat as free, and nobody has a report or an offer for it. */
+    /** Returns whether the page shows the seat as free, and nobody has a report, an offer or a turn for it. */
     boolean isFree(UserId user, Seat seat, Slot slot) {
         return isVacant(user, seat, slot)
                 && !isReported(seat, slot)
+                && !notifications.isSomebodysTurn(seat.id(), slot)
                 && state.offersOf(seat.id()).stream()
                         .noneMatch(entry -> entry.offer().orElseThrow().slot().overlaps(slot));
     }

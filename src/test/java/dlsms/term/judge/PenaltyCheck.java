@@ -40,6 +40,7 @@ final class PenaltyCheck {
     }
 
     void check(Step step) {
+        checkPenalties();
         for (Step.Change<Reservation> change : step.changes(Reservation.class)) {
             Reservation released = change.record();
             checkDeadline(step, change);
@@ -54,6 +55,10 @@ final class PenaltyCheck {
                 }
             }
         }
+    }
+
+    /** Waits for the command after the release, which may be a scan that was on its way. */
+    private void checkPenalties() {
         suspectReleases.removeIf(released -> {
             boolean isFinal = areGatesUpToDate(released);
             if (isFinal && isPenalized(released)) {

@@ -6,7 +6,6 @@ import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.WaitlistId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,20 +18,20 @@ import java.util.stream.Stream;
  */
 final class WaitCheck {
 
-    /** Several ticks can be due at once, and the judge sees each. */
-    private static final Duration EXPIRY_DELAY_MAX = Duration.ofMinutes(1);
-
     private final Observations observations;
 
     /** The entries that wait for a time, and have not been told that it has passed. */
     private final Map<WaitlistId, WaitlistEntry> awaitingTime = new TreeMap<>();
+
+    private Instant previousStepTime = Instant.MIN;
 
     WaitCheck(Observations observations) {
         this.observations = observations;
     }
 
     void check(Step step) {
-        checkExpiry(step);
+        checkUntold(step);
+        recordExpiry(step);
         Map<SeatId, Seat> seatsBefore = new TreeMap<>();
         for (Step.Change<Seat> change : step.changes(Seat.class)) {
             change.before().ifPresent(before -> seatsBefore.putIfAbsent(before.id(), before));
@@ -47,7 +46,7 @@ final class WaitCheck {
         }
     }
 
-    private void checkExpiry(Step step) {
+    private void recordExpiry(Step step) {
         for (Step.Change<WaitlistEntry> change : step.changes(WaitlistEntry.class)) {
             WaitlistEntry entry = change.record();
             boolean isTold =
@@ -59,16 +58,20 @@ final class WaitCheck {
                 awaitingTime.put(entry.id(), entry);
             }
         }
-        Instant overdue = step.time().minus(EXPIRY_DELAY_MAX);
-        if (overdue.isAfter(observations.state.outageEnd())) {
+    }
+
+    /** The system was running at the previous step, and does all that is due before the clock moves on. */
+    private void checkUntold(Step step) {
+        if (step.time().isAfter(previousStepTime)) {
             List<WaitlistEntry> untold = awaitingTime.values().stream()
-                    .filter(entry -> Waiting.isOver(entry, overdue))
+                    .filter(entry -> Waiting.isOver(entry, previousStepTime))
                     .toList();
             for (WaitlistEntry entry : untold) {
                 report("the time of a waitlist entry passes without a word", entry);
                 awaitingTime.remove(entry.id());
             }
         }
+        previousStepTime = step.time();
     }
 
     private void checkAwaitedSeats(WaitlistEntry entry, Map<SeatId, Seat> seatsBefore) {
