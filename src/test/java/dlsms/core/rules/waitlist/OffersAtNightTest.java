@@ -60,6 +60,18 @@ class OffersAtNightTest {
     }
 
     @Test
+    void offerEndsWithItsTimeAndThenKeepsTheEntry() {
+        campus.sets("{offer_minutes: 120}");
+        var anns = accepted(campus.ann.reserves(DESK, campus.from("08:00", "09:00")));
+        campus.ben.waitsFor(DESK);
+        campus.ann.cancels(anns);
+
+        assertThat(offerOf(campus.ben).until()).isEqualTo(campus.at("09:00"));
+        campus.ticksUntil("10:00");
+        assertThat(entryOf(campus.ben).notified()).isEmpty();
+    }
+
+    @Test
     void timeThatIsLeftInTheEveningCounts() {
         campus.sets("{offer_minutes: 30}");
         cancelledAt("21:50", "10:00");
