@@ -156,6 +156,20 @@ class RequestNoticesTest {
     }
 
     @Test
+    void entryWhoseRestTheRulesAllowIsToldWhenItsSeatCloses() {
+        Slot day = campus.from("09:00", "17:00");
+        accepted(ben.reserves(DESK, day));
+        ann.waitsFor(DESK, day);
+        campus.sets("{minutes_max: 120}");
+        campus.library.waitUntil(campus.at("15:30"));
+        notices.clear();
+
+        closes(DESK);
+
+        assertThat(kindsOf(ann)).containsExactly(Kind.WAIT_SEAT_CLOSED);
+    }
+
+    @Test
     void entryIsToldWhenTheLastSeatLosesTheRequestedFeature() {
         List.of(TABLE, OTHER_TABLE).forEach(seat -> campus.changes(seat, SeatChanges.equipped(SeatFeature.WINDOW, 1)));
         annWaitsForATable("window");
