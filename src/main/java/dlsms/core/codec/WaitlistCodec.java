@@ -55,11 +55,12 @@ final class WaitlistCodec {
             case WaitlistMark.Skipped skipped ->
                 record.getSkippedBuilder()
                         .setUntil(Micros.of(skipped.until()))
-                        .setSlot(ValueCodec.encode(skipped.slot()));
+                        .addAllSlots(
+                                skipped.slots().stream().map(ValueCodec::encode).toList());
             case WaitlistMark.Turn turn ->
                 record.getTurnBuilder()
                         .setUntil(Micros.of(turn.until()))
-                        .setSlot(ValueCodec.encode(turn.slot()))
+                        .addSlots(ValueCodec.encode(turn.slot()))
                         .setSeatId(turn.seat().value());
             case WaitlistMark.Expired _ -> record.setExpired(true);
         }
@@ -86,13 +87,14 @@ final class WaitlistCodec {
         WaitlistRecord.Wait wait = entry.hasTurn() ? entry.getTurn() : entry.getSkipped();
         return switch (entry.getMarkCase()) {
             case SKIPPED ->
-                Optional.of(
-                        new WaitlistMark.Skipped(Micros.toInstant(wait.getUntil()), ValueCodec.decode(wait.getSlot())));
+                Optional.of(new WaitlistMark.Skipped(
+                        Micros.toInstant(wait.getUntil()),
+                        wait.getSlotsList().stream().map(ValueCodec::decode).toList()));
             case TURN ->
                 Optional.of(new WaitlistMark.Turn(
                         Micros.toInstant(wait.getUntil()),
                         new SeatId(wait.getSeatId()),
-                        ValueCodec.decode(wait.getSlot())));
+                        ValueCodec.decode(wait.getSlots(0))));
             case EXPIRED -> Optional.of(new WaitlistMark.Expired());
             case MARK_NOT_SET -> Optional.empty();
         };

@@ -305,6 +305,8 @@ public enum Cause {
     ROOM_TOO_SMALL,
     /** A suspension or a limit has kept a waiting user from an offer. */
     WAITER_SKIPPED,
+    /** A waiting user was skipped, because they have a seat at that time which can't be moved. */
+    WAIT_HAS_SEAT,
     /** A skipped waitlist entry is considered again. */
     WAIT_RESUMED,
     /** The turn of a user who was notified without an offer has ended. */

@@ -5,6 +5,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.StableHash;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** What the waitlist must remember about an entry that has no offer. */
@@ -14,9 +15,9 @@ public sealed interface WaitlistMark {
      * The user was skipped for free time, because of a suspension or a limit.
      *
      * @param until when to try again
-     * @param slot spans all the time that was free
+     * @param slots the periods that were free, in ascending order
      */
-    record Skipped(Instant until, Slot slot) implements WaitlistMark {}
+    record Skipped(Instant until, List<Slot> slots) implements WaitlistMark {}
 
     /**
      * The user was notified of a seat without getting an offer, as the original system's clients expect.
@@ -39,7 +40,7 @@ public sealed interface WaitlistMark {
 
     default void hashInto(StableHash hash) {
         switch (this) {
-            case Skipped skipped -> add(hash.add("skipped"), skipped.until(), skipped.slot());
+            case Skipped skipped -> skipped.slots().forEach(slot -> add(hash.add("skipped"), skipped.until(), slot));
             case Turn turn -> add(hash.add("turn").add(turn.seat().value()), turn.until(), turn.slot());
             case Expired _ -> hash.add("expired");
         }

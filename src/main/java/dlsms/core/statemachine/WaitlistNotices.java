@@ -45,6 +45,7 @@ final class WaitlistNotices {
             case WAIT_EXPIRED -> hasJustWaited() ? Optional.of(notice(Kind.WAIT_EXPIRED)) : Optional.empty();
             case OFFER_OVER -> offerTimeOver((WaitlistEntry) changed.before().orElseThrow());
             case WAIT_NO_MATCH -> Optional.of(notice(Kind.WAIT_NO_MATCH));
+            case WAIT_HAS_SEAT -> Optional.of(notice(Kind.WAIT_HAS_SEAT));
             case WAIT_SEAT_CLOSED -> Optional.of(notice(Kind.WAIT_SEAT_CLOSED, waiting.seat(), temporaryClosure()));
             case WAIT_SEAT_CHANGED ->
                 Optional.of(notice(Kind.WAIT_SEAT_CHANGED).withReason(String.join(",", lostFeatures())));
@@ -72,7 +73,7 @@ final class WaitlistNotices {
 
     /** Returns the notice for an offer that didn't use up its entry, and has lasted until the time had passed. */
     private Optional<PersonalNotice> offerTimeOver(WaitlistEntry offered) {
-        if (!offered.isQueued()) {
+        if (!offered.isQueued() && !waiting.isQueued()) {
             return Optional.empty();
         }
         if (!offered.isOpenAt(entry.stamp())) {

@@ -131,7 +131,7 @@ public final class SampleMessages {
             default -> true;
         };
         boolean isReserved = switch (kind) {
-            case SEAT_FREE, WAITS_ON, WAIT_ENDED, LENT_SEAT_CLOSED -> false;
+            case SEAT_FREE, WAITS_ON, WAIT_ENDED, WAIT_HAS_SEAT, LENT_SEAT_CLOSED -> false;
             case WAIT_EXPIRED, OFFER_TIME_OVER, WAIT_SEAT_CLOSED, WAIT_SEAT_CHANGED, WAIT_NO_MATCH -> false;
             default -> isAboutSeat;
         };
@@ -158,7 +158,8 @@ public final class SampleMessages {
         Optional<Slot> wanted = switch (kind) {
             case LENT_SEAT_CLOSED ->
                 Optional.of(new Slot(TIME.start(), TIME.end().plus(Duration.ofDays(10))));
-            case CLOSED_THEN, WAIT_EXPIRED, OFFER_TIME_OVER, WAIT_SEAT_CHANGED, WAIT_NO_MATCH -> Optional.of(TIME);
+            case CLOSED_THEN, WAIT_EXPIRED, OFFER_TIME_OVER, WAIT_SEAT_CHANGED, WAIT_NO_MATCH, WAIT_HAS_SEAT ->
+                Optional.of(TIME);
             default -> Optional.empty();
         };
         return new PersonalNotice(

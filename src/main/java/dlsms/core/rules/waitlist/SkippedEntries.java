@@ -21,28 +21,40 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Collects the entries that one decision skips for a free seat, and marks those that a suspension or a limit keeps from
- * it. Such a limit can end without a command, so the mark has the time at which a tick considers the entry again.
+ * it. Such a limit can end without a command, so the mark has the time at which a tick considers the entry again. A user
+ * is told if the obstacle is a reservation of their own, because they can remove that.
  */
 public final class SkippedEntries {
 
     /** A limit that allows only less than this of the free time is not worth waiting for. */
     private static final Duration USEFUL_TIME_MIN = Duration.ofMinutes(5);
 
-    private final RuleContext context;
-    // One seat stands for its area, whose seats have the same rules.
-    private final SortedMap<WaitlistId, SortedMap<Scope, FreeSeat>> freeSeatsByEntry = new TreeMap<>();
+    /** How many free periods a mark keeps. Those that end last are the most likely to outlast the limit. */
+    private static final int MISSED_SLOTS_MAX = 16;
 
-    private record FreeSeat(Seat seat, Slot slot) {}
+    private final RuleContext context;
+    private final SortedMap<WaitlistId, SortedSet<FreeSeat>> freeSeatsByEntry = new TreeMap<>();
+
+    private record FreeSeat(Seat seat, Slot slot) {
+
+        /** One seat stands for its area, whose seats have the same rules. */
+        static final Comparator<FreeSeat> BY_AREA_AND_TIME = Comparator.comparing(
+                        (FreeSeat free) -> Scope.of(free.seat()))
+                .thenComparing(FreeSeat::slot, Slot.ORDER);
+    }
 
     public SkippedEntries(RuleContext context) {
         this.context = context;
@@ -60,14 +72,10 @@ public final class SkippedEntries {
     Predicate<WaitlistEntry> recording(Seat seat, Slot freeSlot, Predicate<WaitlistEntry> mayHaveSeat) {
         return entry -> {
             boolean isEligible = mayHaveSeat.test(entry);
-            if (!isEligible) {
+            if (!isEligible && entry.accepts(seat)) {
                 freeSeatsByEntry
-                        .computeIfAbsent(entry.id(), _ -> new TreeMap<>())
-                        .merge(
-                                Scope.of(seat),
-                                new FreeSeat(seat, entry.requestedPeriod().orElse(freeSlot)),
-                                (one, other) ->
-                                        new FreeSeat(one.seat(), one.slot().union(other.slot())));
+                        .computeIfAbsent(entry.id(), _ -> new TreeSet<>(FreeSeat.BY_AREA_AND_TIME))
+                        .add(new FreeSeat(seat, entry.requestedPeriod().orElse(freeSlot)));
             }
             return isEligible;
         };
@@ -88,15 +96,29 @@ public final class SkippedEntries {
                 .filter(entry -> entry.notified().isEmpty() && entry.isOpenAt(context.now()))
                 .ifPresent(before -> {
                     WaitlistEntry after = before;
-                    for (FreeSeat each : freeSeats.values()) {
+                    for (FreeSeat each : freeSeats) {
                         after = withMark(after, each);
                     }
-                    if (!after.equals(before)) {
+                    if (before.skipped().isEmpty() && freeSeats.stream().anyMatch(each -> hasOtherSeat(before, each))) {
+                        events.add(LibraryEvent.Changed.updated(Cause.WAIT_HAS_SEAT, before, markedAsTold(after)));
+                    } else if (!after.equals(before)) {
                         events.add(LibraryEvent.Changed.updated(Cause.WAITER_SKIPPED, before, after));
                     }
                 }));
         events.forEach(eventSink);
         return events;
+    }
+
+    private boolean hasOtherSeat(WaitlistEntry entry, FreeSeat free) {
+        return entry.requestedPeriod().isPresent()
+                && OfferChecks.isRefusedForOwnSeat(context, free.seat(), entry, context.remainingSlot(free.slot()));
+    }
+
+    /** The mark keeps the user from being told again for each seat that becomes free. */
+    private static WaitlistEntry markedAsTold(WaitlistEntry entry) {
+        Slot period = entry.requestedPeriod().orElseThrow();
+        return entry.withMark(
+                entry.mark().or(() -> Optional.of(new WaitlistMark.Skipped(period.end(), List.of(period)))));
     }
 
     /**
@@ -117,19 +139,25 @@ public final class SkippedEntries {
                                 : Optional.<Instant>empty())
                 .flatMap(Optional::stream)
                 .min(Instant::compareTo);
-        Slot slot = old.map(mark -> mark.slot().union(free.slot())).orElse(free.slot());
-        return entry.withMark(until.map(time -> new WaitlistMark.Skipped(time, slot)));
+        List<Slot> slots = Stream.concat(old.stream().flatMap(mark -> mark.slots().stream()), Stream.of(free.slot()))
+                .distinct()
+                .sorted(Comparator.comparing(Slot::end).reversed())
+                .limit(MISSED_SLOTS_MAX)
+                .sorted(Slot.ORDER)
+                .toList();
+        return entry.withMark(until.map(time -> new WaitlistMark.Skipped(time, slots)));
     }
 
     /**
      * Returns when the user's limits will allow what is then left of the free time, unless the entry is due earlier
      * anyway. A quota allows it as soon as little enough is left, which a binary search finds for every kind of quota.
+     * The time that the refusal states is tried in any case, because the state will have changed by then, as by a draw.
      */
     private Optional<Instant> findEndOfLimit(WaitlistEntry entry, FreeSeat free, Outcome.Rejected refusal) {
         Instant last = entry.lastMoment().orElse(free.slot().end());
         Instant due = entry.skipped().map(WaitlistMark.Skipped::until).orElse(last);
-        Optional<Instant> stated = refusal.possibleFrom()
-                .filter(time -> time.isAfter(context.now()) && time.isBefore(last) && allows(time, entry, free));
+        Optional<Instant> stated =
+                refusal.possibleFrom().filter(time -> time.isAfter(context.now()) && time.isBefore(last));
         Instant lateEnough = Collections.min(
                         List.of(last.minus(USEFUL_TIME_MIN), stated.orElse(due).minusNanos(1), due.minusNanos(1)))
                 .truncatedTo(ChronoUnit.MINUTES);
@@ -155,6 +183,7 @@ public final class SkippedEntries {
     private Optional<Outcome.Rejected> refusalAt(Instant time, WaitlistEntry entry, FreeSeat free) {
         RuleContext then = new RuleContext(context.state(), context.actor(), time).asUser(entry.user());
         Slot slot = OfferChecks.requiredSlot(then, free.seat(), entry, then.remainingSlot(free.slot()));
-        return Eligibility.checkRules(then, free.seat(), new SeatRequest(BookingPath.OFFER, entry.user(), slot));
+        return Eligibility.checkRules(then, free.seat(), new SeatRequest(BookingPath.OFFER, entry.user(), slot))
+                .or(() -> OfferRules.checkGroupAndAdvanceRules(then, free.seat(), slot.start()));
     }
 }

@@ -6,11 +6,14 @@ import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.value.Behaviour;
 import dlsms.core.rules.context.RuleContext;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Expires waitlist entries, and clears their marks when these are due. The offers follow from the events. */
 public final class WaitlistTicks {
+
+    private static final Duration DRAW_WAIT = Duration.ofSeconds(10);
 
     private WaitlistTicks() {}
 
@@ -39,12 +42,22 @@ public final class WaitlistTicks {
 
     private static LibraryEvent actOnMark(RuleContext context, WaitlistEntry entry) {
         if (entry.turn().isEmpty()) {
-            return LibraryEvent.Changed.updated(Cause.WAIT_RESUMED, entry, entry.withMark(Optional.empty()));
+            return resume(context, entry);
         }
         WaitlistMark.Turn turn = OfferDeadlines.turnAwaitingMessage(context, entry);
         return turn.until().isAfter(context.now())
                 ? LibraryEvent.Changed.updated(Cause.MESSAGE_DELAYED, entry, entry.withMark(Optional.of(turn)))
                 : endTurn(entry);
+    }
+
+    /** A due draw comes first, because the entry may be for the day that it opens. */
+    private static LibraryEvent resume(RuleContext context, WaitlistEntry entry) {
+        if (!context.state().draws().isDue(context.now())) {
+            return LibraryEvent.Changed.updated(Cause.WAIT_RESUMED, entry, entry.withMark(Optional.empty()));
+        }
+        var later = new WaitlistMark.Skipped(
+                context.now().plus(DRAW_WAIT), entry.skipped().orElseThrow().slots());
+        return LibraryEvent.Changed.updated(Cause.WAITER_SKIPPED, entry, entry.withMark(Optional.of(later)));
     }
 
     static LibraryEvent endTurn(WaitlistEntry entry) {

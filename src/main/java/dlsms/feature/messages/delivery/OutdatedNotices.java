@@ -49,6 +49,13 @@ final class OutdatedNotices {
                 entries(notice).anyMatch(entry -> !LibraryRules.canBeOffered(state, entry, now));
             case WAIT_SEAT_CLOSED -> isAwaitedSeatClosed(notice);
             case WAIT_SEAT_CHANGED -> entries(notice).anyMatch(entry -> entry.isOpenAt(now)) && lacksFeatures(notice);
+            case WAIT_HAS_SEAT ->
+                entries(notice).anyMatch(entry -> entry.skipped().isPresent())
+                        && state.reservationsOf(user.id()).stream()
+                                .anyMatch(own -> own.status().isOpen()
+                                        && notice.period()
+                                                .filter(own.slot()::overlaps)
+                                                .isPresent());
             case OFFER_TIME_OVER -> state.waitlistOf(notice.user()).stream().anyMatch(WaitlistEntry::isQueued);
             case DRAW_DAY_HAS_ENTRY -> drawEntries(notice).findAny().isPresent();
             case WAIT_ENDED, TAKEN_OFF_WAITLIST, OFFER_OVER ->

@@ -100,6 +100,7 @@ public final class MessageLinks implements LinkFactory {
                     WAIT_SEAT_CLOSED,
                     WAIT_SEAT_CHANGED,
                     WAIT_NO_MATCH,
+                    WAIT_HAS_SEAT,
                     DRAW_DAY_HAS_ENTRY,
                     ROOM_TOO_SMALL -> mineLink(formatter, notice, place);
             case WAIT_EXPIRED -> findLink(formatter, notice, place);

@@ -66,6 +66,8 @@ export function noticeText(notice, seatValues) {
     }
     case 'WAIT_NO_MATCH':
       return say('news.awaited-no-match') + reasonSuffix;
+    case 'WAIT_HAS_SEAT':
+      return say('news.wait-has-seat', { when });
     case 'CLOSED_THEN':
       return say('news.closed-then', { when }) + reasonSuffix;
     case 'TAKEN_OFF_WAITLIST':

@@ -113,7 +113,7 @@ const relevanceChecks = [
         (each) => ['SEAT_RESTORED', 'NO_SHOW_WITHDRAWN'].includes(each.kind) && each.end_time === notice.end_time,
       ),
   ],
-  [['CLOSED_THEN', 'DRAW_LOST', 'WAIT_NO_MATCH', 'WAIT_SEAT_CHANGED'], isWaiting],
+  [['CLOSED_THEN', 'DRAW_LOST', 'WAIT_HAS_SEAT', 'WAIT_NO_MATCH', 'WAIT_SEAT_CHANGED'], isWaiting],
   [['WAIT_SEAT_CLOSED'], isAwaitedAndClosed],
   [['WAIT_EXPIRED', 'OFFER_TIME_OVER'], (notice) => +libraryNow() - +parseTime(notice.create_time) < dayMillis],
   [

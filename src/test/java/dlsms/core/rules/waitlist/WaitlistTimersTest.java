@@ -25,6 +25,7 @@ import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.Student;
 import dlsms.core.statemachine.PersonalNotices;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -128,6 +129,69 @@ class WaitlistTimersTest {
         runUntil(campus.at("09:00"));
 
         assertThat(ann.offeredSeats()).containsExactly(Campus.DOCTORAL_DESK);
+    }
+
+    @Test
+    void loserOfTheDrawIsOfferedTheSeatThatALimitRefused() {
+        campus.sets("{ahead_days_max: 1, ahead_from: '09:00', daily_draw: true}");
+        campus.sets("{branch: 'Main', area: 'Doctoral', open_minutes_max: 180}");
+        Slot tomorrow = campus.from("2026-03-03 10:00", "12:00");
+        accepted(ann.sitsDown(Campus.DOCTORAL_DESK, campus.at("11:00")));
+        List.of(DESK, OTHER_DESK, TABLE, Campus.OTHER_TABLE)
+                .forEach(seat ->
+                        accepted(library.does(Library.STAFF, new LibraryCommand.Reserve(ben.id(), seat, tomorrow))));
+        ann.entersDraw(tomorrow, anyIn(""));
+        campus.draws();
+        assertThat(campus.causes()).contains(Cause.DRAW_LOST);
+
+        runUntil(campus.at("10:00"));
+
+        assertThat(ann.offeredSeats()).containsExactly(Campus.DOCTORAL_DESK);
+    }
+
+    @Test
+    void timeThatIsFreedTooFarAheadIsOfferedWhenItCanBeReserved() {
+        Reservation taken = accepted(ben.reserves(DESK, friday));
+        campus.sets("{ahead_hours_max: 24}");
+        waitsForAnyTime(ann);
+        ben.cancels(taken);
+        assertThat(offerOf(ann)).isEmpty();
+
+        runUntil(friday.start().minus(Duration.ofHours(24)));
+
+        assertThat(offerOf(ann)).contains(friday);
+    }
+
+    @Test
+    void missedTimeIsNotOfferedBeforeTheDrawOfItsDay() {
+        Slot tomorrow = campus.from("2026-03-03 10:00", "12:00");
+        Reservation taken = accepted(ben.reserves(DESK, tomorrow));
+        campus.sets("{ahead_days_max: 1, ahead_from: '09:00', daily_draw: true, hold_minutes: 10}");
+        cem.entersDraw(tomorrow, anyIn(""));
+        waitsForAnyTime(ann);
+        ben.cancels(taken);
+
+        runUntil(campus.at("09:00"));
+        assertThat(offerOf(ann)).isEmpty();
+        campus.draws();
+
+        assertThat(campus.open(cem)).extracting(Reservation::seat).containsExactly(DESK);
+    }
+
+    @Test
+    void eachMissedPeriodIsConsideredByItself() {
+        campus.sets("{seats_at_a_time_max: 1}");
+        Slot evening = campus.from("2026-03-06 18:00", "19:00");
+        accepted(ann.reserves(TABLE, campus.from("2026-03-06 09:00", "13:00")));
+        accepted(cem.reserves(DESK, campus.from("2026-03-06 09:00", "10:00")));
+        List<Reservation> taken = List.of(accepted(ben.reserves(DESK, friday)), accepted(ben.reserves(DESK, evening)));
+        waitsForAnyTime(ann);
+        Instant end = suspendAnn();
+        taken.forEach(ben::cancels);
+
+        runUntil(end);
+
+        assertThat(offerOf(ann)).contains(evening);
     }
 
     @Test

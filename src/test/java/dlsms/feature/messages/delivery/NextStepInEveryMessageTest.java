@@ -69,6 +69,7 @@ class NextStepInEveryMessageTest {
             Kind.WAIT_SEAT_CLOSED,
             Kind.WAIT_SEAT_CHANGED,
             Kind.WAIT_NO_MATCH,
+            Kind.WAIT_HAS_SEAT,
             Kind.DRAW_DAY_HAS_ENTRY,
             Kind.OFFER_OVER,
             Kind.PAUSED,

@@ -2,11 +2,14 @@ package dlsms.feature.messages.delivery;
 
 import static dlsms.core.rules.Campus.DESK;
 import static dlsms.core.rules.Campus.ROOM;
+import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.core.model.PersonalNotice.Kind;
+import dlsms.core.model.Reservation;
 import dlsms.core.model.SeatFeature;
 import dlsms.core.model.value.Level;
+import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.SeatChanges;
@@ -49,6 +52,38 @@ class RequestMessagesTest {
 
         assertThat(mailbox.text(ann, Kind.WAIT_SEAT_CLOSED)).contains("until further notice");
         assertThat(mailbox.text(campus.ben, Kind.WAIT_SEAT_CLOSED)).contains("14:00 – 16:00");
+    }
+
+    @Test
+    void studentWhoseDeskKeepsHerFromARoomIsToldOnceAndGetsItAfterShortening() {
+        campus.sets("{seats_at_a_time_max: 1}");
+        Slot meeting = campus.from("10:00", "12:00");
+        Reservation desk = accepted(ann.reserves(DESK, campus.from("09:00", "17:00")));
+        Reservation taken = accepted(campus.ben.reservesFor(2, ROOM, meeting));
+        accepted(campus.cem.reservesFor(2, ROOM, campus.from("14:00", "16:00")));
+        ann.waitsFor(ROOM, meeting);
+
+        campus.ben.cancels(taken);
+        campus.dana.cancels(accepted(campus.dana.reservesFor(2, ROOM, meeting)));
+
+        assertThat(mailbox.of(ann, Kind.WAIT_HAS_SEAT)).hasSize(1);
+        assertThat(mailbox.text(ann, Kind.WAIT_HAS_SEAT)).contains("10:00 – 12:00", "shorten or cancel");
+        ann.changesEnd(desk, meeting.start());
+        assertThat(ann.offeredSeats()).containsExactly(ROOM);
+    }
+
+    @Test
+    void studentWhoseDeskCanBeMovedGetsOnlyTheOffer() {
+        campus.sets("{seats_at_a_time_max: 1}");
+        Slot wanted = campus.from("10:00", "12:00");
+        accepted(ann.reserves(Campus.OTHER_DESK, campus.from("09:00", "17:00")));
+        Reservation taken = accepted(campus.ben.reserves(DESK, wanted));
+        ann.waitsFor(DESK, wanted);
+
+        campus.ben.cancels(taken);
+
+        assertThat(ann.offeredSeats()).containsExactly(DESK);
+        assertThat(mailbox.of(ann, Kind.WAIT_HAS_SEAT)).isEmpty();
     }
 
     @Test
