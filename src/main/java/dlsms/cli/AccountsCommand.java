@@ -85,7 +85,7 @@ final class AccountsCommand {
                 names = "--encoding",
                 paramLabel = "NAME",
                 defaultValue = "",
-                description = "encoding of a CSV file, such as windows-1250; detected by default")
+                description = "encoding of a CSV file, such as windows-1250; UTF-8 by default")
         private String encoding;
     }
 

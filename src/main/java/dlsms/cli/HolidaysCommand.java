@@ -52,6 +52,13 @@ final class HolidaysCommand implements Callable<Integer> {
     @Option(names = "--yes", description = "don't ask for confirmation")
     private boolean skipConfirmation;
 
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            defaultValue = "",
+            description = "encoding of the file, such as windows-1252; UTF-8 by default")
+    private String encoding;
+
     @Parameters(paramLabel = "FILE", description = "the calendar file")
     private Path file;
 
@@ -67,6 +74,7 @@ final class HolidaysCommand implements Callable<Integer> {
                 var request = ImportHolidaysRequest.newBuilder()
                         .setBranch(branch)
                         .setFile(calendar)
+                        .setEncoding(encoding)
                         .addAllDates(dates)
                         .setCancelReservations(cancelReservations);
                 HoursCommand.print(
@@ -79,7 +87,10 @@ final class HolidaysCommand implements Callable<Integer> {
     }
 
     private FindHolidaysResponse printHolidays(LibraryClient client, ByteString calendar) {
-        var request = FindHolidaysRequest.newBuilder().setBranch(branch).setFile(calendar);
+        var request = FindHolidaysRequest.newBuilder()
+                .setBranch(branch)
+                .setFile(calendar)
+                .setEncoding(encoding);
         FindHolidaysResponse response = client.call(OpeningHoursServiceGrpc.getFindHolidaysMethod(), request.build());
         output.print(
                 () -> TextTable.of(HEADER, response.getHolidaysList(), HolidaysCommand::row), () -> Json.of(response));

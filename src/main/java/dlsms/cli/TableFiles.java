@@ -75,7 +75,7 @@ final class TableFiles {
                 names = "--encoding",
                 paramLabel = "NAME",
                 defaultValue = "",
-                description = "encoding of a CSV file, such as windows-1250; detected by default")
+                description = "encoding of a CSV file, such as windows-1250; UTF-8 by default")
         private String encoding;
 
         @Option(

@@ -11,11 +11,13 @@ import dlsms.core.model.Seat;
 import dlsms.core.model.command.SpecialDays;
 import dlsms.core.model.state.LibraryState;
 import dlsms.integration.sheet.calendar.HolidayFile;
+import dlsms.integration.sheet.text.TextFile;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
+import java.nio.charset.Charset;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,9 @@ public final class Holidays {
         this.gateway = gateway;
         this.settings = settings;
     }
+
+    /** @param encoding the file's encoding, unless it has a byte order mark; empty for UTF-8 */
+    public record CalendarUpload(byte[] file, String encoding) {}
 
     /**
      * The days that the events of a calendar cover, from today on.
@@ -77,7 +82,7 @@ public final class Holidays {
     }
 
     /** Returns the possible holidays in a calendar file, without changing anything. */
-    public CompletableFuture<Result<HolidayList>> find(Call call, Scope scope, byte[] calendar) {
+    public CompletableFuture<Result<HolidayList>> find(Call call, Scope scope, CalendarUpload calendar) {
         return Inputs.check(Inputs.place(scope))
                 .then(valid -> gateway.read(call, state -> placeCalendar(state, scope))
                         .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN))
@@ -122,22 +127,28 @@ public final class Holidays {
     }
 
     /** Parses a calendar file, unless the call was cancelled while waiting. Synchronized to limit memory use. */
-    private synchronized Result<HolidayList> readSerially(Call call, PlaceCalendar place, byte[] calendar) {
+    private synchronized Result<HolidayList> readSerially(Call call, PlaceCalendar place, CalendarUpload calendar) {
         return call.isCancelled().getAsBoolean()
                 ? Result.failed(new Failure.Busy("importsMax"))
                 : read(place, calendar);
     }
 
-    private Result<HolidayList> read(PlaceCalendar place, byte[] calendar) {
+    private Result<HolidayList> read(PlaceCalendar place, CalendarUpload calendar) {
+        Optional<Charset> encoding;
+        try {
+            encoding = TextFile.charsetNamed(calendar.encoding());
+        } catch (IllegalArgumentException e) {
+            return invalid("encoding", "nobody knows the encoding " + calendar.encoding());
+        }
         LocalDate today = place.calendar().day(gateway.now());
-
         var window = new HolidayFile.Window(
                 today,
                 today.plusDays(LOOKAHEAD_DAYS),
                 place.calendar().zone(),
                 place.branchNames(),
                 place.otherNames());
-        return switch (HolidayFile.read(calendar, window)) {
+        return switch (HolidayFile.read(calendar.file(), encoding, window)) {
+            case HolidayFile.WrongEncoding(String problem) -> invalid("encoding", problem);
             case HolidayFile.Unreadable(String problem) -> invalid("file", problem);
             case HolidayFile.Found(List<HolidayFile.Day> days, int leftOut) ->
                 days.isEmpty()
@@ -164,7 +175,7 @@ public final class Holidays {
     public CompletableFuture<Result<OpeningHours>> close(
             Call call,
             Scope scope,
-            byte[] calendar,
+            CalendarUpload calendar,
             SortedSet<LocalDate> dates,
             HoursChoices choices,
             boolean cancelReservations) {

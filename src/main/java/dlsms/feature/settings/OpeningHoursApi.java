@@ -162,7 +162,8 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
                                 .close(
                                         incoming.callWithInputHash(request),
                                         scope,
-                                        request.getFile().toByteArray(),
+                                        new Holidays.CalendarUpload(
+                                                request.getFile().toByteArray(), request.getEncoding()),
                                         dates,
                                         HoursPlanProtos.parseChoices(request),
                                         request.getCancelReservations())),
@@ -175,7 +176,10 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         Replies.send(
                 to,
                 incoming -> settings.holidays()
-                        .find(incoming.read(), scope, request.getFile().toByteArray()),
+                        .find(
+                                incoming.read(),
+                                scope,
+                                new Holidays.CalendarUpload(request.getFile().toByteArray(), request.getEncoding())),
                 OpeningHoursProtos::toProto);
     }
 

@@ -232,8 +232,14 @@ public sealed interface SheetFile {
      *
      * @param message the error message for the user
      * @param titles the probable column titles, each with the recognized column's name or an empty string
+     * @param needsEncoding whether the caller has to name another encoding
      */
-    record Unreadable(String message, SequencedMap<String, String> titles, TitleRow titleRow) implements SheetFile {
+    record Unreadable(String message, SequencedMap<String, String> titles, TitleRow titleRow, boolean needsEncoding)
+            implements SheetFile {
+
+        public Unreadable(String message, SequencedMap<String, String> titles, TitleRow titleRow) {
+            this(message, titles, titleRow, false);
+        }
 
         public Unreadable(String message) {
             this(message, new LinkedHashMap<>(), TitleRow.NONE);

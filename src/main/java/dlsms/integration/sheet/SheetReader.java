@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Reads tables from Excel files, or from text files in any encoding and with any separator. Titles and notes may
+ * Reads tables from Excel files, or from text files with any separator. Titles and notes may
  * precede the header row, and columns may be in any order.
  */
 public final class SheetReader {
@@ -135,7 +135,7 @@ public final class SheetReader {
     /**
      * Reads a file as a stream. A file that is malformed or exceeds a {@link FileLimit} is unreadable.
      *
-     * @param encoding the encoding of a text file, or empty to detect it
+     * @param encoding the encoding of a text file without a byte order mark, or empty for UTF-8
      * @throws java.util.concurrent.CancellationException if the thread is interrupted
      */
     public SheetFile read(byte[] file, Optional<Charset> encoding) {
@@ -150,9 +150,9 @@ public final class SheetReader {
                     : readText(CsvRows.of(file, encoding, budget), budget);
         } catch (FileLimit.Exceeded e) {
             return new SheetFile.Unreadable(e.getMessage());
-        } catch (TextFile.UnknownEncodingException e) {
+        } catch (TextFile.UndecodableException e) {
             return new SheetFile.Unreadable(
-                    e.getMessage() + ": save it as .xlsx or as CSV in UTF-8, or name its encoding with --encoding");
+                    e.getMessage(), new LinkedHashMap<>(), SheetFile.TitleRow.NONE, e.needsEncoding());
         } catch (IOException e) {
             return new SheetFile.Unreadable("this is no table that Excel has written, or it is damaged");
         }

@@ -13,7 +13,6 @@ import dlsms.service.Call;
 import dlsms.service.Result;
 import dlsms.service.TestNode;
 import dlsms.tier.Tier;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,7 +95,7 @@ class ImportsTest {
     void thousandsOfPeopleAreImportedAndASecondImportChangesNothing() {
         var text = new StringBuilder("Studierende im Wintersemester;;;\nMatrikelnummer;Nachname;Vorname;Status\n");
         IntStream.range(0, PEOPLE).forEach(i -> text.append("%07d;Müller%d;Jörg;Bachelor\n".formatted(i, i)));
-        byte[] file = text.toString().getBytes(Charset.forName("windows-1252"));
+        byte[] file = text.toString().getBytes(StandardCharsets.UTF_8);
 
         assertThat(take(Imports.Kind.PEOPLE, file, true).counts().added()).isEqualTo(PEOPLE);
         ImportReport done = take(Imports.Kind.PEOPLE, file, false);

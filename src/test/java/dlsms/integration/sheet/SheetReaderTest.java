@@ -46,40 +46,37 @@ class SheetReaderTest {
             List.of(Map.of("id", "007", "name", "Jörg Müller"), Map.of("id", "008", "name", "Zoë"));
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "windows-1252"})
-    void commonEncodingsAreDetected(String charset) {
-        assertThat(cells(PLAIN.getBytes(Charset.forName(charset)))).isEqualTo(PEOPLE);
-        assertThat(cells(("\ufeff" + PLAIN).getBytes(StandardCharsets.UTF_8))).isEqualTo(PEOPLE);
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void byteOrderMarkOverridesTheNamedEncoding(String charset) {
+        byte[] file = ("\ufeff" + PLAIN).getBytes(Charset.forName(charset));
+        assertThat(cells(file)).isEqualTo(PEOPLE);
+        var table = (SheetFile.Table) READER.read(file, Optional.of(Charset.forName("windows-1250")));
+        assertThat(table.lines()).extracting(SheetFile.Line::cells).isEqualTo(PEOPLE);
     }
 
-    @Test
-    void simplifiedChineseInGb18030IsDetected() {
-        byte[] file = "学号,姓名\n2026001,王小明\n2026002,李娜\n".getBytes(Charset.forName("GB18030"));
-        assertThat(cells(file))
-                .containsExactly(Map.of("id", "2026001", "name", "王小明"), Map.of("id", "2026002", "name", "李娜"));
-    }
-
-    /** Covers Excel's "CSV (Macintosh)" and "CSV (MS-DOS)" formats. */
     @ParameterizedTest
-    @CsvSource({"x-MacRoman, '\r'", "x-MacRoman, '\n'", "IBM850, '\r\n'", "windows-1252, '\r\n'"})
-    void legacyExcelEncodingsAreDetected(String charset, String end) {
-        String text = (PLAIN + "009,Änne Größ,\n010,André Groß,\n").replace("\n", end);
-        assertThat(cells(text.getBytes(Charset.forName(charset))))
-                .extracting(each -> each.get("name"))
-                .containsExactly("Jörg Müller", "Zoë", "Änne Größ", "André Groß");
+    @CsvSource({
+        "windows-1250, Szűcs Gergő, 2",
+        "windows-1252, Jörg Müller, 2",
+        "IBM850, Raúl Núñez, 2",
+        "GB18030, 王小明, 2",
+        "UTF-16LE, Иванов, 1",
+        "UTF-16BE, Ann, 1"
+    })
+    void otherEncodingsAreReadOnlyIfTheyAreNamed(String encoding, String name, int line) {
+        Charset charset = Charset.forName(encoding);
+        byte[] file = ("id,name\r\n1," + name + "\r\n").getBytes(charset);
+        assertThat(why(file)).startsWith("line " + line + " is not valid text").contains("UTF-8", "--encoding");
+        var table = (SheetFile.Table) READER.read(file, Optional.of(charset));
+        assertThat(table.lines().getFirst().cell(NAME)).isEqualTo(name);
     }
 
     @Test
-    void rareWindows1252LettersDoNotConfuseEncodingDetection() {
-        assertThat(cells("id,name\r\n1,Aleš Žák\r\n2,Œuvre – 5 €\r\n".getBytes(Charset.forName("windows-1252"))))
-                .extracting(each -> each.get("name"))
-                .containsExactly("Aleš Žák", "Œuvre – 5 €");
-    }
-
-    @Test
-    void traditionalChineseInBig5IsDetected() {
-        byte[] file = "id,name\r\n1,陳大文\r\n2,黃美玲\r\n3,李國強\r\n".getBytes(Charset.forName("Big5"));
-        assertThat(cells(file)).extracting(each -> each.get("name")).containsExactly("陳大文", "黃美玲", "李國強");
+    void fileMustBeValidInTheNamedEncodingToItsEnd() {
+        byte[] file = ("id,name\r" + "1,Ann\r".repeat(5_000) + "2,René").getBytes(StandardCharsets.ISO_8859_1);
+        var refusal = (SheetFile.Unreadable) READER.read(file, Optional.of(Charset.forName("GB18030")));
+        assertThat(refusal.message()).startsWith("line 5002 is not valid text in the encoding GB18030");
+        assertThat(refusal.needsEncoding()).isTrue();
     }
 
     @Test
@@ -120,17 +117,12 @@ class SheetReaderTest {
     }
 
     @Test
-    void corruptByteBecomesAReplacementCharacter() {
-        byte[] file = bytes("id,name\n1,Jörg Müller\n2,Zoë?\n");
+    void corruptByteAfterAByteOrderMarkIsReportedAsDamage() {
+        byte[] file = bytes("\ufeffid,name\n1,Jörg Müller\n2,Zoë?\n");
         file[file.length - 2] = (byte) 0xFC;
-        assertThat(table(file).lines().getLast().cell(NAME)).isEqualTo("Zoë\ufffd");
-    }
-
-    @Test
-    void encodingCanBeSpecified() {
-        byte[] file = "id,name\n1,Łukasz\n".getBytes(Charset.forName("windows-1250"));
-        var table = (SheetFile.Table) READER.read(file, Optional.of(Charset.forName("windows-1250")));
-        assertThat(table.lines().getFirst().cell(NAME)).isEqualTo("Łukasz");
+        var refusal = (SheetFile.Unreadable) READER.read(file, Optional.empty());
+        assertThat(refusal.message()).contains("line 3", "damaged");
+        assertThat(refusal.needsEncoding()).isFalse();
     }
 
     @Test

@@ -6,7 +6,6 @@ import dlsms.integration.sheet.dates.OpeningHoursCells;
 import dlsms.integration.sheet.text.ErrorValues;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -45,38 +44,6 @@ class SpreadsheetDamageTest {
             }
         }
         return sheet;
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "windows-1251, Иванов Пётр Смирнова Анна",
-        "windows-1251, Шевченко Олексій",
-        "windows-1250, Łukasz Wójcik Małgorzata Dąbrowska",
-        "windows-1250, Jiří Dvořák",
-        "windows-1252, Søren Bjørnstad £5 m³",
-        "IBM850, Raúl Núñez Müller",
-        "Shift_JIS, 山田 太郎 佐藤 花子 すずき",
-        "windows-1254, Ayşe Yılmaz İbrahim Doğan Çağrı Öztürk",
-        "windows-1252, Hafþór Guðmundsson Alþingi Novotný",
-        "GB18030, 張偉 劉國強 陳怡君 黃美玲",
-        "GB18030, 王伟 李娜 张敏 刘洋 陈静 杨磊",
-        "GB18030, 李怡"
-    })
-    void namesAreReadInTheEncodingOfTheirLanguage(String encoding, String names) {
-        byte[] file = ("id;size\n" + names + ";1\n").getBytes(Charset.forName(encoding));
-        var table = (SheetFile.Table) READER.read(file, Optional.empty());
-        assertThat(table.lines().getFirst().cell(ID)).isEqualTo(names);
-    }
-
-    @Test
-    void guessedEncodingIsShownWithExamples() {
-        Charset baltic = Charset.forName("windows-1257");
-        byte[] file = "id;size\nJānis;1\nMāris Bērzs;2\n".getBytes(baltic);
-        assertThat(((SheetFile.Table) READER.read(file, Optional.empty())).format())
-                .startsWith("text in windows-1252 (a guess: if 'Jânis', 'Bçrzs' has wrong letters");
-        assertThat(((SheetFile.Table) READER.read(file, Optional.of(baltic))).format())
-                .doesNotContain("guess");
-        assertThat(table("id,size\nJānis,1").format()).doesNotContain("guess");
     }
 
     @Test

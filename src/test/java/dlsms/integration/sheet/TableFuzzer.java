@@ -54,7 +54,7 @@ public final class TableFuzzer {
                         .getBytes(StandardCharsets.UTF_8)));
         seeds.add(Workbooks.zip(PARTS));
         seeds.add(SheetWriter.writeXlsx("S", List.of(List.of("id"), List.of("1"))));
-        for (String charset : List.of("UTF-8", "UTF-16", "windows-1252", "GB18030", "Big5")) {
+        for (String charset : List.of("UTF-8", "UTF-16")) {
             seeds.add("List\nid,name,note\n=\"01\",Jörg,\"a, b\"\n2,王小明,'=1\nTotal,2\n"
                     .getBytes(Charset.forName(charset)));
         }

@@ -180,7 +180,7 @@ public final class ImportJob {
 
     /**
      * Reads the uploaded file and then releases its memory. If rows may be skipped, the file is kept for
-     * {@link #copySkippedRows}.
+     * {@link #copySkippedRows}. Ends the job if the caller has to name another encoding.
      */
     public SheetFile readFile(BiFunction<byte[], Optional<Charset>, SheetFile> reader) {
         reportProgress(ImportProgress.Step.READING, 0, 0);
@@ -191,7 +191,11 @@ public final class ImportJob {
         if (!skippedRows.isSkippingAllowed()) {
             releaseFile();
         }
-        return reader.apply(bytes, upload.charset());
+        SheetFile file = reader.apply(bytes, upload.charset());
+        if (file instanceof SheetFile.Unreadable unreadable && unreadable.needsEncoding()) {
+            throw new Stopped(Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "encoding", unreadable.message()));
+        }
+        return file;
     }
 
     /** Returns the file of the skipped rows, or empty if it would be too large. */

@@ -2,6 +2,7 @@ package dlsms.feature.imports.table;
 
 import com.google.protobuf.ByteString;
 import dlsms.integration.sheet.Mapping;
+import dlsms.integration.sheet.text.TextFile;
 import dlsms.service.Failure;
 import java.nio.charset.Charset;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.zip.CRC32C;
 /**
  * An uploaded spreadsheet.
  *
- * @param encoding the character encoding of a text file; empty to detect it
+ * @param encoding the character encoding of a text file without a byte order mark; empty for UTF-8
  */
 public record Upload(ByteString file, String encoding, Mapping mapping, InvalidRows invalidRows) {
 
@@ -68,7 +69,7 @@ public record Upload(ByteString file, String encoding, Mapping mapping, InvalidR
     }
 
     Optional<Charset> charset() {
-        return Optional.of(encoding).filter(name -> !name.isEmpty()).map(Charset::forName);
+        return TextFile.charsetNamed(encoding);
     }
 
     long checksum() {

@@ -4,6 +4,7 @@ import dlsms.integration.sheet.limits.FileLimit;
 import dlsms.integration.sheet.limits.ReadBudget;
 import dlsms.integration.sheet.text.TextFile;
 import java.io.BufferedReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -48,6 +49,8 @@ final class CalendarPrefilter {
     private static final Pattern PROPERTY_NAME = Pattern.compile("([A-Za-z-]++)[:;]");
     private static final Pattern QUOTED_PRINTABLE = Pattern.compile("[^:]*QUOTED-PRINTABLE", Pattern.CASE_INSENSITIVE);
 
+    private static final Pattern FOLD_IN_CHARACTER = Pattern.compile("\\r?\\n[ \\t](?=[\\x80-\\xBF])");
+
     private final ReadBudget budget;
     private final StringBuilder output = new StringBuilder();
     private final List<String> openComponents = new ArrayList<>(); // the enclosing components, outermost first
@@ -72,6 +75,14 @@ final class CalendarPrefilter {
             }
         }
         addLine(unfoldedLine.toString().stripTrailing());
+    }
+
+    /** Unfolds the lines that are folded between the bytes of a UTF-8 character, as RFC 5545, section 3.1, warns. */
+    static byte[] joinSplitCharacters(byte[] file) {
+        return FOLD_IN_CHARACTER
+                .matcher(new String(file, StandardCharsets.ISO_8859_1))
+                .replaceAll("")
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Returns the reduced calendars, or an empty string if the file has none. */

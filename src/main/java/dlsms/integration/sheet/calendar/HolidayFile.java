@@ -12,6 +12,7 @@ import dlsms.integration.sheet.text.TextFile;
 import dlsms.integration.sheet.workbook.ZipParts;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.Charset;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
@@ -101,6 +102,9 @@ public final class HolidayFile {
      */
     public record Unreadable(String why) implements Read {}
 
+    /** The caller has to name another encoding, for the reason in {@code why}. */
+    public record WrongEncoding(String why) implements Read {}
+
     /**
      * One day of an event.
      *
@@ -131,17 +135,17 @@ public final class HolidayFile {
      *
      * @throws java.util.concurrent.CancellationException if the thread is interrupted
      */
-    public static Read read(byte[] file, Window window) {
+    public static Read read(byte[] file, Optional<Charset> encoding, Window window) {
         if (ZipParts.isArchive(file)) {
             return new Unreadable("this is an archive (.zip): unpack it, and take the calendar (.ics) in it");
         }
         try {
             FileLimit.CALENDAR_BYTES.check(file.length);
-            return read(TextFile.detect(file), window, new ReadBudget());
+            return read(TextFile.of(CalendarPrefilter.joinSplitCharacters(file), encoding), window, new ReadBudget());
         } catch (FileLimit.Exceeded e) {
             return new Unreadable(e.getMessage());
-        } catch (TextFile.UnknownEncodingException e) {
-            return new Unreadable(e.getMessage() + ": save the calendar in UTF-8");
+        } catch (TextFile.UndecodableException e) {
+            return e.needsEncoding() ? new WrongEncoding(e.getMessage()) : new Unreadable(e.getMessage());
         } catch (IOException e) {
             return new Unreadable("the calendar is damaged: save or download it once more");
         } catch (DateTimeException e) {

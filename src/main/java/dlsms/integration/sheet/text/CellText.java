@@ -30,9 +30,6 @@ public final class CellText {
     /** An invisible character that breaks up a formula. It is removed when reading. */
     private static final String WORD_JOINER = "\u2060";
 
-    /** The Unicode replacement character, which marks bytes that could not be decoded. */
-    static final char REPLACEMENT_CHARACTER = '\ufffd';
-
     /** Matches more combining marks in a row than any language uses (Unicode Standard Annex 15, section 13). */
     private static final Pattern COMBINING_MARK_RUN = Pattern.compile("[\\p{M}\\x{ff9e}\\x{ff9f}]{31}");
 

@@ -17,7 +17,7 @@ import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 
-/** Reads tables from text files in any encoding and with any separator that spreadsheets use. */
+/** Reads tables from text files with any separator that spreadsheets use. */
 public final class CsvRows implements RawRows {
 
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
@@ -39,14 +39,12 @@ public final class CsvRows implements RawRows {
     private static final int BROKEN_HEADER_CHARS_MAX = 4_000;
 
     private final TextFile text;
-    private final String encodingHint;
     private final char separator;
     private final int separatorLineChars;
     private final ReadBudget budget;
 
-    private CsvRows(TextFile text, String encodingHint, char separator, int separatorLineChars, ReadBudget budget) {
+    private CsvRows(TextFile text, char separator, int separatorLineChars, ReadBudget budget) {
         this.text = text;
-        this.encodingHint = encodingHint;
         this.separator = separator;
         this.separatorLineChars = separatorLineChars;
         this.budget = budget;
@@ -54,20 +52,12 @@ public final class CsvRows implements RawRows {
 
     /** Returns one candidate reader for each possible separator. */
     public static List<RawRows> of(byte[] file, Optional<Charset> encoding, ReadBudget budget) throws IOException {
-        // A UTF-8 byte order mark overrides the given encoding. Staff can download the rows that an import skipped, and
-        // that file is always UTF-8. They may then import it with the original file's encoding still selected.
-        TextFile text = encoding.isEmpty() || TextFile.hasUtf8Bom(file)
-                ? TextFile.detect(file)
-                : new TextFile(file, encoding.get());
-        List<String> examples = encoding.isEmpty() ? text.sampleWords() : List.of();
-        String remark = examples.isEmpty()
-                ? ""
-                : " (a guess: if '" + String.join("', '", examples) + "' has wrong letters, save the file as .xlsx)";
+        TextFile text = TextFile.of(file, encoding);
         Matcher separatorLine = SEPARATOR_LINE.matcher(readPrefix(text, SEPARATOR_LINE_CHARS_MAX));
         return separatorLine.lookingAt()
-                ? List.of(new CsvRows(text, remark, separatorLine.group(1).charAt(0), separatorLine.end(), budget))
+                ? List.of(new CsvRows(text, separatorLine.group(1).charAt(0), separatorLine.end(), budget))
                 : SEPARATORS.stream()
-                        .<RawRows>map(separator -> new CsvRows(text, remark, separator, 0, budget))
+                        .<RawRows>map(separator -> new CsvRows(text, separator, 0, budget))
                         .toList();
     }
 
@@ -78,7 +68,7 @@ public final class CsvRows implements RawRows {
 
     @Override
     public String format() {
-        return "text in " + text.charset().name() + encodingHint + ", separated by "
+        return "text in " + text.charset().name() + ", separated by "
                 + (separator == '\t' ? "tabs" : "'" + separator + "'");
     }
 

@@ -64,7 +64,7 @@ final class XmlPart implements Closeable {
         part.mark(DECLARATION_BYTES_MAX);
         byte[] start = part.readNBytes(DECLARATION_BYTES_MAX);
         part.reset();
-        Optional<TextFile> unicode = TextFile.detectByByteOrder(start);
+        Optional<TextFile> unicode = TextFile.byByteOrderMark(start);
         if (unicode.isPresent()) {
             part.skipNBytes(unicode.get().start());
             return new InputStreamReader(part, unicode.get().charset());

@@ -10,6 +10,7 @@ import { capacity, formatNumber, usageTextValues } from '../cluster/capacity.js'
 import { quoteBadValue } from '../common/bad-value.js';
 import { submittedValues, form, saveButton, saveTable, select } from '../common/components.js';
 import { attempt, dismissDialog, refreshInBackground, showDialog, show } from '../common/desk.js';
+import { EncodingChoice } from '../common/encoding.js';
 import * as feedback from '../common/feedback.js';
 import { isMailOff, loadChannels } from '../common/recipients.js';
 import { loadPageData, withPageData } from '../common/view-state.js';
@@ -147,16 +148,24 @@ function compareWithFile() {
   let missingUsers;
   /** @type {Set<User>} */
   let selectedUsers = new Set();
+  let file = '';
+  let encoding = new EncodingChoice();
+  const findMissing = async () => {
+    missingUsers = undefined;
+    missingUsers = await encoding
+      .preview(() => upload('/v1/users:findMissing', { file, encoding: encoding.requested }))
+      .catch(quoteBadValue('ends.file-refused'));
+    selectedUsers = new Set(missingUsers?.users);
+  };
   const onFileChosen = (/** @type {Event} */ event) =>
     attempt(async () => {
-      const file = /** @type {HTMLInputElement} */ (event.target).files?.[0];
+      const chosen = /** @type {HTMLInputElement} */ (event.target).files?.[0];
       missingUsers = undefined;
-      if (file) {
-        missingUsers = await upload('/v1/users:findMissing', { file: await readTable(file) }).catch(
-          quoteBadValue('ends.file-refused'),
-        );
+      encoding = new EncodingChoice(chosen);
+      if (chosen) {
+        file = await readTable(chosen);
+        await findMissing();
       }
-      selectedUsers = new Set(missingUsers?.users);
     });
   const send = async (/** @type {Record<string, string>} */ values) => {
     const body = { user_ids: [...selectedUsers].map((each) => each.id), days: Number(values.days) };
@@ -172,6 +181,7 @@ function compareWithFile() {
     <p>${say('ends.file-how')}</p>
     <label class="field">${say('staff.file')}
       <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${onFileChosen}></label>
+    ${encoding.render(() => attempt(findMissing))}
     ${missingUsers ? missingList(missingUsers, selectedUsers) : progressBar()}`,
       missingUsers && selectedUsers.size ? { text: sayCount('ends.end', selectedUsers.size), send } : undefined,
       missingUsers?.users.length ? saveListButton(missingUsers.users, 'missing-accounts.xlsx') : nothing,

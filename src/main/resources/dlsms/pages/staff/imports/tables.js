@@ -7,6 +7,7 @@ import { sayCount, say } from '../../shared/base/words.js';
 import { actionWithEffect } from '../common/change-preview.js';
 import { checkbox, form } from '../common/components.js';
 import { attempt, dismissDialog, showDialog, refreshBranches, show, worksEverywhere } from '../common/desk.js';
+import { EncodingChoice } from '../common/encoding.js';
 import * as feedback from '../common/feedback.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../common/time-zone.js';
 import { mappingChoices, mappingFields, noMapping } from './mapping.js';
@@ -36,6 +37,7 @@ import { progressBar, readTable, upload } from './upload.js';
 export function importTable(kind, onImported) {
   let file = '';
   let fileName = '';
+  let encoding = new EncodingChoice();
   /**
    * The id shared by all attempts to import the chosen file, so that the last attempt also returns the sign-in codes
    * from earlier attempts.
@@ -72,6 +74,7 @@ export function importTable(kind, onImported) {
       `/v1/${kind}:import`,
       {
         file,
+        encoding: encoding.requested,
         validate_only: isDryRun,
         cancel_reservations:
           kind === 'openingHours' ? isDryRun || Boolean(report?.displaced_reservation_count) : undefined,
@@ -80,12 +83,20 @@ export function importTable(kind, onImported) {
       },
       id,
     );
+  const preview = () => encoding.preview(() => send(true));
+  const onEncodingChosen = () =>
+    attempt(async () => {
+      report = undefined;
+      importId = newIdempotencyKey();
+      report = await preview();
+    });
   const onFileChosen = (/** @type {Event} */ event) =>
     attempt(async () => {
       const input = /** @type {HTMLInputElement} */ (event.target);
       report = undefined;
       mapping = noMapping;
       reportMapping = mapping;
+      encoding = new EncodingChoice(input.files?.[0]);
       show(); // removes the controls of the previous file
       options = {};
       savedRows = '';
@@ -94,7 +105,7 @@ export function importTable(kind, onImported) {
         fileName = input.files[0].name;
         file = await readTable(input.files[0]);
         zone = kind === 'seats' && worksEverywhere() ? await proposedZone() : '';
-        report = await send(true);
+        report = await preview();
         if (report?.columns?.some((each) => each.title === reasonTitle)) {
           mapping = mappingOfSkippedRows(kind) ?? mapping;
           await updatePreview();
@@ -105,7 +116,7 @@ export function importTable(kind, onImported) {
     while (report && reportMapping !== mapping) {
       // Remember which mapping was sent, because staff may change the mapping while the preview is loading.
       const sentMapping = mapping;
-      report = await send(true);
+      report = await preview();
       reportMapping = sentMapping;
     }
   };
@@ -123,7 +134,7 @@ export function importTable(kind, onImported) {
       const { checked } = /** @type {HTMLInputElement} */ (event.target);
       return attempt(async () => {
         options[name] = checked;
-        report = await send(true);
+        report = await preview();
       });
     });
   const skipControls = (/** @type {ImportReport} */ shownReport) => [
@@ -147,6 +158,7 @@ export function importTable(kind, onImported) {
     <p>${say(`staff.import-${kind}-how`)}</p>
     <label class="field">${say('staff.file')}
       <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${onFileChosen}></label>
+    ${encoding.render(onEncodingChosen)}
     ${file ? progressBar() : renderRecentImports()}
     ${report ? mappingChoices(kind, report, mapping, changeMapping) : nothing}
     ${report ? [importOverview(report), skipControls(report), changeList(kind, report)] : nothing}

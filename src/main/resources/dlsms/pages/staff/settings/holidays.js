@@ -7,6 +7,7 @@ import { sayCount, say } from '../../shared/base/words.js';
 import { showChangeDialog } from '../common/change-dialog.js';
 import { toBase64 } from '../common/components.js';
 import { attempt, dismissDialog, show } from '../common/desk.js';
+import { EncodingChoice } from '../common/encoding.js';
 import { HoursChoices } from './hours-choices.js';
 
 /** @typedef {import('../common/desk.js').Schemas['Holiday']} Holiday */
@@ -40,16 +41,25 @@ export function importHolidays(place, onImported) {
   let omittedCount = 0;
   /** @type {Set<string>} */
   let selectedDates = new Set();
+  let encoding = new EncodingChoice();
+  const upload = () => ({ file, encoding: encoding.requested });
+  const findDays = async () => {
+    days = [];
+    const response = await encoding.preview(() =>
+      ask('/v1/openingHours:findHolidays', { verb: 'POST', body: { ...place, ...upload() } }),
+    );
+    days = response?.holidays ?? [];
+    omittedCount = response?.left_out_count ?? 0;
+    selectedDates = new Set(days.filter((each) => each.closed).map((each) => each.date ?? ''));
+  };
   const onFileChosen = (/** @type {Event} */ event) =>
     attempt(async () => {
-      const input = /** @type {HTMLInputElement} */ (event.target);
+      const chosen = /** @type {HTMLInputElement} */ (event.target).files?.[0];
       days = [];
-      if (input.files?.[0]) {
-        file = await toBase64(input.files[0]);
-        const response = await ask('/v1/openingHours:findHolidays', { verb: 'POST', body: { ...place, file } });
-        days = response.holidays;
-        omittedCount = response.left_out_count ?? 0;
-        selectedDates = new Set(days.filter((each) => each.closed).map((each) => each.date ?? ''));
+      encoding = new EncodingChoice(chosen);
+      if (chosen) {
+        file = await toBase64(chosen);
+        await findDays();
       }
     });
   const selectionHandler = (/** @type {Holiday[]} */ changed) => (/** @type {Event} */ event) => {
@@ -87,6 +97,7 @@ export function importHolidays(place, onImported) {
     <p>${say('staff.holidays-how')}</p>
     <label class="field">${say('staff.ics')}
       <input type="file" id="ics" accept=".ics,text/calendar" required @change=${onFileChosen}></label>
+    ${encoding.render(() => attempt(findDays))}
     ${
       days.length
         ? html`
@@ -102,7 +113,7 @@ export function importHolidays(place, onImported) {
         ? { path: '/v1/openingHours:previewSpecialDays', body: { ...target(), special_days: closedDays() } }
         : undefined,
     send: async (_, displaces) => {
-      const body = { ...target(), file, dates: [...selectedDates], cancel_reservations: displaces };
+      const body = { ...target(), ...upload(), dates: [...selectedDates], cancel_reservations: displaces };
       await ask('/v1/openingHours:importHolidays', { verb: 'POST', body });
       await onImported();
       dismissDialog();

@@ -13,7 +13,6 @@ import dlsms.integration.sheet.Mapping;
 import dlsms.service.Call;
 import dlsms.service.Result;
 import dlsms.service.TestNode;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.DayOfWeek;
@@ -79,7 +78,7 @@ class HoursImportsTest {
 
     @Test
     void hoursAreImportedAndASecondImportChangesNothing() {
-        byte[] file = TABLE.getBytes(Charset.forName("windows-1252"));
+        byte[] file = TABLE.getBytes(StandardCharsets.UTF_8);
         ImportReport preview = take(file, true);
         assertThat(preview.problems()).isEmpty();
         assertThat(preview.done()).isFalse();

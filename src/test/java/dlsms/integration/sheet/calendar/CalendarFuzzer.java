@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The target of {@code bin/fuzz calendars}. */
@@ -16,7 +17,7 @@ public final class CalendarFuzzer {
     private CalendarFuzzer() {}
 
     public static void fuzzerTestOneInput(byte[] input) {
-        HolidayFile.read(input, HolidayFileTest.WINDOW);
+        HolidayFile.read(input, Optional.empty(), HolidayFileTest.WINDOW);
     }
 
     static List<byte[]> seeds() {

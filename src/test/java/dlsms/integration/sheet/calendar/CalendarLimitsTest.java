@@ -9,6 +9,7 @@ import dlsms.integration.sheet.limits.FileLimit;
 import dlsms.tier.Tier;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +21,8 @@ class CalendarLimitsTest {
     private static final String START = "DTSTART;VALUE=DATE:20261224";
 
     private static HolidayFile.Read read(String content) {
-        return HolidayFile.read(calendar(content).getBytes(StandardCharsets.UTF_8), HolidayFileTest.WINDOW);
+        return HolidayFile.read(
+                calendar(content).getBytes(StandardCharsets.UTF_8), Optional.empty(), HolidayFileTest.WINDOW);
     }
 
     private static List<HolidayFile.Day> days(String content) {
@@ -131,6 +133,7 @@ class CalendarLimitsTest {
     @Test
     void fuzzSeedsAreCalendars() {
         assertThat(CalendarFuzzer.seeds())
-                .allMatch(seed -> HolidayFile.read(seed, HolidayFileTest.WINDOW) instanceof HolidayFile.Found);
+                .allMatch(seed ->
+                        HolidayFile.read(seed, Optional.empty(), HolidayFileTest.WINDOW) instanceof HolidayFile.Found);
     }
 }

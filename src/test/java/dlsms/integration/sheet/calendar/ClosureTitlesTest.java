@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +25,8 @@ class ClosureTitlesTest {
                 .toList();
         List<String> names = branch.isEmpty() ? List.of() : List.of(branch);
         var window = new HolidayFile.Window(WINDOW.first(), WINDOW.last(), WINDOW.zone(), names, otherBranches);
-        var found = (HolidayFile.Found) HolidayFile.read(file.getBytes(StandardCharsets.UTF_8), window);
+        var found =
+                (HolidayFile.Found) HolidayFile.read(file.getBytes(StandardCharsets.UTF_8), Optional.empty(), window);
         return found.days().getFirst().guess().closes();
     }
 

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +38,7 @@ class HolidayFileTest {
     }
 
     private static HolidayFile.Found found(byte[] file) {
-        return (HolidayFile.Found) HolidayFile.read(file, WINDOW);
+        return (HolidayFile.Found) HolidayFile.read(file, Optional.empty(), WINDOW);
     }
 
     private static HolidayFile.Found found(String file) {
@@ -424,20 +425,31 @@ class HolidayFileTest {
         }) {
             assertThat(found(text).days()).extracting(HolidayFile.Day::reason).containsExactly("Heilige Drei Könige");
         }
-        assertThat(found(file.getBytes(Charset.forName("windows-1252"))).days())
+        Charset western = Charset.forName("windows-1252");
+        assertThat(HolidayFile.read(file.getBytes(western), Optional.empty(), WINDOW))
+                .isInstanceOf(HolidayFile.WrongEncoding.class);
+        assertThat(HolidayFile.read(file.getBytes(western), Optional.of(western), WINDOW))
+                .isEqualTo(found(file));
+    }
+
+    @Test
+    void lineMayBeFoldedBetweenTheBytesOfACharacter() {
+        String file = calendar(event("DTSTART;VALUE=DATE:20270106", "SUMMARY:Heilige Drei K\u00c3", " \u00b6nige"));
+        assertThat(found(file.getBytes(StandardCharsets.ISO_8859_1)).days())
                 .extracting(HolidayFile.Day::reason)
                 .containsExactly("Heilige Drei Könige");
     }
 
     @Test
     void invalidCalendarFileIsRejectedWithAnExplanation() {
-        assertThat(HolidayFile.read("id,name".getBytes(StandardCharsets.UTF_8), WINDOW)
+        assertThat(HolidayFile.read("id,name".getBytes(StandardCharsets.UTF_8), Optional.empty(), WINDOW)
                         .toString())
                 .contains("no calendar file");
-        assertThat(HolidayFile.read(new byte[] {'P', 'K', 3, 4}, WINDOW).toString())
+        assertThat(HolidayFile.read(new byte[] {'P', 'K', 3, 4}, Optional.empty(), WINDOW)
+                        .toString())
                 .contains("unpack it");
         String half = calendar(event("DTSTART;VALUE=DATE:20270106")).replace("END:VCALENDAR", "");
-        assertThat(HolidayFile.read(half.getBytes(StandardCharsets.UTF_8), WINDOW)
+        assertThat(HolidayFile.read(half.getBytes(StandardCharsets.UTF_8), Optional.empty(), WINDOW)
                         .toString())
                 .contains("breaks off");
     }
