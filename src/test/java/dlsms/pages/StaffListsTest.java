@@ -11,6 +11,7 @@ import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
 import dlsms.tier.NeedsBrowser;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -63,13 +64,19 @@ class StaffListsTest {
         browser.await(".happened li:only-child", "Lena Librarian");
     }
 
-    /** An Excel workbook opens correctly in every locale, and keeps the leading zeros of IDs. */
     @Test
-    void exportedWorkbookKeepsCellsAsText() {
+    void savedListKeepsCellsAsText() {
         String file = (String) browser.run("""
-                const { toXlsx } = await import('/modules/staff/common/xlsx.js');
-                const file = toXlsx([['student_id', 'name'], ['0042', '=1+1 <Zoë> & "Z"']]);
+                const { saveTable } = await import('/modules/staff/common/components.js');
+                const make = URL.createObjectURL;
+                let file;
+                URL.createObjectURL = (blob) => make(file = blob);
+                saveTable('list.csv', [['student_id', 'name'], ['0042', '=1+1 <Zoë> & "Z"']]);
+                URL.createObjectURL = make;
                 return btoa(String.fromCharCode(...new Uint8Array(await file.arrayBuffer())));""");
+        assertThat(Base64.getDecoder().decode(file))
+                .asString(StandardCharsets.UTF_8)
+                .contains("\u20600042", "'=1+1");
         Column id = Column.of("student_id");
         Column name = Column.of("name");
         var table = (SheetFile.Table)

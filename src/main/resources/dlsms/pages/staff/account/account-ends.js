@@ -114,7 +114,7 @@ const expiringAccountList = ({ ending_count: total = 0 }) =>
   state.ending.length
     ? html`
   <div class="title ending"><h2 class="grow">${sayCount('ends.ending', total)}</h2>
-    ${saveListButton(state.ending, 'ending-accounts.xlsx')}
+    ${saveListButton(state.ending, 'ending-accounts.csv')}
     <button id="keep-all" @click=${() => keepAccounts(state.ending)}>${say('ends.keep-all')}</button></div>
   <div class="sheets" tabindex="0" role="region" aria-label=${say('ends.title')}><table class="table">
     <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
@@ -184,7 +184,7 @@ function compareWithFile() {
     ${encoding.render(() => attempt(findMissing))}
     ${missingUsers ? missingList(missingUsers, selectedUsers) : progressBar()}`,
       missingUsers && selectedUsers.size ? { text: sayCount('ends.end', selectedUsers.size), send } : undefined,
-      missingUsers?.users.length ? saveListButton(missingUsers.users, 'missing-accounts.xlsx') : nothing,
+      missingUsers?.users.length ? saveListButton(missingUsers.users, 'missing-accounts.csv') : nothing,
     ),
   );
 }

@@ -54,7 +54,7 @@ const slipRangeSelect = () =>
 export const codesView = () => html`
   <div class="title no-print"><h1>${sayCount('staff.code-count', state.codes.length)}</h1>
     <button class="main" ?disabled=${!printedBaseUrl()} @click=${() => print()}>${say('staff.print')}</button>
-    <button @click=${() => saveTable('codes.xlsx', codesTable())}>${say('staff.save-codes')}</button>
+    <button @click=${() => saveTable('codes.csv', codesTable())}>${say('staff.save-codes')}</button>
     <button @click=${() => {
       state.codes = [];
       show();

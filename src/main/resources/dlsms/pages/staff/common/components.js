@@ -6,10 +6,9 @@ import { saveFile } from '../../shared/base/save-file.js';
 import { libraryNow, parseTime } from '../../shared/base/times.js';
 import { locale, say } from '../../shared/base/words.js';
 import { isClosed, overlaps } from '../../shared/domain/availability.js';
-import { toCsv } from './csv.js';
+import { keepDigits, toCsv } from './csv.js';
 import { areaName, attempt, dismissDialog, desk, seatName, branchSeats } from './desk.js';
 import * as feedback from './feedback.js';
-import { toXlsx } from './xlsx.js';
 
 /** @typedef {import('./desk.js').Drawn} Drawn */
 
@@ -181,15 +180,13 @@ export const reasonField = (hint = say('staff.reason-hint')) => field(say('staff
 const csvSeparator = (0.5).toLocaleString(locale).includes(',') ? ';' : ',';
 
 /**
- * Saves a table as an XLSX or CSV file. A byte order mark tells spreadsheets that the CSV is UTF-8.
+ * Saves a table as a CSV file. A byte order mark tells spreadsheets that the CSV is UTF-8.
  * @param {string} name
  * @param {string[][]} rows
  */
 export function saveTable(name, rows) {
-  saveFile(
-    name,
-    name.endsWith('.xlsx') ? toXlsx(rows) : new Blob([`\uFEFF${toCsv(rows, csvSeparator)}`], { type: 'text/csv' }),
-  );
+  const cells = rows.map((row) => row.map(keepDigits));
+  saveFile(name, new Blob([`\uFEFF${toCsv(cells, csvSeparator)}`], { type: 'text/csv' }));
 }
 
 /**

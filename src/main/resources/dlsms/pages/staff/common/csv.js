@@ -11,6 +11,13 @@ function quoteCell(text) {
 }
 
 /**
+ * Keeps a spreadsheet from turning an ID into a number, which would lose its leading zeros or, from 12 digits on, show
+ * it with an exponent. Imports and the sign-in ignore the word joiner that this adds.
+ * @param {string} text
+ */
+export const keepDigits = (text) => (/^(0\d+|\d{12,})$/.test(text) ? `\u2060${text}` : text);
+
+/**
  * @param {string[][]} rows the first row is the header
  * @param {string} separator German Excel expects semicolons
  */

@@ -107,7 +107,7 @@ export const missingList = (kind, { rows = [], missing = 0 }) =>
 /** @param {string} name @param {string} title @param {Line[]} lines */
 function reviewList(name, title, lines) {
   const saveList = () =>
-    saveTable(`${name}.xlsx`, [
+    saveTable(`${name}.csv`, [
       ['row', 'entry', 'effect', 'details'],
       ...lines.map((each) => [String(each.row || ''), each.title ?? '', each.effect, each.details ?? '']),
     ]);

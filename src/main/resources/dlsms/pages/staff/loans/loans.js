@@ -72,7 +72,7 @@ const saveList = () =>
       'staff.standing',
       'lending.key',
     ];
-    saveTable('loans.xlsx', [
+    saveTable('loans.csv', [
       titles.map((each) => say(each)),
       ...matchingLoans.map((loan) => [
         holderName(loan),
