@@ -2,16 +2,14 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import { canonicalNumber, parseFrozenList } from '/draw/list.js';
-import { drawOrder, replayRounds } from '/draw/method.js';
-import { sha256 } from '/draw/sha256.js';
+import { drawOrder, replayRounds, sha256 } from '/draw/method.js';
 
 const reference = (text) => createHash('sha256').update(text).digest('hex');
 const ignoreProgress = () => {};
 const ticket = (code, wishes, more) => ({ code, weight: 1, wishes, anyOther: false, ...more });
 
-test('the fallback for plain HTTP computes SHA-256 for every length of padding', async (context) => {
-  context.mock.getter(Object.getPrototypeOf(crypto), 'subtle', () => undefined);
-  for (const text of [...Array.from({ length: 130 }, (_, length) => 'x'.repeat(length)), 'Zoë 图书馆']) {
+test('a hash has the digits that sha256sum prints', async () => {
+  for (const text of ['', 'Zoë 图书馆']) {
     assert.equal(await sha256(text), reference(text));
   }
 });

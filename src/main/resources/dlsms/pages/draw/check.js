@@ -51,9 +51,12 @@ export class DrawCheck {
       <section class="card" id="check" aria-labelledby="check-title">
         <h2 id="check-title">${drawText('check.title')}</h2>
         <p>${drawText(isDrawn ? 'check.about' : 'check.about-list')}</p>
-        ${isSecureContext ? nothing : html`<p class="warning">${drawText('check.plain-http')}</p>`}
-        <button class="main wide" aria-disabled=${this.isRunning} @click=${() => this.run()}>
-          ${drawText(isDrawn ? 'check.run' : 'check.run-list')}</button>
+        ${
+          isSecureContext
+            ? html`<button class="main wide" aria-disabled=${this.isRunning} @click=${() => this.run()}>
+          ${drawText(isDrawn ? 'check.run' : 'check.run-list')}</button>`
+            : html`<p class="warning">${drawText('check.needs-https')}</p>`
+        }
         <div role="status">${this.verdict()}</div>
         ${
           this.isRunning

@@ -3,8 +3,6 @@
  * often to keep the page responsive.
  */
 
-import { sha256 } from './sha256.js';
-
 /** @typedef {import('./list.js').Draw} Draw */
 /** @typedef {import('./list.js').Listed} Listed */
 /** @typedef {(share: number) => void} Progress receives the completed fraction of a step, from 0 to 1 */
@@ -14,6 +12,15 @@ const workMillisMax = 30;
 
 /** Tickets are hashed in batches of this size. The computation can yield after each batch. */
 const ticketBatchSize = 100;
+
+/**
+ * Returns the hash as `sha256sum` prints it. Browsers compute it only over HTTPS or on localhost.
+ * @param {string} text
+ */
+export async function sha256(text) {
+  const hash = await crypto.subtle.digest('SHA-256', new TextEncoder().encode(text));
+  return Array.from(new Uint8Array(hash), (byte) => byte.toString(16).padStart(2, '0')).join('');
+}
 
 /**
  * Returns a function that reports progress and yields to the browser when the time slice is used up.

@@ -2,8 +2,7 @@
 
 import { libraryNow, parseTime } from '../shared/base/times.js';
 import { canonicalNumber, decidingSource, isFrozenAfter, placeLines, termLines } from './list.js';
-import { drawOrder, replayRounds } from './method.js';
-import { sha256 } from './sha256.js';
+import { drawOrder, replayRounds, sha256 } from './method.js';
 import { formatNumber, drawText } from './words.js';
 
 /** @typedef {import('./record.js').DrawRecord} DrawRecord */

@@ -192,15 +192,16 @@ class DrawPageTest extends SingleNodeTestBase {
         checkLayout("drawn");
     }
 
-    /** Checks each forgery with the browser's built-in SHA-256 disabled, as it is over plain HTTP. */
     private void findForgeries() {
-        browser.ask("sessionStorage.plain = true");
         for (Forgery forgery : FORGERIES) {
             browser.ask("sessionStorage.forge = " + FORGERIES.indexOf(forgery));
             assertThat(open("").differences()).as(forgery.script()).containsExactly(forgery.steps());
-            assertThat(browser.find("#check").getText())
-                    .contains("Something doesn’t match", "without encryption", forgery.said());
+            assertThat(browser.find("#check").getText()).contains("Something doesn’t match", forgery.said());
         }
+        browser.ask("sessionStorage.plain = true");
+        open("");
+        browser.await("#check", "Open it over HTTPS, or check the downloaded files");
+        browser.awaitNo("#check button.main");
         browser.ask("sessionStorage.clear()");
     }
 
