@@ -1,20 +1,28 @@
 package dlsms.feature.messages.push;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.gson.JsonObject;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.crypto.ECDSAVerifier;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import java.math.BigInteger;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.Signature;
+import java.security.interfaces.ECPublicKey;
 import java.security.spec.ECFieldFp;
 import java.security.spec.ECPoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -62,7 +70,7 @@ final class PushIdentity {
             PrivateKey key = CurveKeys.privateKey(
                     new BigInteger(1, random).mod(maxScalar).add(BigInteger.ONE));
             return new PushIdentity(key, derivePublicKey(key));
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException | JOSEException e) {
             throw new IllegalStateException("every JDK knows the algorithms", e);
         }
     }
@@ -72,7 +80,7 @@ final class PushIdentity {
      * yields the public key's x coordinate. The y coordinate is one of two square roots, and a test signature shows
      * which.
      */
-    private static PublicKey derivePublicKey(PrivateKey key) throws GeneralSecurityException {
+    private static PublicKey derivePublicKey(PrivateKey key) throws GeneralSecurityException, JOSEException {
         var curve = CurveKeys.CURVE.getCurve();
         BigInteger prime = ((ECFieldFp) curve.getField()).getP();
         var x = new BigInteger(1, CurveKeys.sharedSecret(key, CurveKeys.publicKey(CurveKeys.CURVE.getGenerator())));
@@ -80,29 +88,19 @@ final class PushIdentity {
         // Take the modular square root. This formula works because the prime is 3 modulo 4.
         BigInteger y = square.modPow(prime.add(BigInteger.ONE).shiftRight(2), prime);
         PublicKey candidate = CurveKeys.publicKey(new ECPoint(x, y));
-        byte[] text = new byte[1];
-        return verify(candidate, text, sign(key, text))
+        return sign(key, new JWTClaimsSet.Builder().build()).verify(new ECDSAVerifier((ECPublicKey) candidate))
                 ? candidate
                 : CurveKeys.publicKey(new ECPoint(x, prime.subtract(y)));
     }
 
-    private static byte[] sign(PrivateKey key, byte[] text) throws GeneralSecurityException {
-        var signature = newSignature();
-        signature.initSign(key);
-        signature.update(text);
-        return signature.sign();
-    }
-
-    static boolean verify(PublicKey key, byte[] text, byte[] signatureValue) throws GeneralSecurityException {
-        var signature = newSignature();
-        signature.initVerify(key);
-        signature.update(text);
-        return signature.verify(signatureValue);
-    }
-
-    /** Returns a signer for ES256 (RFC 7518, section 3.4). */
-    private static Signature newSignature() throws GeneralSecurityException {
-        return Signature.getInstance("SHA256withECDSAinP1363Format");
+    private static SignedJWT sign(PrivateKey key, JWTClaimsSet claims) throws JOSEException {
+        var token = new SignedJWT(
+                new JWSHeader.Builder(JWSAlgorithm.ES256)
+                        .type(JOSEObjectType.JWT)
+                        .build(),
+                claims);
+        token.sign(new ECDSASigner(key, Curve.P_256));
+        return token;
     }
 
     /** Returns the public key in base64url, the form that browsers expect. */
@@ -130,16 +128,15 @@ final class PushIdentity {
     }
 
     private String newAuthorization(URI endpoint, Optional<URI> contact, Instant now) throws GeneralSecurityException {
-        var claims = new JsonObject();
-        claims.addProperty("aud", PushServices.origin(endpoint));
-        claims.addProperty("exp", now.plus(TOKEN_LIFETIME).getEpochSecond());
-        contact.ifPresent(address -> claims.addProperty("sub", address.toString()));
-        String token = base64Url("{\"typ\":\"JWT\",\"alg\":\"ES256\"}") + "." + base64Url(claims.toString());
-        String signatureValue = BASE64.encodeToString(sign(key, token.getBytes(US_ASCII)));
-        return "vapid t=" + token + "." + signatureValue + ", k=" + publicKey();
-    }
-
-    private static String base64Url(String json) {
-        return BASE64.encodeToString(json.getBytes(UTF_8));
+        JWTClaimsSet claims = new JWTClaimsSet.Builder()
+                .audience(PushServices.origin(endpoint))
+                .expirationTime(Date.from(now.plus(TOKEN_LIFETIME)))
+                .subject(contact.map(URI::toString).orElse(null))
+                .build();
+        try {
+            return "vapid t=" + sign(key, claims).serialize() + ", k=" + publicKey();
+        } catch (JOSEException e) {
+            throw new GeneralSecurityException(e);
+        }
     }
 }

@@ -9,6 +9,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.net.URI;
 import java.security.GeneralSecurityException;
+import java.security.Signature;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -29,10 +30,10 @@ class PushIdentityTest {
         String[] parts = authorization.replaceFirst("^vapid t=", "").split(", k=");
         int end = parts[0].lastIndexOf('.');
         String signed = parts[0].substring(0, end);
-        assertThat(PushIdentity.verify(
-                        CurveKeys.decodePublic(decoded(parts[1])),
-                        signed.getBytes(US_ASCII),
-                        decoded(parts[0].substring(end + 1))))
+        var verifier = Signature.getInstance("SHA256withECDSAinP1363Format");
+        verifier.initVerify(CurveKeys.decodePublic(decoded(parts[1])));
+        verifier.update(signed.getBytes(US_ASCII));
+        assertThat(verifier.verify(decoded(parts[0].substring(end + 1))))
                 .as("signature")
                 .isTrue();
         String[] token = signed.split("\\.");
