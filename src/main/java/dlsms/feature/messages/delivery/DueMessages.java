@@ -1,6 +1,7 @@
 package dlsms.feature.messages.delivery;
 
 import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.User;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.MessageQueue;
 import dlsms.core.model.value.MessageChannel;
@@ -20,12 +21,14 @@ final class DueMessages {
     /** Bounds the work on the main loop if the queue begins with many obsolete messages. */
     private static final int EXAMINED_MESSAGES_MAX = 200;
 
+    private final LibraryState state;
     private final MessageQueue queue;
     private final Instant now;
     private final MessageContentLoader loader;
     private final OutdatedNotices outdatedNotices;
 
     DueMessages(LibraryState state, Instant now, MessageContentLoader loader) {
+        this.state = state;
         this.queue = state.messages();
         this.now = now;
         this.loader = loader;
@@ -49,7 +52,7 @@ final class DueMessages {
             if (selection.toSend().size() >= capacity.applyAsInt(message.timeLeftAt(now))) {
                 break;
             }
-            if (refresh(message).isEmpty()) {
+            if (isObsolete(message)) {
                 takenIds.add(message.id());
                 selection.obsolete().add(message); // the rest of its group may be less urgent
                 continue;
@@ -57,9 +60,8 @@ final class DueMessages {
             List<QueuedMessage> current = new ArrayList<>();
             for (QueuedMessage part : MessageGroups.groupOf(queue, message)) {
                 if (takenIds.add(part.id())) {
-                    refresh(part)
-                            .ifPresentOrElse(
-                                    current::add, () -> selection.obsolete().add(part));
+                    boolean isCurrent = part.id().equals(message.id()) || !isObsolete(part);
+                    (isCurrent ? current : selection.obsolete()).add(part);
                 }
             }
             selection.toSend().add(loader.load(current));
@@ -69,12 +71,13 @@ final class DueMessages {
 
     /** Returns whether the message has expired, is no longer true, or has lost its address. */
     boolean isObsolete(QueuedMessage message) {
-        return refresh(message).isEmpty();
-    }
-
-    private Optional<QueuedMessage> refresh(QueuedMessage message) {
-        boolean isOutdated = message.isExpiredAt(now)
-                || message.channel() != MessageChannel.WEBHOOK && outdatedNotices.includes(message.notice());
-        return isOutdated ? Optional.empty() : loader.refresh(message);
+        Optional<User> recipient = state.user(message.notice().user()).filter(user -> !user.isErased());
+        if (recipient.isEmpty() || message.isExpiredAt(now)) {
+            return true;
+        }
+        return message.channel() != MessageChannel.WEBHOOK
+                && (!RecipientAddresses.targets(recipient.get(), message.channel())
+                                .contains(message.target())
+                        || outdatedNotices.includes(message.notice()));
     }
 }

@@ -3,11 +3,12 @@ package dlsms.feature.messages.delivery;
 import dlsms.core.model.Allocation;
 import dlsms.core.model.Application;
 import dlsms.core.model.Loan;
+import dlsms.core.model.LoanKey;
 import dlsms.core.model.LoanUpdate;
 import dlsms.core.model.state.LoanBook;
 import java.util.Optional;
 
-/** Compares a queued loan notice with the current state, so that outdated messages are not sent. */
+/** The part of {@link OutdatedNotices} that compares a loan notice with the current state. */
 record LoanNoticeCheck(LoanUpdate update, LoanBook book) {
 
     /** Returns whether the notice is still accurate. */
@@ -34,8 +35,17 @@ record LoanNoticeCheck(LoanUpdate update, LoanBook book) {
                         .filter(latest -> latest.key().mustBeReturned()
                                 && !latest.key().reminders().isEmpty())
                         .isPresent();
-            case PLACE_LOST, LINE_LEFT, OFFER_LAPSED, TICKET_REMOVED, ALLOCATION_CANCELLED -> true;
-            case LOAN_GIVEN_BACK, LOAN_ENDED, KEY_GIVEN, CODE_GIVEN, KEY_RETURNED, KEY_LOST -> true;
+            case PLACE_LOST ->
+                book.applications(update.allocation())
+                        .of(update.user())
+                        .filter(latest -> !latest.hasLeft() && latest.award().place() != update.place())
+                        .isPresent();
+            case KEY_LOST ->
+                currentLoan()
+                        .filter(latest -> latest.key().state() == LoanKey.State.LOST)
+                        .isPresent();
+            case LINE_LEFT, OFFER_LAPSED, TICKET_REMOVED, ALLOCATION_CANCELLED -> true;
+            case LOAN_GIVEN_BACK, LOAN_ENDED, KEY_GIVEN, CODE_GIVEN, KEY_RETURNED -> true;
         };
     }
 

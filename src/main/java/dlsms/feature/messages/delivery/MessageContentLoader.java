@@ -9,6 +9,7 @@ import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
+import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.Permission;
@@ -29,6 +30,7 @@ import dlsms.integration.language.Translations;
 import java.net.URI;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,10 +45,14 @@ final class MessageContentLoader {
 
     private final LibraryState state;
     private final Instant now;
+    private final NoticeUpdates updates;
     private final DeadlineRestarts restarts;
     private final Translations translations;
     private final Optional<URI> siteUrl;
     private final LinkFactory linkFactory;
+
+    // The entries as they will be once their offers are sent.
+    private final Map<String, WaitlistEntry> offersByMessage = new HashMap<>();
 
     /**
      * @param siteUrl the base URL of the web pages
@@ -60,6 +66,7 @@ final class MessageContentLoader {
             LinkFactory linkFactory) {
         this.state = state;
         this.now = now;
+        this.updates = new NoticeUpdates(state);
         this.restarts = new DeadlineRestarts(state, now);
         this.translations = translations;
         this.siteUrl = siteUrl;
@@ -78,28 +85,12 @@ final class MessageContentLoader {
         }
     }
 
-    /** Returns the message with its notice as it is now, or empty if it is outdated or the user lacks the address. */
-    Optional<QueuedMessage> refresh(QueuedMessage message) {
-        Optional<User> user = state.user(message.notice().user()).filter(recipient -> !recipient.isErased());
-        if (message.channel() == MessageChannel.WEBHOOK) {
-            return user.map(_ -> message);
-        }
-        if (user.isEmpty()
-                || !RecipientAddresses.targets(user.get(), message.channel()).contains(message.target())) {
-            return Optional.empty();
-        }
-        var factory = new MessageFactory(state, Set.of(message.channel()));
-        return factory.refreshForUser(message.notice())
-                .map(this::withCurrentReservation)
-                // The stored deadline decides, because dropping the message would not restart it.
-                .filter(notice ->
-                        notice.kind() != PersonalNotice.Kind.NEXT_STEP_CHANGED || isWorthTelling(nextStep(notice)))
-                .map(notice -> restarts.restartsDeadlines(message) ? withRestartedDeadline(notice) : notice)
-                .map(message::withNotice);
-    }
-
-    /** Loads the content of refreshed messages that are sent as one. */
-    AddressedMessage load(List<QueuedMessage> messages) {
+    /** Loads the content of messages that are sent as one. None of them may be obsolete. */
+    AddressedMessage load(List<QueuedMessage> queued) {
+        List<QueuedMessage> messages = queued.stream()
+                .map(message ->
+                        message.channel() == MessageChannel.WEBHOOK ? message : message.withNotice(update(message)))
+                .toList();
         QueuedMessage first = messages.getFirst();
         User user = state.user(first.notice().user()).orElseThrow();
         List<MessageContent> parts = first.channel() == MessageChannel.WEBHOOK
@@ -111,6 +102,20 @@ final class MessageContentLoader {
                 messages,
                 parts.getFirst().withFurtherParts(parts.subList(1, parts.size())),
                 RecipientAddresses.addressFor(user, first));
+    }
+
+    /** Returns the notice as it is now, with the deadline that the rules will set once a delayed message is sent. */
+    private PersonalNotice update(QueuedMessage message) {
+        PersonalNotice notice = message.notice();
+        boolean isDelayed = restarts.restartsDeadlines(message);
+        if (notice.kind() != PersonalNotice.Kind.SEAT_FREE) {
+            PersonalNotice current = updates.withCurrentReservation(updates.forPerson(notice));
+            return isDelayed ? withRestartedDeadline(current) : current;
+        }
+        WaitlistEntry entry = OpenOffers.find(state, notice).orElseThrow();
+        WaitlistEntry whenTold = isDelayed ? restarts.whenTold(notice, entry) : entry;
+        offersByMessage.put(message.id(), whenTold);
+        return OpenOffers.withDeadlineOf(updates.forOffer(notice, entry), whenTold);
     }
 
     private MessageContent loadPart(User user, List<QueuedMessage> dates) {
@@ -130,16 +135,6 @@ final class MessageContentLoader {
         return buildMessage(dates.getFirst(), user, notice, step, actions, furtherDates);
     }
 
-    /** A message about a reservation that is still open describes it as it is now, such as approved meanwhile. */
-    private PersonalNotice withCurrentReservation(PersonalNotice notice) {
-        return notice.reservation()
-                .filter(original -> original.status().isOpen() && !isForFormerGuest(notice))
-                .flatMap(original -> state.reservation(original.id()))
-                .map(notice::withReservation)
-                .orElse(notice);
-    }
-
-    /** A delayed message states the deadline that the rules will set once it is sent. */
     private PersonalNotice withRestartedDeadline(PersonalNotice notice) {
         if (notice.reservation().isPresent()) {
             return notice.withReservation(
@@ -152,12 +147,7 @@ final class MessageContentLoader {
                     .map(offered -> notice.withApplication(restarts.whenTold(notice, offered)))
                     .orElse(notice);
         }
-        if (notice.kind() != PersonalNotice.Kind.SEAT_FREE) {
-            return notice;
-        }
-        return OpenOffers.find(state, notice)
-                .map(entry -> OpenOffers.withDeadlineOf(notice, restarts.whenTold(notice, entry)))
-                .orElse(notice);
+        return notice;
     }
 
     private NextStep nextStep(PersonalNotice notice) {
@@ -167,15 +157,6 @@ final class MessageContentLoader {
         return notice.reservation()
                 .map(reservation -> LibraryRules.nextStep(state, reservation).seenBy(notice.user(), reservation))
                 .orElse(NextStep.NOTHING);
-    }
-
-    /** By now the user may be back, or a room may be pending again, which has its own notice. */
-    private static boolean isWorthTelling(NextStep changedStep) {
-        return switch (changedStep.kind()) {
-            case CHECK_IN, CARRIED_OVER, AUTOMATIC, CONFIRM -> true;
-            case RETURN -> changedStep.otherwise().releasesSeat();
-            case AWAIT_GUESTS, AWAIT_APPROVAL, NOTHING -> false;
-        };
     }
 
     private List<ActionLink> possibleActions(User user, PersonalNotice notice, NextStep step) {
@@ -228,7 +209,9 @@ final class MessageContentLoader {
                 furtherDates,
                 step,
                 actions.stream().map(ActionLink::action).toList(),
-                OpenOffers.terms(state, message, now, own -> toSeatLocation(own, language, false)),
+                Optional.ofNullable(offersByMessage.get(message.id()))
+                        .flatMap(entry ->
+                                OpenOffers.terms(state, entry, now, own -> toSeatLocation(own, language, false))),
                 PartyNames.read(state, notice, user));
     }
 

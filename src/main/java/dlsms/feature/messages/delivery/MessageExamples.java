@@ -193,15 +193,18 @@ public final class MessageExamples {
         }
 
         private void add(Group topic, PersonalNotice notice) {
-            var loader = new MessageContentLoader(state, notice.time(), gateway.translations(), siteUrl, links);
-            loader.refresh(new QueuedMessage("example", MessageChannel.MAIL, "", notice, slot.end()))
-                    .map(message -> loader.load(List.of(message)).content())
-                    .ifPresent(content -> examples.add(new Example(
-                            topic,
-                            MessageText.of(content),
-                            content.links().stream()
-                                    .map(MessageContent.Link::label)
-                                    .toList())));
+            if (OutdatedNotices.isOutdatedWhenQueued(state, notice)) {
+                return;
+            }
+            var message = new QueuedMessage("example", MessageChannel.MAIL, "", notice, slot.end());
+            MessageContent content = new MessageContentLoader(
+                            state, notice.time(), gateway.translations(), siteUrl, links)
+                    .load(List.of(message))
+                    .content();
+            examples.add(new Example(
+                    topic,
+                    MessageText.of(content),
+                    content.links().stream().map(MessageContent.Link::label).toList()));
         }
     }
 }

@@ -2,12 +2,10 @@ package dlsms.feature.messages.delivery;
 
 import dlsms.core.model.Offer;
 import dlsms.core.model.PersonalNotice;
-import dlsms.core.model.QueuedMessage;
 import dlsms.core.model.Seat;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.SeatId;
-import dlsms.core.rules.DeadlineRestarts;
 import dlsms.feature.messages.text.MessageContent.SeatLocation;
 import dlsms.feature.messages.text.OfferTerms;
 import dlsms.feature.reservations.OfferEffects;
@@ -37,27 +35,21 @@ final class OpenOffers {
         return notice.withUntil(entry.offer().flatMap(Offer::deadline));
     }
 
+    /** Returns empty if the entry was merely notified. */
     static Optional<OfferTerms> terms(
-            LibraryState state, QueuedMessage message, Instant now, Function<Seat, SeatLocation> locate) {
-        PersonalNotice notice = message.notice();
-        if (notice.kind() != PersonalNotice.Kind.SEAT_FREE) {
-            return Optional.empty();
-        }
-        var restarts = new DeadlineRestarts(state, now);
-        return find(state, notice)
-                .map(entry -> restarts.restartsDeadlines(message) ? restarts.whenTold(notice, entry) : entry)
-                .flatMap(entry -> entry.offer().map(offer -> {
-                    OfferEffects effects = OfferEffects.of(state, entry, now);
-                    Optional<OfferTerms.OwnSeat> givenUp = effects.givenUp()
-                            .flatMap(own -> state.seat(own.seat())
-                                    .map(seat -> new OfferTerms.OwnSeat(locate.apply(seat), own.slot())));
-                    return new OfferTerms(
-                            offer.held(),
-                            offer.keepsPosition(),
-                            offer.slot().end(),
-                            givenUp,
-                            effects.needsApproval(),
-                            effects.needsGuests());
-                }));
+            LibraryState state, WaitlistEntry entry, Instant now, Function<Seat, SeatLocation> locate) {
+        return entry.offer().map(offer -> {
+            OfferEffects effects = OfferEffects.of(state, entry, now);
+            Optional<OfferTerms.OwnSeat> givenUp = effects.givenUp()
+                    .flatMap(own ->
+                            state.seat(own.seat()).map(seat -> new OfferTerms.OwnSeat(locate.apply(seat), own.slot())));
+            return new OfferTerms(
+                    offer.held(),
+                    offer.keepsPosition(),
+                    offer.slot().end(),
+                    givenUp,
+                    effects.needsApproval(),
+                    effects.needsGuests());
+        });
     }
 }

@@ -33,6 +33,15 @@ final class OpenRequests {
                 .map(room -> forDate(state, request, room));
     }
 
+    /** Returns whether the notice is a request whose own reservation no longer awaits the answer. */
+    static boolean hasPassedOn(LibraryState state, PersonalNotice notice) {
+        return isRequest(notice)
+                && notice.reservation()
+                        .flatMap(original ->
+                                state.reservation(original.id()).filter(room -> awaitsAnswer(notice, original, room)))
+                        .isEmpty();
+    }
+
     /** Returns the request for each other date that its answer covers, the earliest first. */
     static Stream<PersonalNotice> furtherDates(LibraryState state, PersonalNotice request) {
         Reservation named = request.reservation().orElseThrow();

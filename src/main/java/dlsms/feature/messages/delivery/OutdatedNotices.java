@@ -2,8 +2,8 @@ package dlsms.feature.messages.delivery;
 
 import dlsms.core.model.DrawEntry;
 import dlsms.core.model.Guest;
-import dlsms.core.model.LoanKey;
 import dlsms.core.model.LoanUpdate;
+import dlsms.core.model.NextStep;
 import dlsms.core.model.Penalties;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.Reservation;
@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the notices to people that the state has contradicted while they waited in the queue. Webhooks get them
- * anyway, as a record of events. What only a later notice reveals is left to {@link Replacements}. Reads the state, so
- * it must run on the main loop.
+ * Decides whether a notice is still true. A message to a person is checked until it is sent. Webhooks are a record of
+ * events, so theirs are checked only when they are queued. What only a later notice reveals is left to
+ * {@link Replacements}. Reads the state, so it must run on the main loop.
  */
 final class OutdatedNotices {
 
@@ -35,13 +35,31 @@ final class OutdatedNotices {
     }
 
     boolean includes(PersonalNotice notice) {
-        return state.user(notice.user()).filter(user -> isTrue(notice, user)).isEmpty();
+        return !isTrue(notice);
     }
 
-    private boolean isTrue(PersonalNotice notice, User user) {
+    /**
+     * Returns whether a new notice needs no message, because it calls for an action that is no longer needed. Any other
+     * notice is queued even if it is outdated, because it may replace a waiting one.
+     */
+    static boolean isOutdatedWhenQueued(LibraryState state, PersonalNotice notice) {
+        boolean callsForAction = switch (notice.kind()) {
+            case SEAT_FREE, INVITED, APPROVAL_REQUESTED, REPORTED_EMPTY, ACCOUNT_ENDS, PAUSED, PAUSED_HERE -> true;
+            case LOAN -> !isLoss(notice.loan().orElseThrow());
+            default -> notice.kind().isReminder();
+        };
+        return callsForAction && new OutdatedNotices(state, notice.time()).includes(notice);
+    }
+
+    private static boolean isLoss(LoanUpdate update) {
+        return update.step() == LoanUpdate.Step.PLACE_LOST || update.step() == LoanUpdate.Step.KEY_LOST;
+    }
+
+    private boolean isTrue(PersonalNotice notice) {
         if (notice.reservation().isPresent()) {
             return isTrueOfReservation(notice, notice.reservation().get());
         }
+        User user = state.user(notice.user()).orElseThrow();
         return switch (notice.kind()) {
             case SEAT_FREE -> isStillOffered(notice);
             case WAITS_ON, WAIT_CHANGED -> entries(notice).anyMatch(entry -> isWaitingAsTold(notice, entry));
@@ -64,20 +82,23 @@ final class OutdatedNotices {
                 drawEntries(notice)
                         .anyMatch(entry -> notice.period()
                                 .equals(Optional.of(entry.criteria().slot())));
+            case DRAW_LOST -> isStillWaiting(notice);
             case DRAW_STOPPED -> drawEntries(notice).noneMatch(entry -> repeatsAgain(notice, entry));
+            case ACCOUNT_ENDS -> user.lifecycle().expiresAt().equals(notice.until());
             case BLOCKED -> user.details().isBlocked();
             case UNBLOCKED, PAUSE_LIFTED -> !user.details().isBlocked();
             case PAUSED, PAUSED_HERE ->
                 user.details().penalties().stream().anyMatch(each -> isSuspendedAsTold(notice, each));
             case LENT_SEAT_CLOSED -> isLentSeatClosed(notice);
-            case LOAN -> isTrueOfLoan(notice.loan().orElseThrow());
+            case LOAN -> new LoanNoticeCheck(notice.loan().orElseThrow(), state.loans()).isCurrent();
             default -> true;
         };
     }
 
     private boolean isTrueOfReservation(PersonalNotice notice, Reservation told) {
         if (OpenRequests.isRequest(notice)) {
-            return true; // it passes to whichever date still awaits an answer
+            return OpenRequests.refresh(state, notice)
+                    .isPresent(); // it passes to whichever date still awaits an answer
         }
         if (!told.status().isOpen() || MessageContentLoader.isForFormerGuest(notice)) {
             return notice.kind() == PersonalNotice.Kind.NO_SHOW_WITHDRAWN || !isRestored(notice.user(), told);
@@ -85,7 +106,7 @@ final class OutdatedNotices {
         return state.reservation(told.id())
                 .filter(current -> current.status().isOpen() && current.isExpecting(notice.user()))
                 .filter(current -> current.slot().equals(told.slot()) || outlastsChangeOfTime(notice))
-                .filter(current -> isUnchanged(notice, current))
+                .filter(current -> isUnchanged(notice, told, current))
                 .isPresent();
     }
 
@@ -104,16 +125,25 @@ final class OutdatedNotices {
         };
     }
 
-    private boolean isUnchanged(PersonalNotice notice, Reservation current) {
+    private boolean isUnchanged(PersonalNotice notice, Reservation told, Reservation current) {
         return switch (notice.kind()) {
+            // A new end doesn't cause another reminder of the start.
+            case CHECK_IN_SOON, EARLY_REMINDER ->
+                current.status() == Reservation.Status.CONFIRMED
+                        && current.slot().start().equals(told.slot().start());
+            case ENDS_SOON, CLOSES_SOON -> current.status() == Reservation.Status.CHECKED_IN;
+            case REPORTED_EMPTY -> current.isReportedEmpty();
+            // The stored deadline decides, because dropping the message would not restart it.
+            case NEXT_STEP_CHANGED ->
+                isWorthTelling(LibraryRules.nextStep(state, current).seenBy(notice.user(), current));
             case APPROVED -> !current.awaitsApproval();
             case GUESTS_CONFIRMED -> current.party().confirmBy().isEmpty();
             case MEETING_CONFIRMED -> !current.isPending();
-            case OWN_ACCEPTED -> current.party().isConfirmedBy(notice.user());
+            case OWN_ACCEPTED, MEETING_SOON -> current.party().isConfirmedBy(notice.user());
             case GUEST_DECLINED ->
                 current.party().guests().stream()
                         .filter(guest -> notice.details().guest().stream()
-                                .allMatch(told -> told.user().equals(guest.user())))
+                                .allMatch(named -> named.user().equals(guest.user())))
                         .anyMatch(Guest::hasDeclined);
             case ROOM_TOO_SMALL ->
                 state.seat(current.seat()).orElseThrow().details().people()
@@ -124,15 +154,32 @@ final class OutdatedNotices {
         };
     }
 
+    /** By now the user may be back, or a room may be pending again, which has its own notice. */
+    private static boolean isWorthTelling(NextStep changedStep) {
+        return switch (changedStep.kind()) {
+            case CHECK_IN, CARRIED_OVER, AUTOMATIC, CONFIRM -> true;
+            case RETURN -> changedStep.otherwise().releasesSeat();
+            case AWAIT_GUESTS, AWAIT_APPROVAL, NOTHING -> false;
+        };
+    }
+
     /** An entry from the original system's API is used up by its notice, which then has no offer to check. */
     private boolean isStillOffered(PersonalNotice notice) {
-        return state.waitlistOf(notice.user()).stream()
-                .filter(entry -> notice.since().stream().allMatch(entry.created()::equals))
-                .anyMatch(entry -> entry.hasOfferOrTurn()
+        return OpenOffers.find(state, notice)
+                .filter(entry -> entry.hasOfferOrTurn()
                         || notice.until().isEmpty()
                                 && notice.time()
                                         .plus(MessageFactory.FREE_SEAT_LIFETIME)
-                                        .isAfter(now));
+                                        .isAfter(now))
+                .isPresent();
+    }
+
+    /** Returns whether the loser of a draw is still on the waitlist for that time, and has no offer. */
+    private boolean isStillWaiting(PersonalNotice loss) {
+        return state.waitlistOf(loss.user()).stream()
+                .filter(entry -> entry.notified().isEmpty())
+                .flatMap(entry -> entry.requestedPeriod().stream())
+                .anyMatch(loss.period().orElseThrow()::overlaps);
     }
 
     /** Returns the user's waitlist entries that the notice can be about. It doesn't have the entry's id. */
@@ -193,23 +240,5 @@ final class OutdatedNotices {
                         .filter(seat -> seat.isClosedByStaff(period.start())
                                 || seat.closureIn(period).isPresent())
                         .isPresent();
-    }
-
-    /** Covers the steps that {@link LoanNoticeCheck} takes as a record of an event. */
-    private boolean isTrueOfLoan(LoanUpdate update) {
-        return switch (update.step()) {
-            case PLACE_LOST ->
-                state.loans()
-                        .applications(update.allocation())
-                        .of(update.user())
-                        .filter(latest -> !latest.hasLeft() && latest.award().place() != update.place())
-                        .isPresent();
-            case KEY_LOST ->
-                update.loan()
-                        .flatMap(told -> state.loans().loan(told.number()))
-                        .filter(loan -> loan.key().state() == LoanKey.State.LOST)
-                        .isPresent();
-            default -> true;
-        };
     }
 }

@@ -30,7 +30,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -131,13 +130,11 @@ class MessageAccuracyTest extends MessageProducerFixture {
         awaitLetters(PersonalNotice.Kind.SEAT_FREE);
 
         PersonalNotice mailed = mail.letters.getFirst().notice();
-        Optional<PersonalNotice> forWebhooks = MessageDispatcher.valueOrThrow(node.gateway
-                .read(
-                        Call.bySystem("", Duration.ofSeconds(20)),
-                        state -> new MessageFactory(state, Set.of()).refresh(mailed))
+        PersonalNotice forWebhooks = MessageDispatcher.valueOrThrow(node.gateway
+                .read(Call.bySystem("", Duration.ofSeconds(20)), state -> new NoticeUpdates(state).forWebhook(mailed))
                 .join());
         assertThat(mailed.period()).contains(new Slot(inHours(2), inHours(5)));
-        assertThat(forWebhooks.flatMap(PersonalNotice::period)).contains(wanted);
+        assertThat(forWebhooks.period()).contains(wanted);
     }
 
     @ParameterizedTest

@@ -11,7 +11,6 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.LibraryRules;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Checks the reminders of a user who also has the next reservation of a desk. The clock starts at 08:00. */
@@ -52,10 +51,10 @@ class RemindersTest {
 
     private static List<PersonalNotice> remindersAt(Campus campus, String time) {
         campus.waitsUntil(time);
-        var factory = new MessageFactory(campus.library.state, Set.of());
         var lastMinute = new Slot(campus.at(time).minusSeconds(60), campus.at(time));
         return Reminders.findDue(campus.library.state.timetable(), lastMinute, new NoticeId(1, 1))
-                .flatMap(reminder -> factory.refreshForUser(reminder.notice()).stream())
+                .map(IdentifiedNotice::notice)
+                .filter(notice -> !OutdatedNotices.isOutdatedWhenQueued(campus.library.state, notice))
                 .filter(notice -> notice.kind() == PersonalNotice.Kind.CHECK_IN_SOON)
                 .toList();
     }

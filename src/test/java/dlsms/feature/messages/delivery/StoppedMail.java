@@ -51,7 +51,7 @@ final class StoppedMail {
         return library.state
                 .messages()
                 .queuedFor(user)
-                .filter(each -> loader().refresh(each).isPresent())
+                .filter(each -> !new OutdatedNotices(library.state, library.now()).includes(each.notice()))
                 .map(each -> each.notice().kind())
                 .toList();
     }
@@ -70,9 +70,7 @@ final class StoppedMail {
                 .max((one, other) ->
                         one.notice().time().compareTo(other.notice().time()))
                 .orElseThrow();
-        MessageContentLoader loader = loader();
-        String text = Mailbox.text(
-                loader.load(List.of(loader.refresh(message).orElseThrow())).content());
+        String text = Mailbox.text(loader().load(List.of(message)).content());
         library.does(new MessagingCommand.SettleMessages(List.of(message.id()), List.of(), List.of()));
         return text;
     }
