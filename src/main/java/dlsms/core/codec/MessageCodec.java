@@ -81,6 +81,7 @@ public final class MessageCodec {
         notice.period().map(ValueCodec::encode).ifPresent(record::setWanted);
         notice.loan().map(MessageCodec::encode).ifPresent(record::setLoan);
         record.setAcceptsOffer(notice.details().acceptsOffer());
+        record.setFormerPeople(notice.details().formerPeople());
         notice.details().countsAsNoShow().ifPresent(record::setCountsAsNoShow);
         notice.details().guest().map(PartyCodec::encode).ifPresent(record::setGuest);
         return record.build();
@@ -123,7 +124,8 @@ public final class MessageCodec {
                 new NoticeDetails(
                         notice.getAcceptsOffer(),
                         notice.hasCountsAsNoShow() ? Optional.of(notice.getCountsAsNoShow()) : Optional.empty(),
-                        notice.hasGuest() ? Optional.of(PartyCodec.decode(notice.getGuest())) : Optional.empty()));
+                        notice.hasGuest() ? Optional.of(PartyCodec.decode(notice.getGuest())) : Optional.empty(),
+                        notice.getFormerPeople()));
     }
 
     private static <E extends Enum<E>> E parseEnum(Class<E> type, String name) {

@@ -9,17 +9,24 @@ import java.util.Optional;
  * @param countsAsNoShow whether the loss of the reservation was counted against the user; empty if there is nothing to
  *     say about that
  * @param guest the guest who has declined, with the answer that they had given before
+ * @param formerPeople how many people an awaited seat took before it changed; 0 in other notices
  */
-public record NoticeDetails(boolean acceptsOffer, Optional<Boolean> countsAsNoShow, Optional<Guest> guest) {
+public record NoticeDetails(
+        boolean acceptsOffer, Optional<Boolean> countsAsNoShow, Optional<Guest> guest, int formerPeople) {
 
-    public static final NoticeDetails NONE = new NoticeDetails(false, Optional.empty(), Optional.empty());
-    public static final NoticeDetails ACCEPTED_OFFER = new NoticeDetails(true, Optional.empty(), Optional.empty());
+    public static final NoticeDetails NONE = new NoticeDetails(false, Optional.empty(), Optional.empty(), 0);
+    public static final NoticeDetails ACCEPTED_OFFER = new NoticeDetails(true, Optional.empty(), Optional.empty(), 0);
 
     public static NoticeDetails ofLoss(boolean countsAsNoShow) {
-        return new NoticeDetails(false, Optional.of(countsAsNoShow), Optional.empty());
+        return new NoticeDetails(false, Optional.of(countsAsNoShow), Optional.empty(), 0);
     }
 
     public static NoticeDetails ofGuest(Guest guest) {
-        return new NoticeDetails(false, Optional.empty(), Optional.of(guest));
+        return new NoticeDetails(false, Optional.empty(), Optional.of(guest), 0);
+    }
+
+    public static NoticeDetails ofChangedSeat(Seat before) {
+        return new NoticeDetails(
+                false, Optional.empty(), Optional.empty(), before.details().people());
     }
 }

@@ -3,6 +3,7 @@ package dlsms.core.statemachine;
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LibraryEvent;
+import dlsms.core.model.NoticeDetails;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.Seat;
@@ -13,7 +14,6 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /** Derives the notices that a wait has ended, or that what a user waits for has changed. */
@@ -47,8 +47,7 @@ final class WaitlistNotices {
             case WAIT_NO_MATCH -> Optional.of(notice(Kind.WAIT_NO_MATCH));
             case WAIT_HAS_SEAT -> Optional.of(notice(Kind.WAIT_HAS_SEAT));
             case WAIT_SEAT_CLOSED -> Optional.of(notice(Kind.WAIT_SEAT_CLOSED, waiting.seat(), temporaryClosure()));
-            case WAIT_SEAT_CHANGED ->
-                Optional.of(notice(Kind.WAIT_SEAT_CHANGED).withReason(String.join(",", lostFeatures())));
+            case WAIT_SEAT_CHANGED -> Optional.of(changedSeatNotice());
             default -> Optional.empty();
         };
     }
@@ -93,10 +92,12 @@ final class WaitlistNotices {
                 .filter(closure -> !closure.end().equals(SeatDetails.Closure.NO_END));
     }
 
-    private List<String> lostFeatures() {
+    private PersonalNotice changedSeatNotice() {
         LibraryEvent.Changed changed = seatChange().orElseThrow();
-        return ((Seat) changed.record())
-                .featuresLostSince((Seat) changed.before().orElseThrow());
+        var before = (Seat) changed.before().orElseThrow();
+        return notice(Kind.WAIT_SEAT_CHANGED)
+                .withReason(String.join(",", ((Seat) changed.record()).featuresLostSince(before)))
+                .with(NoticeDetails.ofChangedSeat(before));
     }
 
     /** Returns the log entry's change to the seat that the waitlist entry names. */

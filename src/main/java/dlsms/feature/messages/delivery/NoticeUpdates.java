@@ -7,7 +7,9 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.rules.LibraryRules;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Adds to a notice what the state says now, such as the end of an offer. Only for notices that {@link OutdatedNotices}
@@ -27,6 +29,7 @@ final class NoticeUpdates {
             case SEAT_FREE -> forOffer(notice, OpenOffers.find(state, notice).orElseThrow());
             case INVITED, APPROVAL_REQUESTED ->
                 OpenRequests.refresh(state, notice).orElseThrow();
+            case WAIT_SEAT_CHANGED -> notice.withReason(String.join(",", featuresStillLost(state, notice)));
             default -> forWebhook(notice);
         };
     }
@@ -60,6 +63,13 @@ final class NoticeUpdates {
                 .flatMap(original -> state.reservation(original.id()))
                 .map(notice::withReservation)
                 .orElse(notice);
+    }
+
+    static List<String> featuresStillLost(LibraryState state, PersonalNotice change) {
+        List<String> current = change.seat().flatMap(state::seat).orElseThrow().features();
+        return Stream.of(change.reason().split(","))
+                .filter(feature -> !feature.isEmpty() && !current.contains(feature))
+                .toList();
     }
 
     private static PersonalNotice withOffer(PersonalNotice notice, WaitlistEntry entry, Optional<Slot> period) {

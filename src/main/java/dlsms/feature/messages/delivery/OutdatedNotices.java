@@ -15,7 +15,6 @@ import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
 import dlsms.core.rules.LibraryRules;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -66,7 +65,7 @@ final class OutdatedNotices {
             case CLOSED_THEN, WAIT_NO_MATCH ->
                 entries(notice).anyMatch(entry -> !LibraryRules.canBeOffered(state, entry, now));
             case WAIT_SEAT_CLOSED -> isAwaitedSeatClosed(notice);
-            case WAIT_SEAT_CHANGED -> entries(notice).anyMatch(entry -> entry.isOpenAt(now)) && lacksFeatures(notice);
+            case WAIT_SEAT_CHANGED -> entries(notice).anyMatch(entry -> entry.isOpenAt(now)) && stillOffersLess(notice);
             case WAIT_HAS_SEAT ->
                 entries(notice).anyMatch(entry -> entry.skipped().isPresent())
                         && state.reservationsOf(user.id()).stream()
@@ -208,8 +207,9 @@ final class OutdatedNotices {
                         .orElseGet(() -> !LibraryRules.canBeOffered(state, entry, now)));
     }
 
-    private boolean lacksFeatures(PersonalNotice notice) {
-        return !seatOf(notice).features().containsAll(List.of(notice.reason().split(",")));
+    private boolean stillOffersLess(PersonalNotice notice) {
+        return !NoticeUpdates.featuresStillLost(state, notice).isEmpty()
+                || seatOf(notice).details().people() < notice.details().formerPeople();
     }
 
     private Seat seatOf(PersonalNotice notice) {

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -34,39 +35,86 @@ record Replacements(List<QueuedMessage> added, List<QueuedMessage> replaced) {
 
     /** @param inFlightIds the messages that are being sent, whose text can't change any more */
     static Replacements of(MessageQueue queue, List<QueuedMessage> created, Set<String> inFlightIds) {
-        Map<String, QueuedMessage> added = new LinkedHashMap<>();
-        List<QueuedMessage> replaced = new ArrayList<>();
-        Map<UserId, List<QueuedMessage>> waitingByUser = new HashMap<>();
-        for (QueuedMessage message : created) {
+        var collector = new Collector(queue, inFlightIds);
+        created.forEach(collector::add);
+        return new Replacements(List.copyOf(collector.added.values()), collector.replaced);
+    }
+
+    private static final class Collector {
+
+        private final MessageQueue queue;
+        private final Set<String> inFlightIds;
+        private final Map<String, QueuedMessage> added = new LinkedHashMap<>();
+        private final List<QueuedMessage> replaced = new ArrayList<>();
+        private final Map<UserId, List<QueuedMessage>> waitingByUser = new HashMap<>();
+
+        Collector(MessageQueue queue, Set<String> inFlightIds) {
+            this.queue = queue;
+            this.inFlightIds = inFlightIds;
+        }
+
+        void add(QueuedMessage message) {
             if (message.channel() == MessageChannel.WEBHOOK) {
                 added.put(message.id(), message);
-                continue;
+                return;
             }
-            List<QueuedMessage> waiting = waitingByUser.computeIfAbsent(
-                    message.notice().user(),
-                    user -> queue.queuedFor(user).collect(Collectors.toCollection(ArrayList::new)));
-            List<QueuedMessage> sameRoute = waiting.stream()
+            List<QueuedMessage> sameRoute = waitingFor(message).stream()
                     .filter(old -> old.channel() == message.channel()
                             && old.target().equals(message.target())
                             && !old.id().equals(message.id()))
                     .toList();
-            // A failed attempt may have reached the reader after all, with the former step.
-            if (sameRoute.stream()
-                    .anyMatch(old -> old.attempts() == 0 && !inFlightIds.contains(old.id()) && covers(old, message))) {
-                continue;
+            if (sameRoute.stream().anyMatch(old -> makesUnnecessary(old, message))) {
+                return;
             }
+            List<QueuedMessage> carried = new ArrayList<>();
+            boolean isToldByCarried = false;
             for (QueuedMessage old : sameRoute) {
-                if (covers(message, old) || supersedes(message.notice(), old.notice())) {
-                    waiting.remove(old);
-                    if (added.remove(old.id()) == null) {
-                        replaced.add(old);
-                    }
+                var news = new UnsentNews(old);
+                Optional<QueuedMessage> successor = hasWaited(old, message)
+                        ? news.carryOver(message, message.id() + "-" + (carried.size() + 1))
+                        : Optional.empty();
+                successor.ifPresent(carried::add);
+                isToldByCarried |= successor.isPresent() && news.introducesStay();
+                if (successor.isPresent() || covers(message, old) || supersedes(message.notice(), old.notice())) {
+                    remove(old);
                 }
             }
-            waiting.add(message);
+            carried.forEach(this::put);
+            if (!isToldByCarried) {
+                put(message);
+            }
+        }
+
+        private boolean makesUnnecessary(QueuedMessage old, QueuedMessage message) {
+            // A failed attempt may have reached the reader after all, with the former step.
+            return old.attempts() == 0 && !inFlightIds.contains(old.id()) && covers(old, message)
+                    || hasWaited(old, message) && new UnsentNews(old).makesPointless(message, queue.emailedEntries());
+        }
+
+        /** Returns whether a message of an earlier action is in the queue, and is not being sent. */
+        private boolean hasWaited(QueuedMessage old, QueuedMessage message) {
+            return queue.get(old.id()).isPresent()
+                    && !inFlightIds.contains(old.id())
+                    && OLDEST_FIRST.compare(old.notice(), message.notice()) < 0;
+        }
+
+        private List<QueuedMessage> waitingFor(QueuedMessage message) {
+            return waitingByUser.computeIfAbsent(
+                    message.notice().user(),
+                    user -> queue.queuedFor(user).collect(Collectors.toCollection(ArrayList::new)));
+        }
+
+        private void put(QueuedMessage message) {
+            waitingFor(message).add(message);
             added.put(message.id(), message);
         }
-        return new Replacements(List.copyOf(added.values()), replaced);
+
+        private void remove(QueuedMessage old) {
+            waitingFor(old).remove(old);
+            if (added.remove(old.id()) == null) {
+                replaced.add(old);
+            }
+        }
     }
 
     /** The next step is written when a message is sent, so a waiting confirmation already has the changed one. */

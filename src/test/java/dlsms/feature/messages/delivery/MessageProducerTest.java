@@ -124,8 +124,7 @@ class MessageProducerTest extends MessageProducerFixture {
         does(Actor.SYSTEM, new LibraryCommand.Cancel(stay.id()));
         courier.createAndSend();
 
-        List<QueuedMessage> left = read(queue -> List.copyOf(queue.all()));
-        assertThat(left).map(each -> each.notice().kind()).containsExactly(PersonalNotice.Kind.CANCELLED);
+        assertThat(waiting()).isZero();
     }
 
     @Test
@@ -366,7 +365,7 @@ class MessageProducerTest extends MessageProducerFixture {
         awaitAllSent();
         assertThat(mail.letters)
                 .map(letter -> letter.recipient().id() + " " + letter.notice().kind())
-                .containsExactlyInAnyOrder(ANN + " RESERVED", BEN + " CANCELLED");
+                .containsExactly(ANN + " RESERVED");
     }
 
     @Test

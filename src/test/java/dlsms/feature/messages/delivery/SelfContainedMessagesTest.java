@@ -406,7 +406,8 @@ class SelfContainedMessagesTest {
         var details = new NoticeDetails(
                 true,
                 Optional.of(false),
-                Optional.of(Guest.invited(ben.id(), true).withAnswer(true)));
+                Optional.of(Guest.invited(ben.id(), true).withAnswer(true)),
+                6);
         PersonalNotice notice = SampleMessages.notice(Kind.NO_SHOW, 1, "").with(details);
         var message = new QueuedMessage("1", MessageChannel.MAIL, "", notice, morning.end());
 

@@ -3,6 +3,7 @@ package dlsms.feature.messages.delivery;
 import static dlsms.core.rules.Campus.ANNEX_DESK;
 import static dlsms.core.rules.Campus.DESK;
 import static dlsms.core.rules.Campus.OTHER_DESK;
+import static dlsms.core.rules.Campus.OTHER_ROOM;
 import static dlsms.core.rules.Campus.ROOM;
 import static dlsms.core.rules.Campus.accepted;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -103,7 +104,7 @@ class WaitingMessagesTest {
         ann.comesWith(room, 2, ben);
 
         assertThat(sentTo(ben)).containsExactly(Kind.INVITED);
-        assertThat(sentTo(campus.cem)).doesNotContain(Kind.INVITED);
+        assertThat(sentTo(campus.cem)).isEmpty();
     }
 
     @Test
@@ -183,6 +184,134 @@ class WaitingMessagesTest {
 
         assertThat(sentTo(ann)).containsExactly(Kind.SEAT_FREE);
         assertThat(mailbox.text(ann, Kind.SEAT_FREE)).contains("09:00");
+    }
+
+    @Test
+    void withdrawalIsToldOnlyIfTheOfferWas() {
+        campus.sets("{offer_minutes: 10}");
+        ben.waitsFor(OTHER_DESK, afternoon);
+        mailbox.hold();
+        ann.waitsFor(DESK, afternoon);
+        assertThat(waitingFor(ann)).containsExactly(Kind.SEAT_FREE);
+
+        accepted(campus.dana.reserves(DESK, afternoon));
+        accepted(campus.eli.reserves(OTHER_DESK, afternoon));
+
+        assertThat(sentTo(ann)).isEmpty();
+        assertThat(sentTo(ben)).containsExactly(Kind.WAITS_ON);
+    }
+
+    @Test
+    void cancellationIsToldOnlyToThoseWhoKnewOfTheReservation() {
+        mailbox.hold();
+        Reservation room = accepted(ann.reserves(ROOM, afternoon, ben));
+        Reservation desk = reservedByStaff(campus.cem);
+
+        campus.library.does(new LibraryCommand.Cancel(room.id()));
+        campus.library.does(new LibraryCommand.Cancel(desk.id()));
+
+        assertThat(sentTo(ann)).containsExactly(Kind.CANCELLED);
+        assertThat(sentTo(ben)).isEmpty();
+        assertThat(sentTo(campus.cem)).isEmpty();
+    }
+
+    @Test
+    void guestWhoHasConfirmedOnThePageIsToldOfTheCancellation() {
+        mailbox.hold();
+        Reservation room = accepted(ann.reserves(ROOM, afternoon, ben));
+        ben.confirms(room);
+
+        ann.cancels(room);
+
+        assertThat(sentTo(ben)).containsExactly(Kind.MEETING_CANCELLED);
+    }
+
+    @Test
+    void ownCancellationOfAnUnconfirmedReservationNeedsNoMessage() {
+        mailbox.hold();
+
+        ann.cancels(accepted(ann.reserves(DESK, afternoon)));
+
+        assertThat(sentTo(ann)).isEmpty();
+    }
+
+    @Test
+    void cancellationIsToldAlthoughOnlyTheMoveBeforeItWaited() {
+        Reservation stay = accepted(ann.reserves(DESK, afternoon));
+        mailbox.hold();
+
+        ann.cancels(accepted(ann.moves(stay, OTHER_DESK)));
+
+        assertThat(sentTo(ann)).containsExactly(Kind.OWN_CANCELLED);
+    }
+
+    @Test
+    void approvalIsToldTogetherWithALaterMove() {
+        campus.sets("{approval_hours: 2}");
+        Reservation room = accepted(ann.reservesFor(2, ROOM, afternoon));
+        mailbox.hold();
+        campus.decides(room, true);
+
+        accepted(campus.library.does(new LibraryCommand.Move(room.id(), OTHER_ROOM)));
+
+        assertThat(sentTo(ann)).containsExactlyInAnyOrder(Kind.APPROVED, Kind.MOVED);
+        assertThat(sentLate).hasSize(1);
+        assertThat(mailbox.of(ann, Kind.APPROVED).getFirst().notice().seat()).contains(OTHER_ROOM);
+    }
+
+    @Test
+    void firstMessageAboutAStayNamesTheSeatToWhichItWasMoved() {
+        mailbox.hold();
+        Reservation room = accepted(ann.reserves(ROOM, afternoon, ben));
+        Reservation desk = reservedByStaff(campus.cem);
+
+        ann.moves(room, OTHER_ROOM);
+        campus.library.does(new LibraryCommand.Move(desk.id(), ANNEX_DESK));
+
+        assertThat(sentTo(ben)).containsExactly(Kind.INVITED);
+        assertThat(mailbox.of(ben, Kind.INVITED).getFirst().notice().seat()).contains(OTHER_ROOM);
+        assertThat(sentTo(campus.cem)).containsExactly(Kind.RESERVED);
+        assertThat(mailbox.text(campus.cem, Kind.RESERVED)).contains("Annex");
+    }
+
+    @Test
+    void seatThatIsRestoredNeedsNoMessage() {
+        campus.dana.reservesFor(2, ROOM, afternoon);
+        ann.waitsFor(ROOM, afternoon);
+        mailbox.hold();
+        campus.changes(ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 4));
+        assertThat(waitingFor(ann)).containsExactly(Kind.WAIT_SEAT_CHANGED);
+
+        campus.changes(ROOM, SeatChanges.equipped(SeatFeature.GROUP_ROOM, 6));
+
+        assertThat(sentTo(ann)).isEmpty();
+    }
+
+    @Test
+    void onlyTheFeaturesThatAreStillLostAreNamed() {
+        campus.changes(DESK, equipment(true, true));
+        campus.dana.reserves(DESK, afternoon);
+        ann.waitsFor(DESK, afternoon);
+        mailbox.hold();
+        campus.changes(DESK, equipment(false, false));
+
+        campus.changes(DESK, equipment(true, false));
+
+        assertThat(sentTo(ann)).containsExactly(Kind.WAIT_SEAT_CHANGED);
+        assertThat(mailbox.text(ann, Kind.WAIT_SEAT_CHANGED))
+                .containsIgnoringCase("quiet")
+                .doesNotContainIgnoringCase("step-free");
+    }
+
+    private static SeatChange equipment(boolean isAccessible, boolean isQuiet) {
+        return SeatChange.builder()
+                .feature(SeatFeature.ACCESSIBLE, isAccessible)
+                .feature(SeatFeature.QUIET, isQuiet)
+                .build();
+    }
+
+    private Reservation reservedByStaff(Student student) {
+        return accepted(campus.library.does(new LibraryCommand.Reserve(student.id(), DESK, afternoon)));
     }
 
     private void setBlocked(Student student, boolean isBlocked) {
