@@ -175,7 +175,8 @@ class EveryLinkTest {
                 .containsPattern(FROM_TWO);
         taken.student.reserve(taken.area.second, 14, 16, "");
         reader.open("Accept: she has accepted the other seat", taken.accept())
-                .contains(taken.area.secondLabel, "Reserved for you", "has changed");
+                .contains(taken.area.firstLabel, NOT_WAITING)
+                .doesNotContain(ACCEPT);
 
         Offered closed = offer(TIMED);
         library.staff().ok("PATCH /v1/seats/" + closed.area.first, "{'closed':true}");
@@ -240,8 +241,14 @@ class EveryLinkTest {
         student.calls().ok("POST /v1/waitlist", entry.formatted(area.first, library.at(14), library.at(16)));
         URI accept = link(student.email(Kind.SEAT_FREE), "Accept offer");
         student.reserve(area.second, 14, 16, "");
+        Offered inArea = offer(TIMED);
         library.travelTo(9, 12);
+        library.staff().ok("POST " + inArea.rival + ":cancel", "{}");
+        inArea.student.reserve(inArea.area.second, 14, 16, "");
 
+        reader.open("Accept: expired, and she has reserved another seat of the awaited area", inArea.accept())
+                .contains(inArea.area.firstLabel, "expired")
+                .doesNotContain("Reserved for you", "has changed");
         reader.open("Accept: expired, and she has reserved another seat", accept)
                 .contains(area.firstLabel, "expired")
                 .doesNotContain("Reserved for you", "has changed");
@@ -353,6 +360,21 @@ class EveryLinkTest {
         Offered simple = offer(library.rooms(TIMED), library.student(), "");
         reader.open("Accept: a room without a minimum", simple.accept()).contains("[Accept room]");
         reader.press("Accept: that room, pressed").contains("Reserved for you");
+    }
+
+    @Test
+    void offerOfARoomThatNeedsASignInSaysWhatAcceptingMeans() {
+        Area rooms = library.rooms(TIMED + ",'people_min':3,'approval_hours':2,'seats_at_a_time_max':1");
+        Person host = library.student();
+        Person holder = library.student();
+        library.staff().ok("PATCH /v1/seats/" + rooms.second, "{'group_room':false,'people':1}");
+        host.reserve(rooms.second, 14, 16, "");
+        String wanted = holder.reserve(rooms.first, 14, 16, ",'people':3");
+        host.await(rooms, 14, 16);
+        holder.does(wanted, "cancel", "{}");
+
+        reader.open("Accept: needs a party and approval", link(host.email(Kind.SEAT_FREE), "Accept offer"))
+                .contains("needs the library’s approval", "you give up seat " + rooms.secondLabel, "[Accept room]");
     }
 
     /** A reservation from 10:00 to 12:00 whose reminder has been sent. */

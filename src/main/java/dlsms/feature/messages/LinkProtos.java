@@ -19,6 +19,7 @@ final class LinkProtos {
                 .setState(ActionLink.State.valueOf(linkedAction.state().name()))
                 .setWholeSeries(linkedAction.effects().isForWholeSeries())
                 .setCountsAsNoShow(linkedAction.effects().countsAsNoShow())
+                .setNeedsApproval(linkedAction.effects().needsApproval())
                 .setNeedsSignIn(linkedAction.needsSignIn());
         linkedAction.nextStep().map(ReservationProtos::of).ifPresent(message::setNextStep);
         linkedAction

@@ -90,6 +90,7 @@ export function wordingOf(link, isJustDone) {
 function ofOffer(link) {
   const { waiting, given_up: givenUp } = link;
   const isOpen = waiting?.offer === 'OPEN';
+  const needsApproval = link.needs_approval || link.next_step?.kind === 'AWAIT_APPROVAL';
   const available = {
     headline: sayOf(link, 'link.free'),
     lines: [
@@ -98,18 +99,18 @@ function ofOffer(link) {
       say(waiting?.held ? 'link.held' : 'waiting.not-held'),
       !isOpen && waitlistLine(link),
     ],
-  };
-  if (link.state === 'POSSIBLE') {
-    const warning =
+    warning:
       givenUp
       && say('waiting.gives-up', {
         seat: givenUp.seat,
         where: placeText(givenUp),
         context: textContext(givenUp.group_room),
         when: formatDatedPeriod(givenUp.start_time, givenUp.end_time),
-      });
-    const step = link.next_step?.kind === 'AWAIT_APPROVAL' ? say('waiting.needs-approval') : stepOf(link);
-    return { ...available, warning, step, button: sayOf(link, 'link.take') };
+      }),
+    step: needsApproval ? say('waiting.needs-approval') : stepOf(link),
+  };
+  if (link.state === 'POSSIBLE') {
+    return { ...available, button: sayOf(link, 'link.take') };
   }
   if (link.needs_sign_in) {
     const isAboutTerms = link.reason === 'TERMS_NOT_ACCEPTED';

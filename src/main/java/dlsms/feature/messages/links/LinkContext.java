@@ -68,9 +68,7 @@ record LinkContext(
         if (!(result instanceof OfferResult.Move move)) {
             return planned.withSlot(Optional.of(reserve.slot()));
         }
-        Optional<GivenUp> givenUp = OfferEffects.givenUp(result, reserve.seat())
-                .flatMap(own ->
-                        state.seat(own.seat()).map(seat -> new GivenUp(LinkedSeat.of(state, seat), own.slot())));
+        Optional<GivenUp> givenUp = OfferEffects.givenUp(result, reserve.seat()).flatMap(own -> GivenUp.of(state, own));
         return planned.withSlot(Optional.of(move.period()))
                 .with(new Effects(false, planned.effects().countsAsNoShow(), givenUp));
     }

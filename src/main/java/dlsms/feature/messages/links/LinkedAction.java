@@ -75,13 +75,24 @@ public record LinkedAction(
      * @param isForWholeSeries whether an answer also applies to the other unanswered dates of the series
      * @param countsAsNoShow whether the action counts towards a suspension
      * @param givenUp the reservation that accepting an offer moves to the offered seat
+     * @param needsApproval whether an offer that needs a sign-in, and so has no next step yet, would await approval
      */
-    public record Effects(boolean isForWholeSeries, boolean countsAsNoShow, Optional<GivenUp> givenUp) {
+    public record Effects(
+            boolean isForWholeSeries, boolean countsAsNoShow, Optional<GivenUp> givenUp, boolean needsApproval) {
 
         static final Effects NONE = new Effects(false, false, Optional.empty());
+
+        Effects(boolean isForWholeSeries, boolean countsAsNoShow, Optional<GivenUp> givenUp) {
+            this(isForWholeSeries, countsAsNoShow, givenUp, false);
+        }
     }
 
-    public record GivenUp(LinkedSeat seat, Slot slot) {}
+    public record GivenUp(LinkedSeat seat, Slot slot) {
+
+        static Optional<GivenUp> of(LibraryState library, Reservation own) {
+            return library.seat(own.seat()).map(seat -> new GivenUp(LinkedSeat.of(library, seat), own.slot()));
+        }
+    }
 
     /** Returns a possible action that has no reservation. */
     static LinkedAction of(ActionLink link, Optional<LinkedSeat> place, Optional<Slot> slot) {

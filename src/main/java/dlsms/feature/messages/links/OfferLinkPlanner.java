@@ -14,8 +14,11 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.rules.LibraryRules;
+import dlsms.feature.messages.links.LinkedAction.Effects;
+import dlsms.feature.messages.links.LinkedAction.GivenUp;
 import dlsms.feature.messages.links.LinkedAction.OfferState;
 import dlsms.feature.messages.links.LinkedAction.Waiting;
+import dlsms.feature.reservations.OfferEffects;
 import dlsms.feature.reservations.SeatActions;
 import dlsms.integration.auth.ActionLink;
 import java.time.Duration;
@@ -27,7 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * Determines what a link in an offer would do now. An entry doesn't record how its offer ended, so an offer counts as
- * accepted if the user has since made a reservation that fits it.
+ * accepted if the user has since reserved its seat for that time. A reservation of another seat may be unrelated.
  */
 final class OfferLinkPlanner {
 
@@ -98,11 +101,20 @@ final class OfferLinkPlanner {
         List<Slot> slots = candidateSlots(entry.get());
         var party = new PartyRequest(entry.get().people(), List.of());
         Slot period = LibraryRules.offeredPeriod(state, entry.get(), now).orElse(slots.getFirst());
-        return context.planFirstPossible(
+        LinkPlan plan = context.planFirstPossible(
                 hasOfferOfSeat(entry.get()) ? offered.withSlot(Optional.of(period)) : offered,
                 slots.stream()
                         .map(slot -> new LibraryCommand.Reserve(link.user(), seatId, slot, false, party))
                         .toList());
+        return plan.linkedAction().needsSignIn()
+                ? LinkPlan.withoutCommand(plan.linkedAction().with(effectsAfterSignIn(entry.get())))
+                : plan;
+    }
+
+    private Effects effectsAfterSignIn(WaitlistEntry own) {
+        OfferEffects effects = OfferEffects.of(state, own, now);
+        return new Effects(
+                false, false, effects.givenUp().flatMap(stay -> GivenUp.of(state, stay)), effects.needsApproval());
     }
 
     private LinkedAction describeOffer() {
@@ -185,26 +197,12 @@ final class OfferLinkPlanner {
                 .toList();
         return all.stream()
                 .filter(each -> !each.created().isBefore(since) && each.slot().overlaps(period))
-                .filter(each -> each.seat().equals(seatId) || couldBeFromLaterOffer(each))
-                .min(Comparator.comparing((Reservation each) -> !each.seat().equals(seatId))
-                        .thenComparing(each -> !each.status().isOpen())
+                .filter(each -> each.seat().equals(seatId))
+                .min(Comparator.comparing((Reservation each) -> !each.status().isOpen())
                         .thenComparing(each -> distanceToLink(each.slot().end())))
                 .flatMap(first -> first.findLatestOfStay(all))
                 .filter(stay -> stay.status().isOpen()
                         || entry.filter(this::isOnWaitlist).isEmpty());
-    }
-
-    /** An entry is offered only the seat that it names, or else seats of its place that meet its requirements. */
-    private boolean couldBeFromLaterOffer(Reservation reservation) {
-        return reservation.status().isOpen()
-                && entry.filter(own ->
-                                !isOnWaitlist(own) && own.requestedPeriod().isPresent())
-                        .filter(own -> own.seat().stream().allMatch(reservation.seat()::equals))
-                        .filter(own -> state.seat(reservation.seat())
-                                .filter(own::isForPlaceOf)
-                                .filter(own::accepts)
-                                .isPresent())
-                        .isPresent();
     }
 
     private Duration distanceToLink(Instant end) {
