@@ -6,7 +6,6 @@ import dlsms.core.model.BookingRules;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.Reservation;
-import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
 import dlsms.core.model.value.NoticeId;
@@ -23,13 +22,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What one log entry changes about the rules, hours and breaks that apply to existing reservations. It has no notices
- * of its own, because the entry doesn't name all reservations that it concerns.
+ * What one log entry changes about the rules, hours, seats and breaks that apply to existing reservations. It has no
+ * notices of its own, because the entry doesn't name all reservations that it concerns.
  *
  * @param id its position among the notices
  * @param records the changes of booking rules and opening hours
  * @param formerGroups the previous group of each user whose group has changed
- * @param formerSeats the previous state of each seat that has moved to another area
+ * @param formerSeats the previous state of each seat that has another name or area
  * @param endedBreaks reservations whose break would have outlasted them, but is ended by the entry
  * @param changedReservations those that the entry itself changes, which have their own notices
  */
@@ -70,7 +69,8 @@ public record RuleChange(
                     && !old.details().group().equals(user.details().group()) ->
                 formerGroups.putIfAbsent(user.id(), old.details().group());
             case Seat seat
-            when before instanceof Seat old && !Scope.of(old).equals(Scope.of(seat)) ->
+            when before instanceof Seat old
+                    && !CalendarChanges.visibleFields(old).equals(CalendarChanges.visibleFields(seat)) ->
                 formerSeats.putIfAbsent(seat.id(), old);
             case Reservation reservation -> {
                 changedReservations.add(reservation.id());

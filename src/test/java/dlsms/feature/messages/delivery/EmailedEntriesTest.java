@@ -114,6 +114,23 @@ class EmailedEntriesTest {
     }
 
     @Test
+    void followsARenamedSeat() {
+        emailedMeeting();
+        ben.reserves(DESK, campus.from("14:00", "15:00"));
+        int count = mailbox.emails.size();
+        campus.waitsUntil("08:01");
+
+        campus.changes(ROOM, SeatChange.builder().label("Oak").build());
+        campus.changes(DESK, SeatChange.builder().label("Elm").build());
+
+        assertThat(mailbox.emails).as("the desk was never emailed").hasSize(count + 2);
+        assertThat(calendars.values())
+                .allSatisfy(calendar -> assertThat(calendar.entries())
+                        .singleElement()
+                        .matches(entry -> entry.title().startsWith("Room Oak")));
+    }
+
+    @Test
     void followsANoShow() {
         emailedMeeting();
 

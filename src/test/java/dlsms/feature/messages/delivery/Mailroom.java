@@ -138,10 +138,13 @@ public final class Mailroom {
     private Stream<IdentifiedNotice> notices(OutboxEntry entry) {
         List<PersonalNotice> ofEvents = PersonalNotices.forMessages(entry);
         Stream<IdentifiedNotice> ofRules = RuleChange.of(entry).stream()
-                .flatMap(change -> ChangedSteps.notices(
-                        change,
-                        ChangedSteps.keepAffected(state, change, ChangedSteps.candidates(state.timetable(), change)))
-                        .stream());
+                .flatMap(change -> Stream.of(
+                        ChangedSteps.notices(
+                                change,
+                                ChangedSteps.keepAffected(
+                                        state, change, ChangedSteps.candidates(state.timetable(), change))),
+                        RenamedSeats.notices(state.timetable(), change)))
+                .flatMap(List::stream);
         return Stream.concat(
                 ofEvents.stream()
                         .map(notice -> new IdentifiedNotice(notice, notice.id().toString())),

@@ -1,0 +1,30 @@
+package dlsms.feature.messages.delivery;
+
+import dlsms.core.model.PersonalNotice;
+import dlsms.core.model.state.Timetable;
+import dlsms.core.statemachine.RuleChange;
+import java.util.List;
+
+/** Finds the calendar entries whose title has changed, because their seat has another name or area. */
+final class RenamedSeats {
+
+    private RenamedSeats() {}
+
+    /** Returns a calendar update for each member. It becomes an email only for those who were emailed the entry. */
+    static List<IdentifiedNotice> notices(Timetable timetable, RuleChange change) {
+        return timetable.seats().stream()
+                .filter(seat -> change.formerSeats().containsKey(seat.seat().id()))
+                .flatMap(seat -> seat.reservationsEndingAfter(change.time(), Integer.MAX_VALUE).stream())
+                .filter(each -> each.status().isOpen() && !each.created().isAfter(change.time()))
+                .flatMap(reservation -> reservation.members().stream()
+                        .map(member -> new IdentifiedNotice(
+                                PersonalNotice.of(
+                                        change.id(),
+                                        member,
+                                        PersonalNotice.Kind.CALENDAR_UPDATE,
+                                        change.time(),
+                                        reservation),
+                                change.id() + "-" + reservation.id() + "-" + member + "-calendar")))
+                .toList();
+    }
+}
