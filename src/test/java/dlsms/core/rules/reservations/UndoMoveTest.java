@@ -130,6 +130,21 @@ class UndoMoveTest {
     }
 
     @Test
+    void reportThatIsUndoneDoesNotCountTowardsTheLimit() {
+        Reservation table = accepted(ann.sitsDown(TABLE, campus.at("12:00")));
+        campus.waitsUntil("08:30");
+        Reservation replacement = accepted(ann.reports(table));
+        campus.waitsUntil("09:00");
+        campus.library.does(new LibraryCommand.EndSeatReport(TABLE, false));
+        accepted(ann.reports(replacement));
+        campus.waitsUntil("09:01");
+
+        accepted(ann.undoes(replacement));
+
+        assertThat(ann.details().history().problemReportTimes()).containsExactly(campus.at("08:30"));
+    }
+
+    @Test
     void refusedUndoKeepsTheNewReservation() {
         Reservation desk = accepted(ann.reserves(DESK, campus.from("10:00", "12:00")));
         Reservation moved = accepted(ann.moves(desk, TABLE));
