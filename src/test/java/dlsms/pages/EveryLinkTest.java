@@ -19,6 +19,7 @@ import dlsms.tier.NeedsBrowser;
 import java.io.IOException;
 import java.net.URI;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -675,6 +676,70 @@ class EveryLinkTest {
     }
 
     @Test
+    void dailyDraw() {
+        Area area = library.desks("'daily_draw':true,'ahead_days_max':1,'ahead_from':'18:00'");
+        List<Person> rivals = List.of(library.student(), library.student());
+        rivals.forEach(each -> each.enterDraw(area.first, 24 + 14, 24 + 16));
+        Area limited = library.desks("'daily_draw':true,'ahead_days_max':1,'ahead_from':'18:00'");
+        Person excluded = library.student();
+        excluded.enterDraw(limited.first, 24 + 14, 24 + 16);
+
+        limited.setRules("'daily_draw':true,'ahead_days_max':1,'ahead_from':'18:00','groups_only':'law'");
+        reader.openAs(excluded, "Find a seat: not in the draw", link(excluded.email(Kind.DRAW_SKIPPED), "Find a seat"))
+                .contains(BRANCH, tomorrow())
+                .containsPattern(FROM_TWO);
+        limited.setRules("'daily_draw':true,'ahead_days_max':1,'ahead_from':'18:00'");
+        URI entry = link(excluded.email(Kind.DRAW_CHANGED), "My seats");
+        reader.openAs(excluded, "My seats: in the draw again", entry)
+                .containsIgnoringCase("draw")
+                .containsPattern(FROM_TWO);
+
+        library.travelTo(18, 5);
+        excluded.email(Kind.DRAW_WON);
+        reader.openAs(excluded, "My seats: that draw has taken place", entry).contains(limited.firstLabel);
+        for (Person rival : rivals) {
+            MessageContent result =
+                    rival.email(notice -> notice.kind() == Kind.DRAW_WON || notice.kind() == Kind.DRAW_LOST);
+            URI mine = link(result, "My seats");
+            if (result.notice().kind() == Kind.DRAW_WON) {
+                reader.openAs(rival, "My seats: won in the draw", mine)
+                        .contains(area.firstLabel, "Check in by")
+                        .containsPattern(FROM_TWO);
+                reader.open("Cancel: won in the draw", link(result, "Cancel"))
+                        .contains(area.firstLabel, "[Release seat]");
+            } else {
+                reader.openAs(rival, "My seats: lost in the draw", mine)
+                        .contains("waitlist")
+                        .containsPattern(FROM_TWO);
+            }
+        }
+    }
+
+    @Test
+    void suspension() {
+        Area area = library.desks("'no_shows_max':1");
+        Area strict = library.desks("'no_shows_max':1,'pause_only_here':true");
+        Person student = library.student();
+        Person local = library.student();
+        student.reserve(area.first, 10, 12, "");
+        local.reserve(strict.first, 10, 12, "");
+        library.travelTo(10, 20);
+
+        URI account = link(student.email(Kind.PAUSED), "My account");
+        URI localAccount = link(local.email(Kind.PAUSED_HERE), "My account");
+        reader.openAs(student, "My account: suspended", account).contains("can’t reserve");
+        reader.openAs(local, "My account: suspended in one area", localAccount).contains("can’t reserve", strict.name);
+
+        library.staff().ok("PATCH /v1/users/" + student.id, "{'forgive_no_shows':true}");
+        reader.openAs(student, "My account: the suspension is lifted", account).doesNotContain("can’t reserve");
+        reader.openAs(
+                        student,
+                        "Find a seat: the suspension is lifted",
+                        link(student.email(Kind.PAUSE_LIFTED), "Find a seat"))
+                .doesNotContain("can’t reserve");
+    }
+
+    @Test
     void loanAndAllocation() {
         Person student = library.student();
         var today = library.today();
@@ -687,12 +752,7 @@ class EveryLinkTest {
         URI loans = link(student.email(Kind.LOAN), "My loans and applications");
         reader.openAs(student, "Loans: lent", loans).contains("Locker 1", "Basement");
 
-        library.staff().ok("POST /v1/allocations", """
-                {'place_ids':[2,3],'terms':{'title':'Lockers','branch':'%s','first_day':'%s','last_day':'%s',
-                 'apply_until_time':'%s','unconfirmed_accounts':true,
-                 'number':{'name':'Beacon','url':'https://beacon.example.org/','time':'%s'},
-                 'substitute':{'name':'Lotto','url':'https://lotto.example.org/','count':6,'time':'%s'}}}""".formatted(
-                BRANCH, today.plusDays(30), today.plusDays(90), library.at(36), library.at(96), library.at(144)));
+        library.staff().ok("POST /v1/allocations", allocationOfLockers(0));
         Person applicant = library.student();
         applicant.calls().ok("POST /v1/allocations/1:apply", "{'wishes':[2]}");
         MessageContent email = applicant.email(Kind.LOAN);
@@ -707,5 +767,51 @@ class EveryLinkTest {
         reader.openAs(applicant, "Loans: the allocation is cancelled", application)
                 .containsIgnoringCase("cancelled");
         reader.open("Draw: cancelled", draw).containsIgnoringCase("cancelled");
+
+        openOffersOfLockers();
+    }
+
+    /** Continues the story, because its places and allocation have the first numbers. */
+    private static void openOffersOfLockers() {
+        library.staff().ok("POST /v1/allocations", allocationOfLockers(72));
+        Person accepting = library.student();
+        Person silent = library.student();
+        accepting.calls().ok("POST /v1/allocations/2:apply", "{'wishes':[2]}");
+        silent.calls().ok("POST /v1/allocations/2:apply", "{'wishes':[3]}");
+        library.travelTo(72 + 37, 0);
+        library.travelTo(72 + 106, 0);
+        for (Person librarian : List.of(library.person(Role.STAFF), library.person(Role.STAFF))) {
+            librarian.calls().ok("POST /v1/allocations/2:enterNumber", "{'number':'%s'}".formatted("5eed".repeat(16)));
+        }
+        MessageContent offer = accepting.email(notice -> notice.name().equals("PLACE_OFFERED"));
+        URI accepted = link(offer, "My loans and applications");
+        URI lapsed = link(silent.email(notice -> notice.name().equals("PLACE_OFFERED")), "My loans and applications");
+
+        reader.openAs(accepting, "Loans: a locker is offered", accepted).contains("Locker 2", "[Accept");
+        reader.open("Draw: a locker is offered", link(offer, "Check the draw")).contains("Lockers");
+        accepting.calls().ok("POST /v1/allocations/2:accept", "{}");
+        reader.openAs(accepting, "Loans: the offer is accepted", accepted)
+                .contains("Locker 2")
+                .doesNotContain("[Accept");
+        library.travelTo(20 * 24 + 9, 0);
+        reader.openAs(silent, "Loans: the offer has expired", lapsed)
+                .containsIgnoringCase("expired")
+                .doesNotContain("[Accept");
+    }
+
+    /** Applications close 36 hours after this hour, and the public number is due after 96. */
+    private static String allocationOfLockers(int hour) {
+        var today = library.today();
+        return """
+                {'place_ids':[2,3],'terms':{'title':'Lockers','branch':'%s','first_day':'%s','last_day':'%s',
+                 'apply_until_time':'%s','unconfirmed_accounts':true,
+                 'number':{'name':'Beacon','url':'https://beacon.example.org/','time':'%s'},
+                 'substitute':{'name':'Lotto','url':'https://lotto.example.org/','count':6,'time':'%s'}}}""".formatted(
+                        BRANCH,
+                        today.plusDays(30),
+                        today.plusDays(90),
+                        library.at(hour + 36),
+                        library.at(hour + 96),
+                        library.at(hour + 144));
     }
 }

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A branch that sends emails, and whose time zone is not that of the other branches. Each story gets its own area and
@@ -193,6 +194,11 @@ final class LinkedLibrary implements AutoCloseable {
             return "/v1/waitlist/" + calls().ok("POST /v1/waitlist", entry).get("id");
         }
 
+        void enterDraw(int seat, int fromHour, int untilHour) {
+            String entry = "{'start_time':'%s','end_time':'%s','preferences':[{'seat_id':%d}]}";
+            calls().ok("POST /v1/drawEntries", entry.formatted(at(fromHour), at(untilHour), seat));
+        }
+
         /** Returns the path of the reservation that results from a method such as {@code move}. */
         String does(String reservation, String method, String body) {
             return pathOf(calls().ok("POST " + reservation + ":" + method, body));
@@ -207,10 +213,14 @@ final class LinkedLibrary implements AutoCloseable {
             Predicate<MessageContent> matches = each -> each.recipient().number() == id && isWanted.test(each.notice());
             LinkedLibrary.await("an email to " + studentId, () -> {
                 producer.createAndSend();
-                return mail.letters.stream().anyMatch(matches);
+                return sections().anyMatch(matches);
             });
-            return mail.letters.stream().filter(matches).findFirst().orElseThrow();
+            return sections().filter(matches).findFirst().orElseThrow();
         }
+    }
+
+    private Stream<MessageContent> sections() {
+        return mail.letters.stream().flatMap(email -> email.parts().stream());
     }
 
     String request(int seat, int fromHour, int untilHour, String more) {
