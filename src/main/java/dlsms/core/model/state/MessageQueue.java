@@ -3,7 +3,9 @@ package dlsms.core.model.state;
 import dlsms.core.model.Announcement;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.MessageProgress;
+import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.QueuedMessage;
+import dlsms.core.model.Reservation;
 import dlsms.core.model.Webhook;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.UserId;
@@ -30,6 +32,7 @@ public final class MessageQueue {
     private final NavigableMap<String, QueuedMessage> byId = new TreeMap<>();
     private final Map<MessageChannel, MessageOrder> byChannel = new EnumMap<>(MessageChannel.class);
     private final SortedMap<UserId, SortedSet<String>> idsByRecipient = new TreeMap<>(); // without webhooks
+    private final SortedMap<UserId, SortedSet<String>> approvalRequestIdsByHost = new TreeMap<>(); // likewise
     private final SortedMap<String, Integer> sizeByWebhook = new TreeMap<>();
     private final SortedMap<Integer, Announcement> announcements = new TreeMap<>();
     private final EmailedEntries emailedEntries = new EmailedEntries();
@@ -57,10 +60,26 @@ public final class MessageQueue {
         order(message.channel()).add(message);
         adjustWebhookCount(message, 1);
         if (message.channel() != MessageChannel.WEBHOOK) {
-            idsByRecipient
-                    .computeIfAbsent(message.notice().user(), _ -> new TreeSet<>())
-                    .add(message.id());
+            addId(idsByRecipient, message.notice().user(), message.id());
+            requestingHost(message).ifPresent(host -> addId(approvalRequestIdsByHost, host, message.id()));
         }
+    }
+
+    private static Optional<UserId> requestingHost(QueuedMessage message) {
+        return message.notice().kind() == PersonalNotice.Kind.APPROVAL_REQUESTED
+                ? message.notice().reservation().map(Reservation::user)
+                : Optional.empty();
+    }
+
+    private static void addId(Map<UserId, SortedSet<String>> index, UserId user, String id) {
+        index.computeIfAbsent(user, _ -> new TreeSet<>()).add(id);
+    }
+
+    private static void removeId(Map<UserId, SortedSet<String>> index, UserId user, String id) {
+        index.computeIfPresent(user, (_, ids) -> {
+            ids.remove(id);
+            return ids.isEmpty() ? null : ids;
+        });
     }
 
     public void restore(MessageProgress stored) {
@@ -99,10 +118,8 @@ public final class MessageQueue {
         Optional.ofNullable(byId.remove(id)).ifPresent(message -> {
             order(message.channel()).remove(message);
             adjustWebhookCount(message, -1);
-            idsByRecipient.computeIfPresent(message.notice().user(), (_, ids) -> {
-                ids.remove(id);
-                return ids.isEmpty() ? null : ids;
-            });
+            removeId(idsByRecipient, message.notice().user(), id);
+            requestingHost(message).ifPresent(host -> removeId(approvalRequestIdsByHost, host, id));
         });
     }
 
@@ -127,9 +144,16 @@ public final class MessageQueue {
 
     /** Returns the emails and push notifications that wait to be sent to a user, ordered by id. */
     public Stream<QueuedMessage> queuedFor(UserId user) {
-        return Stream.ofNullable(idsByRecipient.get(user))
-                .flatMap(SortedSet::stream)
-                .map(byId::get);
+        return withIds(idsByRecipient, user);
+    }
+
+    /** Returns the emails and push notifications that ask staff to approve a host's rooms, ordered by id. */
+    public Stream<QueuedMessage> approvalRequestsOf(UserId host) {
+        return withIds(approvalRequestIdsByHost, host);
+    }
+
+    private Stream<QueuedMessage> withIds(Map<UserId, SortedSet<String>> index, UserId user) {
+        return Stream.ofNullable(index.get(user)).flatMap(SortedSet::stream).map(byId::get);
     }
 
     /** All messages, ordered by id. */

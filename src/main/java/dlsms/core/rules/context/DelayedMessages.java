@@ -65,14 +65,11 @@ public final class DelayedMessages {
     /** Returns the delayed notices about a reservation to those who can keep it. */
     public static List<PersonalNotice> about(RuleContext context, Reservation reservation) {
         MessageQueue queue = context.state().messages();
-        // Approvers are not stored with the room. The search of the whole queue happens only when a request expires.
-        Stream<QueuedMessage> candidates = reservation.awaitsApproval()
-                ? queue.all().stream()
-                : Stream.concat(
-                                Stream.of(reservation.user()),
-                                reservation.party().distinctGuests().stream().map(Guest::user))
-                        .flatMap(queue::queuedFor);
-        return candidates
+        Stream<QueuedMessage> toParty = Stream.concat(
+                        Stream.of(reservation.user()),
+                        reservation.party().distinctGuests().stream().map(Guest::user))
+                .flatMap(queue::queuedFor);
+        return Stream.concat(toParty, queue.approvalRequestsOf(reservation.user()))
                 .filter(message -> isAbout(message.notice(), reservation) && isDelayed(context, message))
                 .map(QueuedMessage::notice)
                 .toList();
