@@ -85,6 +85,7 @@ import dlsms.core.rules.settings.PlaceRules;
 import dlsms.core.rules.settings.Preconditions;
 import dlsms.core.rules.settings.TimeRules;
 import dlsms.core.rules.waitlist.OfferChecks;
+import dlsms.core.rules.waitlist.OfferDeadlines;
 import dlsms.core.rules.waitlist.UnsatisfiableWaitlistEntries;
 import dlsms.core.rules.waitlist.WaitlistRules;
 import java.time.Instant;
@@ -291,6 +292,11 @@ public final class LibraryRules {
         return OfferChecks.acceptance(context, entry)
                 .map(command -> resultOfAccepting(state, context.actor(), now, command))
                 .orElseGet(OfferResult.Unusable::new);
+    }
+
+    /** Returns empty if offers have no deadline under these rules. */
+    public static Optional<Integer> minutesToAnswerOffer(BookingRules rules) {
+        return OfferDeadlines.minutesToAnswer(rules);
     }
 
     /** Returns whether closures and rules let the waitlist entry get an offer. */

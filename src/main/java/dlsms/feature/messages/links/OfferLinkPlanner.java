@@ -1,6 +1,5 @@
 package dlsms.feature.messages.links;
 
-import dlsms.core.model.BookingRule;
 import dlsms.core.model.BookingRules;
 import dlsms.core.model.Offer;
 import dlsms.core.model.PartyRequest;
@@ -163,8 +162,7 @@ final class OfferLinkPlanner {
                 .map(seat -> LibraryRules.rulesFor(
                         state, seat, link.user(), own.desired().orElse(notifiedAt)))
                 .orElse(BookingRules.NONE);
-        return rules.positiveValue(BookingRule.HOLD_MINUTES)
-                .or(() -> rules.positiveValue(BookingRule.OFFER_MINUTES))
+        return LibraryRules.minutesToAnswerOffer(rules)
                 .filter(minutes -> !notifiedAt.plus(Duration.ofMinutes(minutes)).isAfter(now))
                 .isPresent();
     }
