@@ -72,6 +72,17 @@ class OffersAtNightTest {
     }
 
     @Test
+    void offerThatTheRulesEndAtNightUsesUpNoEntry() {
+        campus.sets("{offer_minutes: 10, reserve_before_minutes: 420}");
+        cancelledAt("23:40", "10:00");
+
+        campus.ticksUntil("2026-03-03 03:01");
+
+        assertThat(entryOf(campus.ben).offer()).isEmpty();
+        assertThat(entryOf(campus.ben).isQueued()).isTrue();
+    }
+
+    @Test
     void timeThatIsLeftInTheEveningCounts() {
         campus.sets("{offer_minutes: 30}");
         cancelledAt("21:50", "10:00");
