@@ -1,8 +1,10 @@
 package dlsms.core.rules.waitlist;
 
 import dlsms.core.model.Cause;
+import dlsms.core.model.Guest;
 import dlsms.core.model.LibraryEvent;
 import dlsms.core.model.Outcome;
+import dlsms.core.model.Reservation;
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;
 import dlsms.core.model.User;
@@ -60,12 +62,17 @@ public final class SkippedEntries {
         this.context = context;
     }
 
-    /** Returns the user whose suspension, block or quotas the event may have changed. */
-    static Optional<UserId> userWithNewLimits(RuleContext context, LibraryEvent.Changed changed) {
-        return context.has(Behaviour.WAITLIST_TIMERS)
-                        && (changed.cause() == Cause.USER_CHANGED || changed.cause() == Cause.NO_SHOW_FORGIVEN)
-                ? Optional.of(((User) changed.record()).id())
-                : Optional.empty();
+    /** Returns the users whose suspension, block or quotas the event may have changed, or whose meeting. */
+    static Stream<UserId> usersWithNewLimits(RuleContext context, LibraryEvent.Changed changed) {
+        if (!context.has(Behaviour.WAITLIST_TIMERS)) {
+            return Stream.empty();
+        }
+        if (changed.before().orElse(null) instanceof Reservation before) {
+            return before.party().guests().stream().filter(Guest::hasConfirmed).map(Guest::user);
+        }
+        return changed.cause() == Cause.USER_CHANGED || changed.cause() == Cause.NO_SHOW_FORGIVEN
+                ? Stream.of(((User) changed.record()).id())
+                : Stream.empty();
     }
 
     /** Returns a test with the same result that records the entries which fail it. */

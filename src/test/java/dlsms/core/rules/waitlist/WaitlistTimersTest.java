@@ -195,6 +195,21 @@ class WaitlistTimersTest {
     }
 
     @Test
+    void guestIsOfferedAFreeSeatWhenHerMeetingIsCancelled() {
+        campus.sets("{seats_at_a_time_max: 1}");
+        Reservation meeting = accepted(cem.reserves(Campus.ROOM, afternoon, ann));
+        ann.confirms(meeting);
+        Reservation taken = accepted(ben.reserves(DESK, afternoon));
+        ann.waitsFor(DESK, afternoon);
+        ben.cancels(taken);
+        assertThat(offerOf(ann)).isEmpty();
+
+        cem.cancels(meeting);
+
+        assertThat(offerOf(ann)).contains(afternoon);
+    }
+
+    @Test
     void limitThatOutlastsThePeriodSetsNoTimer() {
         Reservation taken = accepted(ben.reserves(DESK, afternoon));
         ann.waitsFor(DESK, afternoon);
