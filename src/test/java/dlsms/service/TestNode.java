@@ -33,7 +33,7 @@ import dlsms.feature.cluster.ExpiryScheduler;
 import dlsms.feature.cluster.OperatorServices;
 import dlsms.feature.cluster.SampleDataLoader;
 import dlsms.feature.imports.Imports;
-import dlsms.feature.imports.hours.HoursImports;
+import dlsms.feature.imports.TableExports;
 import dlsms.feature.imports.table.ImportQueue;
 import dlsms.feature.messages.MessageQueues;
 import dlsms.feature.messages.RecordingNotificationSender;
@@ -87,7 +87,7 @@ public final class TestNode implements AutoCloseable {
     public final MessageQueues messageQueues;
     public final ImportQueue importQueue;
     public final Imports imports;
-    public final HoursImports hoursImports;
+    public final TableExports exports;
 
     /** The last confirmation code that was sent to each email address. */
     public final Map<String, String> emailCodes = new ConcurrentHashMap<>();
@@ -153,7 +153,7 @@ public final class TestNode implements AutoCloseable {
         messageQueues = new MessageQueues(gateway, personalNotices(), Optional.empty());
         importQueue = new ImportQueue(gateway, new Gate(TrustedProxies.parse(TrustedProxies.NONE), 1_024).permits());
         imports = new Imports(gateway, importQueue);
-        hoursImports = new HoursImports(gateway, importQueue);
+        exports = new TableExports(gateway, importQueue);
         expiryScheduler = new ExpiryScheduler(gateway);
         bootstrap = new Bootstrap(gateway, () -> wanted);
         node.start();

@@ -34,7 +34,7 @@ public final class CommandIdentity {
     public static byte[] of(byte[] encoded, Request request) {
         // Most commands need no re-encoding: it is enough to strip the leading request id and actor fields.
         return variesBetweenAttempts(request.command()) || !request.inputHash().isEmpty()
-                ? encodeStableParts(request.command())
+                ? of(request.command())
                 : Arrays.copyOfRange(encoded, bodyOffset(encoded), encoded.length);
     }
 
@@ -94,7 +94,8 @@ public final class CommandIdentity {
         return field == Command.REQUEST_ID_FIELD_NUMBER || field == Command.ACTOR_FIELD_NUMBER;
     }
 
-    private static byte[] encodeStableParts(LibraryCommand command) {
+    /** Encodes a command without the parts that may differ between retries. */
+    public static byte[] of(LibraryCommand command) {
         var target = Command.newBuilder();
         CommandEncoder.put(target, command);
         if (target.hasRegister()) {

@@ -170,12 +170,6 @@ public record SeatDetails(
         public boolean isRemoval() {
             return !slot.start().isBefore(slot.end());
         }
-
-        /** The text must not change, because imports derive their request ids from a hash that includes it. */
-        @Override
-        public String toString() {
-            return "Closing[slot=" + slot + ", reason=" + reason + "]";
-        }
     }
 
     /** Adds these details to the hash, unless they are the default. */

@@ -89,7 +89,7 @@ public record SeatFeature(String fieldName) implements NamedField, Comparable<Se
         return ORDER.compare(this, other);
     }
 
-    /** Must not change, because the request ids of imports and the keys of cached lists include it. */
+    /** Must not change, because the keys of cached lists include it. */
     @Override
     public String toString() {
         return storedName();

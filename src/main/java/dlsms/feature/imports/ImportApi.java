@@ -3,11 +3,8 @@ package dlsms.feature.imports;
 import com.google.api.HttpBody;
 import com.google.protobuf.UnsafeByteOperations;
 import dlsms.core.model.value.MessageChannel;
-import dlsms.feature.imports.hours.HoursImports;
-import dlsms.feature.imports.loans.LoanImports;
 import dlsms.feature.imports.reservations.ReservationExport;
-import dlsms.feature.imports.reservations.ReservationImports;
-import dlsms.feature.imports.rules.RuleImports;
+import dlsms.feature.imports.table.ImportOptions;
 import dlsms.feature.imports.table.ImportProgress;
 import dlsms.feature.imports.table.ImportQueue;
 import dlsms.feature.imports.table.Upload;
@@ -45,20 +42,14 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     private static final String XLSX_CONTENT_TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
     private static final String CSV_CONTENT_TYPE = "text/csv; charset=utf-8";
 
-    private final RuleImports rules;
-    private final LoanImports loans;
     private final Imports imports;
-    private final HoursImports hours;
-    private final ReservationImports reservations;
+    private final TableExports exports;
     private final ImportQueue queue;
     private final Set<MessageChannel> messageChannels;
 
     public ImportApi(Gateway gateway, ImportQueue queue, boolean isStrict, Set<MessageChannel> messageChannels) {
-        this.rules = new RuleImports(gateway, queue);
-        this.loans = new LoanImports(gateway, queue);
         this.imports = new Imports(gateway, queue, isStrict);
-        this.hours = new HoursImports(gateway, queue);
-        this.reservations = new ReservationImports(gateway, queue);
+        this.exports = new TableExports(gateway, queue);
         this.queue = queue;
         this.messageChannels = messageChannels;
     }
@@ -70,34 +61,27 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
 
     @Override
     public void exportUsers(ExportRequest request, StreamObserver<HttpBody> to) {
-        export(Imports.Kind.PEOPLE, request, to);
+        sendFile(request, to, exports::people);
     }
 
     @Override
     public void importBookingRules(ImportRequest request, StreamObserver<ImportReport> to) {
-        Replies.send(
-                to,
-                incoming -> rules.importFile(incoming.call(""), toUpload(request), request.getValidateOnly()),
-                this::toReportMessage);
+        importTable(Imports.Kind.BOOKING_RULES, request, to);
     }
 
     @Override
     public void exportBookingRules(ExportRequest request, StreamObserver<HttpBody> to) {
-        sendFile(request, to, rules::export);
+        sendFile(request, to, exports::bookingRules);
     }
 
     @Override
     public void importLoans(ImportRequest request, StreamObserver<ImportReport> to) {
-        Replies.send(
-                to,
-                incoming -> loans.importFile(
-                        incoming.call(""), toUpload(request), request.getValidateOnly(), request.getRemoveMissing()),
-                this::toReportMessage);
+        importTable(Imports.Kind.LOANS, request, to);
     }
 
     @Override
     public void exportLoans(ExportRequest request, StreamObserver<HttpBody> to) {
-        sendFile(request, to, loans::export);
+        sendFile(request, to, exports::loans);
     }
 
     @Override
@@ -107,23 +91,17 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
 
     @Override
     public void exportSeats(ExportRequest request, StreamObserver<HttpBody> to) {
-        export(Imports.Kind.SEATS, request, to);
+        sendFile(request, to, exports::seats);
     }
 
     @Override
     public void importOpeningHours(ImportRequest request, StreamObserver<ImportReport> to) {
-        Replies.send(
-                to,
-                incoming -> hours.importFile(
-                        incoming.call(""),
-                        toUpload(request),
-                        new HoursImports.Options(request.getValidateOnly(), request.getCancelReservations())),
-                this::toReportMessage);
+        importTable(Imports.Kind.OPENING_HOURS, request, to);
     }
 
     @Override
     public void exportOpeningHours(ExportRequest request, StreamObserver<HttpBody> to) {
-        sendFile(request, to, hours::export);
+        sendFile(request, to, exports::openingHours);
     }
 
     @Override
@@ -132,20 +110,12 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 request,
                 to,
                 (call, asExcel) -> ReservationExport.Days.of(request.getFirstDay(), request.getLastDay())
-                        .then(days -> reservations.export(call, days, asExcel)));
+                        .then(days -> exports.reservations(call, days, asExcel)));
     }
 
     @Override
     public void importReservations(ImportRequest request, StreamObserver<ImportReport> to) {
-        Replies.send(
-                to,
-                incoming -> reservations.importFile(
-                        incoming.call(""),
-                        toUpload(request),
-                        request.getValidateOnly(),
-                        new ReservationImports.Options(
-                                request.getSkipConflicts(), request.getRemoveMissing(), request.getRemoveAllMissing())),
-                this::toReportMessage);
+        importTable(Imports.Kind.RESERVATIONS, request, to);
     }
 
     @Override
@@ -186,14 +156,23 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 request.getSkipInvalidRows() ? skipMode : Upload.InvalidRows.REFUSE);
     }
 
+    private static ImportOptions toOptions(ImportRequest request) {
+        return new ImportOptions(
+                request.getValidateOnly(),
+                request.getCancelReservations(),
+                request.getSkipConflicts(),
+                request.getRemoveMissing(),
+                request.getRemoveAllMissing());
+    }
+
     private void importTable(Imports.Kind kind, ImportRequest request, StreamObserver<ImportReport> to) {
         Replies.send(
                 to,
                 incoming -> (kind == Imports.Kind.PEOPLE && !request.getValidateOnly()
                                 ? incoming.requireRecentSignIn()
                                 : Inputs.check())
-                        .then(recent -> imports.importFile(
-                                incoming.call(""), kind, toUpload(request), request.getValidateOnly())),
+                        .then(recent ->
+                                imports.importFile(incoming.call(""), kind, toUpload(request), toOptions(request))),
                 this::toReportMessage);
     }
 
@@ -209,10 +188,6 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                     return export.apply(call, asExcel).thenApply(file -> queue.reserveMemoryDuringCall(call, file));
                 },
                 file -> file(file, asExcel));
-    }
-
-    private void export(Imports.Kind kind, ExportRequest request, StreamObserver<HttpBody> to) {
-        sendFile(request, to, (call, asExcel) -> imports.export(call, kind, asExcel));
     }
 
     /** Wraps a spreadsheet file in an HTTP body with the matching content type. The array must not change any more. */

@@ -44,7 +44,7 @@ class ImportsTest {
     private ImportReport take(Imports.Kind kind, byte[] file, boolean previewOnly) {
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
         var result = one.imports
-                .importFile(call, kind, new Upload(ByteString.copyFrom(file), ""), previewOnly)
+                .importFile(call, kind, new Upload(ByteString.copyFrom(file), ""), Choices.NONE.toOptions(previewOnly))
                 .join();
         return ((Result.Ok<ImportReport>) result).value();
     }
@@ -62,9 +62,7 @@ class ImportsTest {
                         .details())
                 .isEqualTo("note:  → Cold, but near the door");
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-        byte[] file = ((Result.Ok<byte[]>)
-                        one.imports.export(call, Imports.Kind.SEATS, false).join())
-                .value();
+        byte[] file = ((Result.Ok<byte[]>) one.exports.seats(call, false).join()).value();
         assertThat(new String(file, StandardCharsets.UTF_8)).contains("Cold, but near the door");
     }
 
@@ -83,9 +81,7 @@ class ImportsTest {
                 .isEqualTo("closed_from:  → 2030-03-01 08:00, closed_until:  → 2030-03-03 00:00,"
                         + " closed_reason:  → Painters" + ", closed_zone:  → UTC");
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-        byte[] file = ((Result.Ok<byte[]>)
-                        one.imports.export(call, Imports.Kind.SEATS, false).join())
-                .value();
+        byte[] file = ((Result.Ok<byte[]>) one.exports.seats(call, false).join()).value();
         assertThat(new String(file, StandardCharsets.UTF_8)).contains("2030-03-01 08:00");
         assertThat(take(Imports.Kind.SEATS, file, true).counts().changed()).isZero();
     }
@@ -129,10 +125,12 @@ class ImportsTest {
     void repeatedImportRequestReturnsTheSameReport() {
         var call = new Call(STAFF, "one request", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
         var upload = new Upload(ByteString.copyFromUtf8("id,name\nN1,Ann\nN2,Ben\n"), "");
-        var first = (Result.Ok<ImportReport>)
-                one.imports.importFile(call, Imports.Kind.PEOPLE, upload, false).join();
-        var second = (Result.Ok<ImportReport>)
-                one.imports.importFile(call, Imports.Kind.PEOPLE, upload, false).join();
+        var first = (Result.Ok<ImportReport>) one.imports
+                .importFile(call, Imports.Kind.PEOPLE, upload, Choices.IMPORT)
+                .join();
+        var second = (Result.Ok<ImportReport>) one.imports
+                .importFile(call, Imports.Kind.PEOPLE, upload, Choices.IMPORT)
+                .join();
         assertThat(first.value().codes()).hasSize(2);
         assertThat(second.value()).isEqualTo(first.value());
         assertThat(second.basis().replayed()).isTrue();
@@ -186,9 +184,7 @@ class ImportsTest {
         take(Imports.Kind.SEATS, bytes(closed), false);
 
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-        byte[] file = ((Result.Ok<byte[]>)
-                        one.imports.export(call, Imports.Kind.SEATS, false).join())
-                .value();
+        byte[] file = ((Result.Ok<byte[]>) one.exports.seats(call, false).join()).value();
         assertThat(new String(file, StandardCharsets.UTF_8)).contains("2030-03-01 00:00,,Works");
         assertThat(take(Imports.Kind.SEATS, file, true).changes()).isEmpty();
     }
@@ -274,11 +270,12 @@ class ImportsTest {
 
     @Test
     void exportedFilesReimportWithoutChanges() {
-        for (Imports.Kind kind : Imports.Kind.values()) {
+        for (Imports.Kind kind : List.of(Imports.Kind.PEOPLE, Imports.Kind.SEATS)) {
             for (boolean excel : List.of(true, false)) {
                 var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
                 var file = (Result.Ok<byte[]>)
-                        one.imports.export(call, kind, excel).join();
+                        (kind == Imports.Kind.PEOPLE ? one.exports.people(call, excel) : one.exports.seats(call, excel))
+                                .join();
                 ImportReport report = take(kind, file.value(), false);
                 assertThat(report.problems()).isEmpty();
                 assertThat(report.counts().added() + report.counts().changed()).isZero();

@@ -18,7 +18,6 @@ import dlsms.core.model.value.UserId;
 import dlsms.core.storage.StoppedFolder;
 import dlsms.engine.raft.NodeId;
 import dlsms.feature.imports.reservations.ReservationImportFixture;
-import dlsms.feature.imports.reservations.ReservationImports;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.service.TestNode;
 import dlsms.tier.Tier;
@@ -109,7 +108,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
         ok(propose(ALICE, new LibraryCommand.ChangeEnd(new ReservationId(3), ago(-450))));
         List<Reservation> before = stored();
 
-        choices = new ReservationImports.Options(false, true);
+        choices = new Choices(false, true);
         assertThat(take(table, false).review().leftOut()).isEqualTo(3);
         assertThat(stored()).isEqualTo(before);
     }
@@ -141,7 +140,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
         String newer = TITLES + "S2021002,1" + hours(1, 4) + ",confirmed";
 
         assertThat(take(newer, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 0, 1, 0));
-        choices = new ReservationImports.Options(false, true);
+        choices = new Choices(false, true);
         assertThat(take(newer, false).counts()).isEqualTo(new ImportReport.Counts(1, 0, 0, 1, 0));
         assertThat(stored()).extracting(Reservation::user).containsExactly(new UserId(2));
     }
@@ -176,7 +175,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
     @Test
     void bookingsOutsideTheFilesPeriodAreNotMissing() {
         take(TITLES + row(1, -180, -120, "confirmed") + row(1, -3_060, -3_000, "confirmed"), false);
-        choices = new ReservationImports.Options(false, true);
+        choices = new Choices(false, true);
         take(TITLES + "S2021002,1" + hours(24, 25) + ",confirmed", false);
         assertThat(stored()).hasSize(3);
     }
@@ -233,7 +232,7 @@ class RepeatedImportsTest extends ReservationImportFixture {
         take(past + "b," + row(2, -180, -120, "confirmed") + "c," + row(3, -120, -60, "confirmed"), false);
         restoreInto(folder);
 
-        choices = new ReservationImports.Options(false, true);
+        choices = new Choices(false, true);
         assertThat(take(past + "b," + row(4, -300, -240, "confirmed"), false).counts())
                 .isEqualTo(new ImportReport.Counts(0, 1, 1, 1, 0));
         assertThat(stored()).extracting(each -> each.seat().value()).containsExactly(1, 4);

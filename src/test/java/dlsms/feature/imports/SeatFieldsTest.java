@@ -9,8 +9,8 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.NamedField;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.rules.Library;
-import dlsms.feature.imports.table.ImportTable;
-import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.seats.SeatTable;
+import dlsms.feature.imports.table.RecordTable;
 import dlsms.wire.command.ChangeSeat;
 import dlsms.wire.command.SeatDetails;
 import dlsms.wire.v1.CreateSeatRequest;
@@ -65,7 +65,7 @@ class SeatFieldsTest {
         LibraryState state = Library.open().state;
         assertThat(new SeatTable().toCells(state.seat(new SeatId(1)).orElseThrow(), state.calendars()))
                 .as("the columns of SeatTable")
-                .extracting(ImportTable.Cell::column)
+                .extracting(RecordTable.Cell::column)
                 .contains(field);
     }
 

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import dlsms.browser.Browser;
 import dlsms.browser.PageFixture;
 import dlsms.feature.imports.reservations.ReservationExport;
-import dlsms.feature.imports.reservations.ReservationImports;
 import dlsms.http.JsonCalls;
 import dlsms.http.WebNode;
 import dlsms.integration.sheet.Column;
@@ -107,8 +106,9 @@ class SkippedRowsPageTest {
     /** Exports without HTTP, which allows only a minute: a busy machine can need longer for the large history. */
     private List<String> exportedReservations() {
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
-        byte[] file = ok(new ReservationImports(node.testNode.gateway, node.testNode.importQueue)
-                .export(call, ok(ReservationExport.Days.of("", "")), false)
+        byte[] file = ok(node.testNode
+                .exports
+                .reservations(call, ok(ReservationExport.Days.of("", "")), false)
                 .join());
         return new String(file, StandardCharsets.UTF_8).lines().skip(1).toList();
     }

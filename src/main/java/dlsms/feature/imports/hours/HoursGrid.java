@@ -1,7 +1,7 @@
 package dlsms.feature.imports.hours;
 
-import static dlsms.feature.imports.table.SeatTable.AREA;
-import static dlsms.feature.imports.table.SeatTable.BRANCH;
+import static dlsms.feature.imports.table.SeatColumns.AREA;
+import static dlsms.feature.imports.table.SeatColumns.BRANCH;
 
 import dlsms.core.hours.OpenSpan;
 import dlsms.core.model.Scope;

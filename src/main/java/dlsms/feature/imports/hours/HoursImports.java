@@ -12,66 +12,46 @@ import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ChangeList;
 import dlsms.feature.imports.table.DisplacedCounter;
 import dlsms.feature.imports.table.ImportJob;
-import dlsms.feature.imports.table.ImportProgress;
-import dlsms.feature.imports.table.ImportQueue;
+import dlsms.feature.imports.table.ImportOptions;
+import dlsms.feature.imports.table.ImportPlan;
 import dlsms.feature.imports.table.ImportReport;
+import dlsms.feature.imports.table.ImportTable;
 import dlsms.feature.imports.table.PlaceRowGroups;
+import dlsms.feature.imports.table.RemarkRows;
 import dlsms.feature.imports.table.TableSource;
-import dlsms.feature.imports.table.Upload;
 import dlsms.integration.sheet.SheetFile;
-import dlsms.integration.sheet.SheetWriter;
 import dlsms.integration.sheet.WeekdayColumns;
 import dlsms.integration.sheet.dates.OpeningHoursCells;
-import dlsms.service.Call;
-import dlsms.service.Gateway;
-import dlsms.service.Result;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * Imports and exports opening hours and closures. An import validates the whole spreadsheet, and then sets the hours
- * place by place. Thread-safe.
- */
-public final class HoursImports {
+/** Imports and exports opening hours and closures. The hours are set place by place. Thread-safe. */
+public final class HoursImports implements ImportTable {
 
-    private final Gateway gateway;
-    private final ImportQueue queue;
-
-    public HoursImports(Gateway gateway, ImportQueue queue) {
-        this.queue = queue;
-        this.gateway = gateway;
-    }
-
-    /**
-     * The options of an import.
-     *
-     * @param validateOnly whether to validate only, without changing anything
-     * @param cancelReservations whether to cancel the reservations in closed times that can't move; otherwise such
-     *     reservations block the import
-     */
-    public record Options(boolean validateOnly, boolean cancelReservations) {}
-
-    /** Imports the file. Any error prevents the whole import, unless the rows with errors can be skipped. */
-    public CompletableFuture<Result<ImportReport>> importFile(Call call, Upload upload, Options options) {
-        var source = new TableSource(
+    @Override
+    public TableSource source() {
+        return new TableSource(
                 "OPENING_HOURS",
                 HoursTable.READER,
                 HoursGrid::isRemarkLine,
                 (table, mapping) -> prepare(withMissingPmRemark(table)));
-        return queue.submit(
-                call,
-                source.kind(),
-                upload,
-                List.of(options),
-                options.validateOnly(),
-                job -> source.runImport(job, HoursGrid::findBlankWeeks, table -> importFile(job, table, options))
-                        .withAdviceOnTitles(OpeningHoursCells.EXPECTED_FORM));
+    }
+
+    @Override
+    public RemarkRows checkRemarks(ImportJob job, SheetFile.Table file, Predicate<SheetFile.Line> isRemark) {
+        return HoursGrid.findBlankWeeks(job, file, isRemark);
+    }
+
+    @Override
+    public Optional<String> adviceOnTitles() {
+        return Optional.of(OpeningHoursCells.EXPECTED_FORM);
     }
 
     private static SheetFile.Table prepare(SheetFile.Table table) {
@@ -98,17 +78,16 @@ public final class HoursImports {
                         + " (for the afternoon, write times such as 17:00)");
     }
 
-    /** Sets the hours place by place. After a failure, importing the same file again applies the rest. */
-    private ImportReport importFile(ImportJob job, SheetFile.Table table, Options options) {
+    @Override
+    public ImportPlan plan(ImportJob job, SheetFile.Table table, ImportOptions options) {
         var cells = job.newCellReader(Calendars.NONE);
         List<PlaceHours> hours = HoursGrid.isGrid(table)
                 ? HoursGrid.readPlaces(table, job.places(), cells)
                 : HoursTable.readPlaces(table, job, cells);
         if (job.skippedRows().canSkipMore()) { // don't check a place's hours while some of its rows are invalid
-            return new ChangeList().toReport(table, cells);
+            return ImportPlan.refused(new ChangeList().toReport(table, cells));
         }
-        List<PlaceHours> places =
-                cells.problemCount() > 0 ? hours : HoursZones.addTo(hours, table, gateway.now(), cells);
+        List<PlaceHours> places = cells.problemCount() > 0 ? hours : HoursZones.addTo(hours, table, job.now(), cells);
         HoursTable.reportPlaceInUnknownColumn(table, job, cells);
         HoursZones.checkAreSet(places, job, cells);
         int problemsBefore = cells.problemCount();
@@ -139,15 +118,7 @@ public final class HoursImports {
                                 addedCount, changes.size() - addedCount, unchangedCount, 0, cells.problemCount()),
                         cells.problems())
                 .with(displacedCounter.counts());
-        if (options.validateOnly() || !report.isValid()) {
-            return report;
-        }
-        for (int index = 0; index < commands.size(); index++) {
-            job.reportProgress(ImportProgress.Step.WRITING, index, commands.size());
-            LibraryCommand command = commands.get(index);
-            job.write(command, command.toString());
-        }
-        return report.asImported(List.of());
+        return ImportPlan.of(report, commands, command -> 1);
     }
 
     private static DisplacedCounter previewAsOneCommand(ImportJob job, LibraryCommand command, CellReader cells) {
@@ -186,7 +157,7 @@ public final class HoursImports {
 
     /** Returns the change of a place's hours, or empty if they stay the same or a problem was reported. */
     private static Optional<PlaceChange> preview(
-            ImportJob job, PlacePlan plan, Options options, CellReader cells, DisplacedCounter displacedCounter) {
+            ImportJob job, PlacePlan plan, ImportOptions options, CellReader cells, DisplacedCounter displacedCounter) {
         PlaceHours place = plan.place();
         Optional<OpeningHours> storedHours =
                 job.read(state -> state.places().find(place.scope()).flatMap(state.calendars()::get));
@@ -211,33 +182,14 @@ public final class HoursImports {
         return Optional.empty();
     }
 
-    /**
-     * Exports all opening hours as a spreadsheet.
-     *
-     * @param asExcel true for an Excel workbook, false for CSV
-     */
-    public CompletableFuture<Result<byte[]>> export(Call call, boolean asExcel) {
-        return gateway.read(call, state -> Export.of(state, gateway.now()))
-                .thenCompose(result -> result.then(export -> gateway.runAsync(
-                        () -> new Result.Ok<>(SheetWriter.write(export.rows(), asExcel), result.basis()))));
-    }
-
-    private record Export(List<OpeningHours> hours, Map<Scope, DayOfWeek> firstWeekdays, PlaceDirectory places) {
-
-        static Export of(LibraryState state, Instant now) {
-            List<OpeningHours> hours = List.copyOf(state.calendars().all());
-            return new Export(
-                    hours,
-                    hours.stream()
-                            .map(OpeningHours::scope)
-                            .collect(Collectors.toMap(
-                                    place -> place,
-                                    place -> state.rules().at(place, now).firstWeekday())),
-                    state.places().directory());
-        }
-
-        List<List<String>> rows() {
-            return HoursTable.toExportRows(hours, firstWeekdays::get, places);
-        }
+    /** Copies all opening hours from the state. The supplier turns them into rows, on another thread. */
+    public static Supplier<Iterable<List<String>>> export(LibraryState state, Instant now) {
+        List<OpeningHours> hours = List.copyOf(state.calendars().all());
+        Map<Scope, DayOfWeek> firstWeekdays = hours.stream()
+                .map(OpeningHours::scope)
+                .collect(Collectors.toMap(
+                        place -> place, place -> state.rules().at(place, now).firstWeekday()));
+        PlaceDirectory places = state.places().directory();
+        return () -> HoursTable.toExportRows(hours, firstWeekdays::get, places);
     }
 }

@@ -18,7 +18,7 @@ import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.PlaceRowGroups;
-import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.SeatColumns;
 import dlsms.integration.sheet.SheetFile;
 import dlsms.integration.sheet.SheetReader;
 import dlsms.integration.sheet.WeekdayColumns;
@@ -52,8 +52,8 @@ final class HoursTable {
     static final SheetReader READER = new SheetReader(
             Stream.concat(
                             Stream.of(
-                                    SeatTable.BRANCH,
-                                    SeatTable.AREA,
+                                    SeatColumns.BRANCH,
+                                    SeatColumns.AREA,
                                     DATE,
                                     LAST_DAY,
                                     DAY,
@@ -132,7 +132,7 @@ final class HoursTable {
         parser.findContinuationRows()
                 .ifPresent(place -> cells.reportProblem(
                         new SheetFile.Line(place.row(), Map.of(), Map.of()),
-                        SeatTable.BRANCH,
+                        SeatColumns.BRANCH,
                         "is this the library of the row above? Write it in each row:"
                                 + " without one, a row is for all libraries"));
         parser.groups.groupRows();
@@ -195,12 +195,12 @@ final class HoursTable {
      */
     static void reportPlaceInUnknownColumn(SheetFile.Table table, ImportJob job, CellReader cells) {
         PlaceDirectory places = job.places();
-        boolean hasAreas = table.columns().contains(SeatTable.AREA.name());
+        boolean hasAreas = table.columns().contains(SeatColumns.AREA.name());
         table.lines().stream()
                 .limit(ROWS_MAX)
                 .filter(line -> !line.unknownCells().isEmpty())
                 .flatMap(line -> {
-                    String branch = line.cell(SeatTable.BRANCH);
+                    String branch = line.cell(SeatColumns.BRANCH);
                     Predicate<String> isPlace = branch.isEmpty()
                             ? text -> !places.findByName(new Scope(text, "")).isEmpty()
                             : text -> !hasAreas
@@ -227,10 +227,10 @@ final class HoursTable {
 
     private void readRow(SheetFile.Line line) {
         var scope = new Scope(
-                cells.readText(line, SeatTable.BRANCH, TextRule.BRANCH).orElse(""),
-                cells.readText(line, SeatTable.AREA, TextRule.AREA).orElse(""));
+                cells.readText(line, SeatColumns.BRANCH, TextRule.BRANCH).orElse(""),
+                cells.readText(line, SeatColumns.AREA, TextRule.AREA).orElse(""));
         if (scope.branch().isEmpty() && !scope.area().isEmpty()) {
-            cells.reportProblem(line, SeatTable.BRANCH, "an area needs its branch");
+            cells.reportProblem(line, SeatColumns.BRANCH, "an area needs its branch");
         }
         Optional<OpeningHoursCells.Parsed> hours = readOpeningTimes(line);
         Set<DayOfWeek> weekdays = readWeekdays(line);
@@ -375,8 +375,8 @@ final class HoursTable {
             List<OpeningHours> all, Function<Scope, DayOfWeek> firstWeekday, PlaceDirectory places) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
-                SeatTable.BRANCH.name(),
-                SeatTable.AREA.name(),
+                SeatColumns.BRANCH.name(),
+                SeatColumns.AREA.name(),
                 DAY.name(),
                 OPENS.name(),
                 CLOSES.name(),

@@ -7,7 +7,7 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.PlaceRowGroups;
-import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.SeatColumns;
 import dlsms.feature.settings.TimeZones;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
@@ -28,7 +28,7 @@ final class HoursZones {
     static final Column ZONE = Column.of("time_zone", "Zeitzone", "时区").ignoredIfAmbiguous();
 
     private static final Set<String> ZONE_ROW_COLUMNS =
-            Set.of(SeatTable.BRANCH.name(), SeatTable.AREA.name(), ZONE.name());
+            Set.of(SeatColumns.BRANCH.name(), SeatColumns.AREA.name(), ZONE.name());
 
     private HoursZones() {}
 
@@ -53,14 +53,14 @@ final class HoursZones {
             if (name.isEmpty() || cells.isSkipped(line)) {
                 continue;
             }
-            var scope = new Scope(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA));
+            var scope = new Scope(line.cell(SeatColumns.BRANCH), line.cell(SeatColumns.AREA));
             PlaceHours place = places.getOrDefault(
                     PlaceRowGroups.normalize(scope),
                     new PlaceHours(line.row(), scope, new TreeMap<>(), new TreeMap<>()));
             Optional<ZoneOffsets> zone =
                     zones.computeIfAbsent(name.toLowerCase(Locale.ROOT), typed -> TimeZones.offsetTable(typed, now));
             if (scope.branch().isEmpty() && !scope.area().isEmpty()) {
-                cells.reportProblem(line, SeatTable.BRANCH, "an area needs its branch");
+                cells.reportProblem(line, SeatColumns.BRANCH, "an area needs its branch");
             } else if (zone.isEmpty()) {
                 cells.reportProblem(line, ZONE, "'" + name + "' is not a time zone, such as Europe/Berlin");
             } else if (place.zone().isPresent() && !place.zone().equals(zone)) {

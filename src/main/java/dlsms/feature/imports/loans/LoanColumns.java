@@ -5,7 +5,7 @@ import dlsms.core.model.command.ImportLoans;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.DayRangeCells;
 import dlsms.feature.imports.table.PeopleColumns;
-import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.SeatColumns;
 import dlsms.feature.imports.table.TableSource;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.RemarkLines;
@@ -42,8 +42,8 @@ final class LoanColumns {
             Column.of("key_status", "Key issued", "Schlüsselstatus", "Schlüssel ausgegeben", "钥匙状态");
 
     static final List<Column> EXPORT_COLUMNS = List.of(
-            SeatTable.BRANCH,
-            SeatTable.AREA,
+            SeatColumns.BRANCH,
+            SeatColumns.AREA,
             LABEL,
             KIND,
             OUT_OF_ORDER,

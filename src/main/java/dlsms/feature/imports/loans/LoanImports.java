@@ -10,24 +10,21 @@ import dlsms.feature.imports.loans.LoanTable.PlaceChange;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.DisplacedCounter;
 import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.ImportOptions;
+import dlsms.feature.imports.table.ImportPlan;
 import dlsms.feature.imports.table.ImportProgress;
-import dlsms.feature.imports.table.ImportQueue;
-import dlsms.feature.imports.table.ImportReport;
+import dlsms.feature.imports.table.ImportTable;
 import dlsms.feature.imports.table.TableSource;
-import dlsms.feature.imports.table.Upload;
 import dlsms.integration.sheet.SheetFile;
-import dlsms.integration.sheet.SheetWriter;
-import dlsms.service.Call;
-import dlsms.service.Exports;
 import dlsms.service.Failure;
-import dlsms.service.Gateway;
-import dlsms.service.Result;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Imports and exports lockers, carrels and their loans. An import validates the whole file first. Thread-safe. */
-public record LoanImports(Gateway gateway, ImportQueue queue) {
+/** Imports and exports lockers, carrels and their loans. Thread-safe. */
+public final class LoanImports implements ImportTable {
 
     private static final int ROWS_MAX = LoanLimits.LOAN_PLACES_MAX + LoanLimits.LOANS_MAX;
 
@@ -36,24 +33,22 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
      */
     private static final int REFUSALS_MAX = 100;
 
-    /** @param removeMissing whether to delete the loans that the report lists as missing */
-    public CompletableFuture<Result<ImportReport>> importFile(
-            Call call, Upload upload, boolean validateOnly, boolean removeMissing) {
-        TableSource source = LoanColumns.SOURCE;
-        return queue.submit(
-                call,
-                source.kind(),
-                upload,
-                List.of(removeMissing),
-                validateOnly,
-                job -> source.runImport(job, file -> importFile(job, file, validateOnly, removeMissing)));
+    @Override
+    public TableSource source() {
+        return LoanColumns.SOURCE;
     }
 
-    private ImportReport importFile(ImportJob job, SheetFile.Table file, boolean validateOnly, boolean removeMissing) {
-        if (file.lines().size() > ROWS_MAX) {
-            return ImportReport.ofUnreadableFile("a table of loans has at most " + ROWS_MAX + " rows");
-        }
-        StoredLoans.StateCopy snapshot = job.read(this::copyState);
+    @Override
+    public Optional<String> checkTable(SheetFile.Table file) {
+        return file.lines().size() > ROWS_MAX
+                ? Optional.of("a table of loans has at most " + ROWS_MAX + " rows")
+                : Optional.empty();
+    }
+
+    @Override
+    public ImportPlan plan(ImportJob job, SheetFile.Table file, ImportOptions options) {
+        boolean removeMissing = options.removeMissing();
+        StoredLoans.StateCopy snapshot = job.read(state -> StoredLoans.StateCopy.of(state, job.now()));
         var cells = job.newCellReader(snapshot.calendars());
         var table = new LoanTable(job, file, snapshot, cells);
         List<PlaceChange> changes = table.compare().stream()
@@ -70,18 +65,16 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
             batchRows = Integer.MAX_VALUE;
             displaced = checkRules(job, changes, removeMissing, batchRows, cells);
         }
-        ImportReport report = table.report().with(displaced.counts());
-        if (validateOnly || !report.isValid()) {
-            return report;
+        List<ImportLoans> commands = new ArrayList<>();
+        for (int from = 0;
+                from < changes.size();
+                from += commands.getLast().items().size()) {
+            commands.add(buildBatch(changes, from, removeMissing, batchRows));
         }
-        int doneCount = 0;
-        while (doneCount < changes.size()) {
-            job.reportProgress(ImportProgress.Step.WRITING, doneCount, changes.size());
-            ImportLoans command = buildBatch(changes, doneCount, removeMissing, batchRows);
-            job.write(command, command.toString());
-            doneCount += command.items().size();
-        }
-        return report.asImported(List.of());
+        return ImportPlan.of(
+                table.report().with(displaced.counts()),
+                commands,
+                command -> command.items().size());
     }
 
     private static void checkLimits(StoredLoans.StateCopy snapshot, List<PlaceChange> changes, CellReader cells) {
@@ -150,15 +143,9 @@ public record LoanImports(Gateway gateway, ImportQueue queue) {
         return new ImportLoans(items);
     }
 
-    /** @param asExcel true for an Excel workbook, false for CSV */
-    public CompletableFuture<Result<byte[]>> export(Call call, boolean asExcel) {
-        return gateway.read(call, this::copyState)
-                .thenCompose(result -> gateway.runAsync(
-                        () -> result.map(all -> SheetWriter.write(new StoredLoans(all).toExportRows(), asExcel))))
-                .thenCompose(file -> Exports.audit(gateway, call, "loans", file));
-    }
-
-    private StoredLoans.StateCopy copyState(LibraryState state) {
-        return StoredLoans.StateCopy.of(state, gateway.now());
+    /** Copies all loan places and loans from the state. The supplier turns them into rows, on another thread. */
+    public static Supplier<Iterable<List<String>>> export(LibraryState state, Instant now) {
+        StoredLoans.StateCopy snapshot = StoredLoans.StateCopy.of(state, now);
+        return () -> new StoredLoans(snapshot).toExportRows();
     }
 }

@@ -9,7 +9,7 @@ import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.MangledNumbers;
 import dlsms.feature.imports.table.PlaceCells;
-import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.SeatColumns;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
 import java.util.ArrayList;
@@ -77,7 +77,7 @@ final class LoanPlaceCells {
                 .filter(place -> PlaceCells.matches(line, storedLoans.area(place), job.places()))
                 .filter(place -> kind.isEmpty() || place.seat().isPresent() == (kind.get() == LoanPlace.Kind.SEAT))
                 .filter(place -> kind.orElse(place.kind()) == place.kind()
-                        || !line.cell(SeatTable.AREA).isEmpty())
+                        || !line.cell(SeatColumns.AREA).isEmpty())
                 .toList();
         if (matches.size() > 1) {
             cells.reportProblem(
@@ -97,7 +97,8 @@ final class LoanPlaceCells {
     }
 
     private Optional<LoanPlace> newPlace(SheetFile.Line line, String label, Optional<LoanPlace.Kind> kind) {
-        if (line.cell(SeatTable.BRANCH).isEmpty() || line.cell(SeatTable.AREA).isEmpty()) {
+        if (line.cell(SeatColumns.BRANCH).isEmpty()
+                || line.cell(SeatColumns.AREA).isEmpty()) {
             return refuse(line, LoanColumns.LABEL, "is a new place, which needs a branch and an area");
         }
         Optional<Seat> seat = seatsByLabel.getOrDefault(TypedText.comparisonKey(label), List.of()).stream()
@@ -121,12 +122,12 @@ final class LoanPlaceCells {
 
     private Optional<LoanPlace> newLockerOrCarrel(SheetFile.Line line, String label, LoanPlace.Kind kind) {
         Optional<String> branch = branchNames.computeIfAbsent(
-                line.cell(SeatTable.BRANCH),
+                line.cell(SeatColumns.BRANCH),
                 input -> job.read(state -> state.places().findBranch(input)));
         if (branch.isEmpty()) {
-            return refuse(line, SeatTable.BRANCH, "is not a branch: import the seats first");
+            return refuse(line, SeatColumns.BRANCH, "is not a branch: import the seats first");
         }
-        String input = TypedText.clean(cells.readRequiredText(line, SeatTable.AREA, TextRule.AREA));
+        String input = TypedText.clean(cells.readRequiredText(line, SeatColumns.AREA, TextRule.AREA));
         String key = areaKey(branch.get(), input);
         String area = areaNames.computeIfAbsent(key, any -> input);
         MangledNumbers inArea = labelCheckersByArea.getOrDefault(key, new MangledNumbers(Stream.empty()));

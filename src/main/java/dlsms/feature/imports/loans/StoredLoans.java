@@ -14,7 +14,7 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
 import dlsms.feature.imports.table.DayRangeCells;
 import dlsms.feature.imports.table.PeopleColumns;
-import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.SeatColumns;
 import dlsms.integration.sheet.Column;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -140,8 +140,8 @@ final class StoredLoans {
 
     private List<String> cells(LoanPlace place, Optional<ImportLoans.Row> loan) {
         Map<String, String> fields = fields(place, loan);
-        fields.put(SeatTable.BRANCH.name(), stateCopy.directory().branchName(place.branch()));
-        fields.put(SeatTable.AREA.name(), stateCopy.directory().areaName(area(place)));
+        fields.put(SeatColumns.BRANCH.name(), stateCopy.directory().branchName(place.branch()));
+        fields.put(SeatColumns.AREA.name(), stateCopy.directory().areaName(area(place)));
         fields.put(LoanColumns.LABEL.name(), label(place));
         return LoanColumns.EXPORT_COLUMNS.stream()
                 .map(column -> fields.getOrDefault(column.name(), ""))

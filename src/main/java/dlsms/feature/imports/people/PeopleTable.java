@@ -25,10 +25,10 @@ import dlsms.core.model.value.TypedText;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.ImportCodes;
 import dlsms.feature.imports.table.ImportReport;
-import dlsms.feature.imports.table.ImportTable;
 import dlsms.feature.imports.table.MangledNumbers;
 import dlsms.feature.imports.table.PeopleColumns;
 import dlsms.feature.imports.table.Placeholders;
+import dlsms.feature.imports.table.RecordTable;
 import dlsms.feature.imports.table.TableSource;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.Mapping;
@@ -49,7 +49,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A university's list of people. */
-public final class PeopleTable implements ImportTable<LibraryCommand.UserRow, User> {
+public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, User> {
 
     private static final SheetReader READER = new SheetReader(PeopleColumns.ALL, STUDENT_ID);
 

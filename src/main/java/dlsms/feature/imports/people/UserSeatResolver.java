@@ -8,7 +8,7 @@ import dlsms.core.model.value.TypedText;
 import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.MangledNumbers;
 import dlsms.feature.imports.table.PlaceCells;
-import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.SeatColumns;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetFile;
 import java.util.List;
@@ -68,9 +68,9 @@ public final class UserSeatResolver {
      * Returns the seat that matches all seat columns of the row. Branch and area are optional if the label is unique.
      */
     public Optional<Seat> findSeat(SheetFile.Line line) {
-        String number = MangledNumbers.repairNumber(line.cell(SeatTable.NUMBER));
-        String label = line.cell(SeatTable.LABEL);
-        Column column = number.isEmpty() ? SeatTable.LABEL : SeatTable.NUMBER;
+        String number = MangledNumbers.repairNumber(line.cell(SeatColumns.NUMBER));
+        String label = line.cell(SeatColumns.LABEL);
+        Column column = number.isEmpty() ? SeatColumns.LABEL : SeatColumns.NUMBER;
         if (number.isEmpty() && label.isEmpty()) {
             cells.reportProblem(line, column, "the seat is missing");
             return Optional.empty();
@@ -89,7 +89,7 @@ public final class UserSeatResolver {
             return Optional.of(preferredSeats.getFirst());
         }
         SheetFile.Line withNames = PlaceCells.withNames(line, places);
-        String input = Stream.of(withNames.cell(SeatTable.BRANCH), withNames.cell(SeatTable.AREA), label, number)
+        String input = Stream.of(withNames.cell(SeatColumns.BRANCH), withNames.cell(SeatColumns.AREA), label, number)
                 .filter(text -> !text.isEmpty())
                 .collect(Collectors.joining(", ", "'", "'"));
         cells.reportProblem(

@@ -2,7 +2,7 @@ package dlsms.feature.imports.reservations;
 
 import dlsms.core.model.Reservation.Status;
 import dlsms.feature.imports.table.PeopleColumns;
-import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.SeatColumns;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetReader;
 import java.text.Normalizer;
@@ -65,10 +65,10 @@ final class ReservationColumns {
                     PeopleColumns.CARD.ignoredIfAmbiguous(),
                     PeopleColumns.NAME.ignoredIfAmbiguous(),
                     SOURCE_ID.ignoredIfAmbiguous(),
-                    SeatTable.BRANCH,
-                    SeatTable.AREA,
-                    SeatTable.LABEL,
-                    SeatTable.NUMBER,
+                    SeatColumns.BRANCH,
+                    SeatColumns.AREA,
+                    SeatColumns.LABEL,
+                    SeatColumns.NUMBER,
                     DATE,
                     START,
                     END,

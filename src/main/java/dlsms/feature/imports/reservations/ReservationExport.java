@@ -12,7 +12,7 @@ import dlsms.core.model.value.TypedText;
 import dlsms.core.statemachine.LibraryMachine;
 import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.PeopleColumns;
-import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.SeatColumns;
 import dlsms.feature.imports.table.Upload;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.SheetWriter;
@@ -54,10 +54,10 @@ public final class ReservationExport {
     private static final List<String> HEADER = Stream.of(
                     ReservationColumns.SOURCE_ID,
                     PeopleColumns.STUDENT_ID,
-                    SeatTable.BRANCH,
-                    SeatTable.AREA,
-                    SeatTable.LABEL,
-                    SeatTable.NUMBER,
+                    SeatColumns.BRANCH,
+                    SeatColumns.AREA,
+                    SeatColumns.LABEL,
+                    SeatColumns.NUMBER,
                     ReservationColumns.START,
                     ReservationColumns.END,
                     ReservationColumns.STATUS,

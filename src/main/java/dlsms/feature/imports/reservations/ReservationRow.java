@@ -9,7 +9,7 @@ import dlsms.core.model.state.PlaceDirectory;
 import dlsms.core.model.value.Micros;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
-import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.SeatColumns;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -100,7 +100,7 @@ record ReservationRow(
     }
 
     String title(PlaceDirectory places) {
-        return (person.isEmpty() ? "no name" : person) + " at " + SeatTable.title(seat, places);
+        return (person.isEmpty() ? "no name" : person) + " at " + SeatColumns.title(seat, places);
     }
 
     String details() {

@@ -31,7 +31,7 @@ import dlsms.feature.imports.table.CellReader;
 import dlsms.feature.imports.table.MangledNumbers;
 import dlsms.feature.imports.table.PeopleColumns;
 import dlsms.feature.imports.table.Placeholders;
-import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.SeatColumns;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.RemarkLines;
 import dlsms.integration.sheet.SheetFile;
@@ -115,7 +115,7 @@ final class ReservationTable {
 
     /** Returns an error message naming the missing required columns, or empty if all are present. */
     static Optional<String> checkRequiredColumns(SheetFile.Table table) {
-        Column seat = table.columns().contains(SeatTable.NUMBER.name()) ? SeatTable.NUMBER : SeatTable.LABEL;
+        Column seat = table.columns().contains(SeatColumns.NUMBER.name()) ? SeatColumns.NUMBER : SeatColumns.LABEL;
         List<String> missingColumns = Stream.of(seat, END)
                 .map(Column::name)
                 .filter(name -> !table.columns().contains(name))

@@ -10,39 +10,34 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.PlaceDirectory;
 import dlsms.feature.imports.table.ChangeList;
 import dlsms.feature.imports.table.ImportJob;
-import dlsms.feature.imports.table.ImportProgress;
-import dlsms.feature.imports.table.ImportQueue;
+import dlsms.feature.imports.table.ImportOptions;
+import dlsms.feature.imports.table.ImportPlan;
 import dlsms.feature.imports.table.ImportReport;
-import dlsms.feature.imports.table.Upload;
+import dlsms.feature.imports.table.ImportTable;
+import dlsms.feature.imports.table.TableSource;
 import dlsms.feature.settings.BookingSettings;
 import dlsms.integration.sheet.SheetFile;
-import dlsms.integration.sheet.SheetWriter;
-import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Problem;
-import dlsms.service.Result;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Imports and exports booking rules. An import validates the whole spreadsheet first. Thread-safe. */
-public record RuleImports(Gateway gateway, ImportQueue queue) {
+/** Imports and exports booking rules. Thread-safe. */
+public record RuleImports(Gateway gateway) implements ImportTable {
 
-    public CompletableFuture<Result<ImportReport>> importFile(Call call, Upload upload, boolean validateOnly) {
-        return queue.submit(
-                call,
-                RuleTable.SOURCE.kind(),
-                upload,
-                validateOnly,
-                job -> RuleTable.SOURCE.runImport(job, table -> importFile(job, table, validateOnly)));
+    @Override
+    public TableSource source() {
+        return RuleTable.SOURCE;
     }
 
-    private ImportReport importFile(ImportJob job, SheetFile.Table table, boolean validateOnly) {
+    @Override
+    public ImportPlan plan(ImportJob job, SheetFile.Table table, ImportOptions options) {
         var cells = job.newCellReader(Calendars.NONE);
         var changes = new ChangeList();
         Map<RuleTable.Target, Map<String, String>> storedRules = new LinkedHashMap<>();
@@ -76,15 +71,7 @@ public record RuleImports(Gateway gateway, ImportQueue queue) {
         if (job.skippedRows().canFindMissing()) {
             storedRules.forEach((target, fields) -> changes.addMissing(target.title(job.places()), fields));
         }
-        ImportReport report = changes.toReport(table, cells);
-        if (validateOnly || !report.isValid()) {
-            return report;
-        }
-        for (int index = 0; index < commands.size(); index++) {
-            job.reportProgress(ImportProgress.Step.WRITING, index, commands.size());
-            job.write(commands.get(index), commands.get(index).toString());
-        }
-        return report.asImported(List.of());
+        return ImportPlan.of(changes.toReport(table, cells), commands, command -> 1);
     }
 
     private Optional<String> checkCommand(ImportJob job, SetBookingRules command) {
@@ -95,14 +82,11 @@ public record RuleImports(Gateway gateway, ImportQueue queue) {
                         .map(failure -> Problem.of(failure).text());
     }
 
-    /** @param asExcel true for an Excel workbook, false for CSV */
-    public CompletableFuture<Result<byte[]>> export(Call call, boolean asExcel) {
-        record Export(List<BookingRules> rules, PlaceDirectory places) {}
-        return gateway.read(
-                        call,
-                        state -> new Export(allRules(state), state.places().directory()))
-                .thenCompose(result -> gateway.runAsync(() -> result.map(
-                        all -> SheetWriter.write(RuleTable.toExportRows(all.rules(), all.places()), asExcel))));
+    /** Copies all rules from the state. The supplier turns them into rows, on another thread. */
+    public static Supplier<Iterable<List<String>>> export(LibraryState state) {
+        List<BookingRules> rules = allRules(state);
+        PlaceDirectory places = state.places().directory();
+        return () -> RuleTable.toExportRows(rules, places);
     }
 
     private static List<BookingRules> allRules(LibraryState state) {

@@ -15,7 +15,7 @@ import dlsms.feature.imports.table.DayRangeCells;
 import dlsms.feature.imports.table.ImportJob;
 import dlsms.feature.imports.table.PeopleColumns;
 import dlsms.feature.imports.table.PlaceRowGroups;
-import dlsms.feature.imports.table.SeatTable;
+import dlsms.feature.imports.table.SeatColumns;
 import dlsms.feature.imports.table.TableSource;
 import dlsms.feature.settings.BookingSettings;
 import dlsms.integration.sheet.Column;
@@ -52,7 +52,7 @@ final class RuleTable {
      * from release 0.4, which lack it, still count as having all of these columns.
      */
     private static final List<Column> TARGET_COLUMNS = List.of(
-            SeatTable.BRANCH, SeatTable.AREA, PeopleColumns.GROUP, DayRangeCells.FIRST_DAY, DayRangeCells.LAST_DAY);
+            SeatColumns.BRANCH, SeatColumns.AREA, PeopleColumns.GROUP, DayRangeCells.FIRST_DAY, DayRangeCells.LAST_DAY);
 
     static final TableSource SOURCE = new TableSource(
             "BOOKING_RULES",
@@ -222,10 +222,10 @@ final class RuleTable {
 
     private Scope readScope(SheetFile.Line line) {
         int problemCountBefore = cells.problemCount();
-        String branch = line.cell(SeatTable.BRANCH);
+        String branch = line.cell(SeatColumns.BRANCH);
         if (branch.isEmpty() && hasSeenBranch) { // as with merged cells
             cells.reportProblem(
-                    line, SeatTable.BRANCH, "repeat the branch in each row, and put rules for all seats first");
+                    line, SeatColumns.BRANCH, "repeat the branch in each row, and put rules for all seats first");
         } else {
             previousLine
                     .flatMap(lineAbove -> findMergedCell(lineAbove, line))
@@ -239,7 +239,7 @@ final class RuleTable {
         }
         return new Scope(
                 branch,
-                cells.readText(line, SeatTable.AREA, any -> Optional.empty()).orElse(""),
+                cells.readText(line, SeatColumns.AREA, any -> Optional.empty()).orElse(""),
                 cells.readText(line, PeopleColumns.GROUP, TextRule.GROUP).orElse(""));
     }
 

@@ -1,8 +1,8 @@
 package dlsms.feature.imports.table;
 
-import static dlsms.feature.imports.table.SeatTable.ACTIVE;
-import static dlsms.feature.imports.table.SeatTable.LABEL;
-import static dlsms.feature.imports.table.SeatTable.NUMBER;
+import static dlsms.feature.imports.table.SeatColumns.ACTIVE;
+import static dlsms.feature.imports.table.SeatColumns.LABEL;
+import static dlsms.feature.imports.table.SeatColumns.NUMBER;
 
 import dlsms.core.model.Scope;
 import dlsms.core.model.Seat;

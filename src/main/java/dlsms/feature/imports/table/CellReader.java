@@ -226,7 +226,7 @@ public final class CellReader {
      * Returns a function that converts local times to instants. It uses the time zone named in the cell or, if the cell
      * is empty, the place's time zone. Without either, the function reports a problem.
      */
-    Function<LocalDateTime, Instant> readZone(SheetFile.Line line, Column column, Scope place) {
+    public Function<LocalDateTime, Instant> readZone(SheetFile.Line line, Column column, Scope place) {
         String cell = line.cell(column);
         if (!cell.isEmpty()) {
             try {

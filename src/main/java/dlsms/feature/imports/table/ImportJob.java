@@ -1,7 +1,9 @@
 package dlsms.feature.imports.table;
 
 import com.google.protobuf.ByteString;
+import dlsms.core.codec.CommandIdentity;
 import dlsms.core.model.Actor;
+import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.state.Calendars;
@@ -21,7 +23,6 @@ import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -129,7 +130,15 @@ public final class ImportJob {
         return new CellReader(calendars, skippedRows);
     }
 
-    Instant now() {
+    Policy policy() {
+        return gateway.machine().policy();
+    }
+
+    ImportCodes codes() {
+        return new ImportCodes(gateway, user(), id());
+    }
+
+    public Instant now() {
         return gateway.now();
     }
 
@@ -228,18 +237,14 @@ public final class ImportJob {
 
     /** Returns what the rules would decide for a command now, without applying it. */
     public Decision dryRun(LibraryCommand command) {
-        var rules = new LibraryRules(gateway.machine().policy());
+        var rules = new LibraryRules(policy());
         return read(state -> rules.decide(state, call.actor(), gateway.now(), command));
     }
 
-    /**
-     * Proposes a command.
-     *
-     * @param partKey identifies the command within the import, so that a retry of the import applies it only once
-     */
-    public void write(LibraryCommand command, String partKey) {
-        String requestId = UUID.nameUUIDFromBytes((id() + partKey).getBytes(StandardCharsets.UTF_8))
-                .toString();
+    /** Proposes a command. Its request id derives from its bytes, so a retry of the import applies it only once. */
+    void write(LibraryCommand command) {
+        ByteString name = ByteString.copyFromUtf8(id()).concat(ByteString.copyFrom(CommandIdentity.of(command)));
+        String requestId = UUID.nameUUIDFromBytes(name.toByteArray()).toString();
         await(() -> gateway.propose(call.withRequestId(requestId), command, answer -> true));
     }
 

@@ -131,27 +131,15 @@ public final class ImportQueue {
         return exported;
     }
 
-    /** Runs an import that has no options, or its preview. */
-    public CompletableFuture<Result<ImportReport>> submit(
-            Call call, String kind, Upload upload, boolean validateOnly, Function<ImportJob, ImportReport> work) {
-        return submit(call, kind, upload, List.of(), validateOnly, work);
-    }
-
     /**
      * Runs an import or its preview. A retry of an import gets the report of the first attempt, which may still be
      * running: importing the file again would change nothing and produce a misleading report.
      *
      * @param kind the kind of records, for the log
-     * @param options the other values that the result depends on. A retry must have the same values
      */
     public synchronized CompletableFuture<Result<ImportReport>> submit(
-            Call call,
-            String kind,
-            Upload upload,
-            List<?> options,
-            boolean validateOnly,
-            Function<ImportJob, ImportReport> work) {
-        if (validateOnly) {
+            Call call, String kind, Upload upload, ImportOptions options, Function<ImportJob, ImportReport> work) {
+        if (options.validateOnly()) {
             return preview(call, upload, work);
         }
         List<?> fingerprint =

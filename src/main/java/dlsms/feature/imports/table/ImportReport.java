@@ -270,11 +270,4 @@ public record ImportReport(
                 review.nameless(),
                 review.missingOutside()));
     }
-
-    /** Adds a sentence to the problem if the file was read, but its titles are not those of a table of this kind. */
-    public ImportReport withAdviceOnTitles(String advice) {
-        return format.isEmpty() && !columns.titles().isEmpty()
-                ? ofUnreadableFile(problems.getFirst().text() + ". " + advice).with(columns)
-                : this;
-    }
 }

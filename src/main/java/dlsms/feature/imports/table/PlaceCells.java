@@ -1,7 +1,7 @@
 package dlsms.feature.imports.table;
 
-import static dlsms.feature.imports.table.SeatTable.AREA;
-import static dlsms.feature.imports.table.SeatTable.BRANCH;
+import static dlsms.feature.imports.table.SeatColumns.AREA;
+import static dlsms.feature.imports.table.SeatColumns.BRANCH;
 
 import dlsms.core.model.Scope;
 import dlsms.core.model.state.PlaceDirectory;

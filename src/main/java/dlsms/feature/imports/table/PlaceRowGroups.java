@@ -44,7 +44,7 @@ public final class PlaceRowGroups {
     }
 
     public static Scope placeOf(SheetFile.Line line) {
-        return normalize(new Scope(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA)));
+        return normalize(new Scope(line.cell(SeatColumns.BRANCH), line.cell(SeatColumns.AREA)));
     }
 
     /** Returns a key that is the same for all spellings of a place. */

@@ -21,12 +21,6 @@ import java.util.stream.Stream;
  */
 public record RemarkRows(Set<Integer> dataRows, List<ImportReport.Conflict> warnings) {
 
-    /** Compares a table's remarks with the library's records. The table's cells are not mapped yet. */
-    public interface Check {
-
-        RemarkRows run(ImportJob job, SheetFile.Table table, Predicate<SheetFile.Line> isRemark);
-    }
-
     /** Skips all remarks, and warns of those that name a branch, an area, a seat, a locker or a student ID. */
     static RemarkRows warnOfKnownNames(ImportJob job, SheetFile.Table table, Predicate<SheetFile.Line> isRemark) {
         List<SheetFile.Line> remarks = table.lines().stream()

@@ -1,216 +1,149 @@
 package dlsms.feature.imports.table;
 
-import dlsms.core.model.Outcome;
-import dlsms.core.model.Refusal;
-import dlsms.core.model.StateRecord;
-import dlsms.core.model.state.Calendars;
-import dlsms.core.model.state.LibraryState;
-import dlsms.core.rules.context.Decision;
+import com.google.protobuf.ByteString;
+import dlsms.integration.sheet.Mapping;
+import dlsms.integration.sheet.ProductMapping;
 import dlsms.integration.sheet.SheetFile;
-import java.util.ArrayList;
-import java.util.BitSet;
+import dlsms.integration.sheet.SkippedRowsFile;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.IntUnaryOperator;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.SequencedMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The import of one table of people or seats: first its preview, then its writes. Not thread-safe. */
-public final class TableImport<W, R extends StateRecord> {
+/**
+ * Runs an import of any kind: reads the file, checks all of its rows, skips the invalid ones if that is allowed, and
+ * writes the changes. After a failure, importing the same file again applies the rest. Not thread-safe.
+ */
+public final class TableImport {
 
-    /** What a new account or seat needs, with its indexes. */
-    private static final int HEAP_BYTES_PER_RECORD = 700;
+    private static final Logger LOG = LoggerFactory.getLogger(TableImport.class);
 
     private final ImportJob job;
-    private final ImportTable<W, R> table;
-    private final SheetFile.Table file;
-    private final Calendars calendars;
-    private final ValidatedRows<W, R> rows;
-    private final List<ImportReport.Change> listedChanges = new ArrayList<>();
-    private final RowsByKey changedKeys = new RowsByKey(); // the keys of the records to add or change
-    private final BitSet changedRows = new BitSet();
-    private DisplacedCounter displacedCounter = new DisplacedCounter();
-    private int addedCount;
-    private int changedCount;
+    private final ImportTable table;
+    private final ImportOptions options;
+    private final TableSource source;
+    private final Mapping mapping;
+    private final SkippedRows skippedRows;
+    private ByteString skippedRowsFile = ByteString.EMPTY;
 
-    public TableImport(ImportJob job, ImportTable<W, R> table, SheetFile.Table file) {
+    public TableImport(ImportJob job, ImportTable table, ImportOptions options) {
         this.job = job;
         this.table = table;
-        this.file = file;
-        this.calendars = job.read(LibraryState::calendars);
-        List<R> existing = job.read(table::existingRecords);
-        this.rows = new ValidatedRows<>(table, table.prepare(file, existing), existing, calendars, job.skippedRows());
+        this.options = options;
+        this.source = table.source();
+        this.mapping = job.mapping();
+        this.skippedRows = job.skippedRows();
     }
 
-    /**
-     * Computes what the import would change in the current state. Must be called once, before {@link #write}.
-     *
-     * @param recordsMax the maximum number of records
-     */
-    public ImportReport preview(int recordsMax) {
-        List<R> existing = job.read(table::existingRecords);
-        Function<R, String> remarks = table.newRecordRemarks(existing);
-        int total = rows.lines().size();
-        for (int from = 0; from < total; ) {
-            job.reportProgress(ImportProgress.Step.CHECKING, from, total);
-            from += previewBatch(from, remarks);
-        }
-        if (displacedCounter.hasMoves() && rows.cells().problemCount() == 0) {
-            previewAsOneCommand();
-        }
-        long count = existing.stream().filter(table::countsTowardsLimit).count() + addedCount;
-        CellReader cells = rows.cells();
-        if (count > recordsMax) {
-            cells.reportProblem("there would be " + count + ", and " + recordsMax + " is the limit");
-        } else {
-            job.requireRoomFor(addedCount, HEAP_BYTES_PER_RECORD);
-        }
-        if (job.skippedRows().canSkipMore()) {
-            table.allOrNothingReason(file, existing).ifPresent(cells::reportProblem);
-        }
-        List<R> missingRecords = !job.skippedRows().canFindMissing()
-                ? List.of()
-                : existing.stream()
-                        .filter(table.scopeOf(rows.lines()))
-                        .filter(record -> table.isReportedIfMissing(record) && rows.rowOf(record) == 0)
-                        .toList();
-        missingRecords.forEach(record ->
-                listChange(() -> new ImportReport.Change(0, ImportReport.Kind.MISSING, table.title(record), "")));
-        var counts = new ImportReport.Counts(
-                addedCount,
-                changedCount,
-                total - changedRows.cardinality(),
-                missingRecords.size(),
-                cells.problemCount());
-        return ImportReport.ofPreview(
-                        file.format(), file.ignoredTitles(), List.copyOf(listedChanges), counts, cells.problems())
-                .with(collectWarnings(existing))
-                .with(displacedCounter.counts());
+    public ImportReport run() {
+        source.validateMapping(mapping);
+        return switch (job.readFile((bytes, encoding) -> source.readAllRows(bytes, encoding, mapping))) {
+            case SheetFile.Unreadable unreadable -> refuse(unreadable);
+            case SheetFile.Table file -> importWithoutRemarks(file);
+        };
     }
 
-    private ImportReport.Review collectWarnings(List<R> existing) {
-        List<ImportReport.Conflict> listedWarnings = new ArrayList<>();
-        int count = 0;
-        for (SheetFile.Line line : file.lines()) {
-            Optional<ImportReport.Conflict> warning =
-                    rows.cells().isSkipped(line) ? Optional.empty() : table.findWarning(line);
-            if (warning.isPresent() && ++count <= ImportReport.LISTED_MAX) {
-                listedWarnings.add(warning.get());
+    private ImportReport importWithoutRemarks(SheetFile.Table file) {
+        RemarkRows remarks = table.checkRemarks(job, file, source.isRemarkLine());
+        SheetFile.Table data = file.withoutRows(
+                line -> source.isRemarkLine().test(line) && !remarks.dataRows().contains(line.row()));
+        ImportReport report = switch (AmbiguousTitles.resolve(data, job)) {
+            case SheetFile.Unreadable unreadable -> refuse(unreadable);
+            case SheetFile.Table resolved -> importRows(resolved);
+        };
+        return report.withLeftOut(remarks.warnings());
+    }
+
+    private ImportReport refuse(SheetFile.Unreadable file) {
+        String advice = file.titles().isEmpty()
+                ? ""
+                : table.adviceOnTitles().map(text -> ". " + text).orElse("");
+        return ImportReport.ofUnreadableFile(file.message() + advice)
+                .with(describeColumns(file.titles(), List.of(), file.titleRow()));
+    }
+
+    private ImportReport importRows(SheetFile.Table file) {
+        ImportPlan plan = plan(file);
+        ImportReport report = plan.report();
+        if (report.isValid() && !skippedRows.isEmpty()) {
+            report = report.with(
+                    new ImportReport.Skipped(skippedRows.listedReasons(), skippedRowsFile), skippedRows.count());
+        }
+        if (options.validateOnly() || !report.isValid()) {
+            return report.with(describeColumns(file.titles(), mapping.wordsIn(file), file.titleRow()));
+        }
+        List<ImportReport.AccountCode> codes = write(plan);
+        logImport(file);
+        return report.asImported(codes)
+                .with(describeColumns(file.titles(), List.of(), file.titleRow().withoutChoices()));
+    }
+
+    /** Plans repeatedly, skipping more invalid rows each time, until the remaining rows are valid. */
+    private ImportPlan plan(SheetFile.Table file) {
+        if (SkippedRowsFile.isSourceOf(file)) {
+            skippedRows.setFileOfSkippedRows();
+        }
+        var placeCells = new PlaceCells(source.prepare().apply(mapping.applyTo(file), mapping), job);
+        SheetFile.Table mappedFile = placeCells.withIds();
+        Optional<String> fileProblem = placeCells.problem().or(() -> table.checkTable(mappedFile));
+        if (fileProblem.isPresent()) {
+            return ImportPlan.refused(ImportReport.ofUnreadableFile(fileProblem.get()));
+        }
+        skippedRows.recordShiftedRows(mappedFile);
+        while (true) {
+            ImportPlan plan = table.plan(job, mappedFile, options);
+            if (plan.report().isValid() || !skippedRows.canSkipMore()) {
+                return plan;
+            }
+            Optional<String> refusal = skippedRows.endRound().or(() -> copySkippedRows(file));
+            if (refusal.isPresent()) {
+                return ImportPlan.refused(plan.report().withFileProblem(refusal.get()));
             }
         }
-        for (R record : existing) {
-            int row = rows.rowOf(record);
-            Optional<String> warning =
-                    row == 0 ? Optional.empty() : table.findIgnoredChange(record, () -> rows.parseRow(row));
-            if (warning.isPresent() && ++count <= ImportReport.LISTED_MAX) {
-                listedWarnings.add(new ImportReport.Conflict(row, table.title(record), warning.get(), false));
-            }
-        }
-        return new ImportReport.Review(listedWarnings, count, 0, 0);
     }
 
-    /** Previews one batch, and returns the number of rows checked. */
-    private int previewBatch(int from, Function<R, String> remarks) {
-        Decision decision = job.dryRun(table.command(rows.parseBatch(from)));
-        if (decision.outcome() instanceof Outcome.Rejected rejection) {
-            reportRefusal(rejection, index -> rows.lines().get(from + index).row());
-            // A dry run stops at the first refused row. If refused rows are to be skipped, all of them must be found,
-            // so the next batch starts right after this row.
-            return job.skippedRows().needsAllProblems() ? rejection.item().orElseThrow() : ImportJob.BATCH_ROWS;
-        }
-        displacedCounter.add(job, decision);
-        decision.events().stream()
-                .flatMap(event -> event.recordChange().stream())
-                .filter(event -> table.recordType().isInstance(event.record())) // skip side effects on other records
-                .forEach(event -> recordChange(
-                        event.before().map(table.recordType()::cast),
-                        table.recordType().cast(event.record()),
-                        remarks));
-        return ImportJob.BATCH_ROWS;
+    /** Builds the file of skipped rows. Returns an error message if it would be too large. */
+    private Optional<String> copySkippedRows(SheetFile.Table file) {
+        Optional<ByteString> copy = job.copySkippedRows(source.readerWith(mapping), file);
+        skippedRowsFile = copy.orElse(ByteString.EMPTY);
+        return copy.isPresent() ? Optional.empty() : Optional.of(SkippedRowsFile.TOO_LARGE_MESSAGE);
     }
 
-    private void previewAsOneCommand() {
-        List<Integer> rowNumbers = changedRows.stream().boxed().toList();
-        Decision decision =
-                job.dryRun(table.command(rowNumbers.stream().map(rows::parseRow).toList()));
-        if (decision.outcome() instanceof Outcome.Rejected rejection) {
-            reportRefusal(rejection, rowNumbers::get);
-        } else {
-            displacedCounter = new DisplacedCounter();
-            displacedCounter.add(job, decision);
+    private List<ImportReport.AccountCode> write(ImportPlan plan) {
+        for (var batch = plan.nextBatch(); batch.isPresent(); batch = plan.nextBatch()) {
+            job.reportProgress(
+                    ImportProgress.Step.WRITING,
+                    batch.get().rowsDone(),
+                    batch.get().rowsTotal());
+            job.write(batch.get().command());
+        }
+        return plan.finish();
+    }
+
+    private void logImport(SheetFile.Table file) {
+        if (!skippedRows.isEmpty()) {
+            LOG.info("event=import-rows-skipped kind={} rows={}", source.kind(), skippedRows.count());
+        }
+        if (file.product().isPresent() || !mapping.equals(Mapping.NONE)) {
+            LOG.info(
+                    "event=import-mapped kind={} product={} columns={} fixed={} words={} title_row={}",
+                    source.kind(),
+                    file.product().map(ProductMapping::name).orElse(ProductMappings.UNKNOWN_PRODUCT),
+                    mapping.columns().size(),
+                    mapping.fixedValues().size(),
+                    mapping.words().size(),
+                    file.titleRow().number());
         }
     }
 
-    /** @param rowNumbers returns the file's row for an index in the refused command */
-    private void reportRefusal(Outcome.Rejected rejection, IntUnaryOperator rowNumbers) {
-        int row = rejection.item().map(item -> rowNumbers.applyAsInt(item - 1)).orElse(0);
-        rows.cells().reportProblem(row, "", rejection.text());
-        if (rejection.refusal() == Refusal.LIMIT_REACHED) {
-            job.skippedRows().recordFileProblem();
-        }
-    }
-
-    private void recordChange(Optional<R> before, R after, Function<R, String> remarks) {
-        int row = rows.rowOf(after);
-        if (before.isEmpty()) {
-            addedCount += 1;
-        } else if (!changedRows.get(row)) { // users who swap cards change twice
-            changedCount += 1;
-        }
-        if (row > 0) {
-            changedRows.set(row);
-            table.recordKeys(after).forEach(key -> changedKeys.putIfAbsent(key, row));
-        }
-        listChange(() -> toReportChange(
-                row, before, after, before.isEmpty() ? remarks.apply(after) : table.changeRemark(before.get(), after)));
-    }
-
-    private void listChange(Supplier<ImportReport.Change> change) {
-        if (listedChanges.size() < ImportReport.LISTED_MAX) {
-            listedChanges.add(change.get());
-        }
-    }
-
-    private ImportReport.Change toReportChange(int row, Optional<R> before, R after, String remark) {
-        List<ImportTable.Cell> cells = table.toCells(after, calendars);
-        Optional<List<ImportTable.Cell>> oldCells = before.map(record -> table.toCells(record, calendars));
-        List<ImportReport.Field> fields = IntStream.range(0, cells.size())
-                .mapToObj(index -> new ImportReport.Field(
-                        cells.get(index).column(),
-                        oldCells.map(all -> all.get(index).text()).orElse(""),
-                        cells.get(index).text()))
-                .filter(field -> !field.before().equals(field.after()))
-                .toList();
-        String differences = fields.stream()
-                .map(field -> field.name() + ": " + (before.isEmpty() ? "" : field.before() + " → ") + field.after())
-                .collect(Collectors.joining(", "));
-        var kind = before.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED;
-        return new ImportReport.Change(row, kind, table.title(after), remark + differences, remark, fields);
-    }
-
-    /**
-     * Writes the rows that change something, in batches. After a failure, importing the same file again applies the
-     * rest.
-     *
-     * @return the one-time codes of new accounts, including those from earlier attempts of this import
-     */
-    public List<ImportReport.AccountCode> write(ImportCodes codes) {
-        int total = rows.lines().size();
-        List<W> batch = new ArrayList<>();
-        for (int from = 0; from < total; from += ImportJob.BATCH_ROWS) {
-            job.reportProgress(ImportProgress.Step.WRITING, from, total);
-            rows.parseBatch(from).stream()
-                    .filter(row -> changedKeys.getFirstMatch(table.rowKeys(row)) > 0)
-                    .forEach(row -> batch.add(table.withCode(row, codes)));
-            boolean isComplete = !displacedCounter.hasMoves() || from + ImportJob.BATCH_ROWS >= total;
-            if (isComplete && !batch.isEmpty()) {
-                job.write(table.command(List.copyOf(batch)), batch.toString());
-                batch.clear();
-            }
-        }
-        return table.issuedCodes(
-                job.read(table::existingRecords).stream().filter(record -> rows.rowOf(record) > 0), codes);
+    private ImportReport.Columns describeColumns(
+            SequencedMap<String, String> titles, List<Mapping.Word> words, SheetFile.TitleRow titleRow) {
+        return new ImportReport.Columns(
+                titles,
+                source.reader().columnNames(),
+                words,
+                titleRow,
+                source.readerWith(mapping).proposeColumns(titles));
     }
 }

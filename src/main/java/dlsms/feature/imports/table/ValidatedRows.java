@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 public final class ValidatedRows<W, R extends StateRecord> {
 
-    private final ImportTable<W, R> table;
+    private final RecordTable<W, R> table;
     private final Calendars calendars;
     private final CellReader cells;
     private final RowsByKey rowNumbers = new RowsByKey();
@@ -23,7 +23,7 @@ public final class ValidatedRows<W, R extends StateRecord> {
 
     /** @param existing the existing records */
     public ValidatedRows(
-            ImportTable<W, R> table, SheetFile.Table file, List<R> existing, Calendars calendars, SkippedRows skipped) {
+            RecordTable<W, R> table, SheetFile.Table file, List<R> existing, Calendars calendars, SkippedRows skipped) {
         this.table = table;
         this.calendars = calendars;
         this.cells = new CellReader(calendars, skipped);

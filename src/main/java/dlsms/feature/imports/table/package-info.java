@@ -1,8 +1,7 @@
 /**
- * What all imports share: the queue, column mappings, cells, skipped rows and reports. {@link SeatTable} and
- * {@link PeopleColumns} are here because the other tables use their columns.
+ * What all imports share: the queue, the driver, column mappings, cells, skipped rows and reports.
  *
- * <p>Start with {@link ImportQueue}, which runs each {@link ImportJob}. {@link TableSource} reads the file, and
- * {@link CellReader} its cells.
+ * <p>Start with {@link TableImport}, which runs an {@link ImportTable} in a job of the {@link ImportQueue}.
+ * {@link TableSource} reads the file, and {@link CellReader} its cells.
  */
 package dlsms.feature.imports.table;

@@ -7,6 +7,8 @@ import dlsms.core.model.Actor;
 import dlsms.core.model.OpeningHours;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
+import dlsms.feature.imports.Choices;
+import dlsms.feature.imports.Imports;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.Upload;
 import dlsms.integration.sheet.Mapping;
@@ -63,9 +65,12 @@ class HoursImportsTest {
     }
 
     private ImportReport take(byte[] file, boolean previewOnly) {
-        return ok(one.hoursImports
+        return ok(one.imports
                 .importFile(
-                        call(), new Upload(ByteString.copyFrom(file), ""), new HoursImports.Options(previewOnly, false))
+                        call(),
+                        Imports.Kind.OPENING_HOURS,
+                        new Upload(ByteString.copyFrom(file), ""),
+                        Choices.NONE.toOptions(previewOnly))
                 .join());
     }
 
@@ -94,7 +99,7 @@ class HoursImportsTest {
         assertThat(take(file, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 2, 0, 0));
 
         for (boolean excel : List.of(true, false)) {
-            byte[] exported = ok(one.hoursImports.export(call(), excel).join());
+            byte[] exported = ok(one.exports.openingHours(call(), excel).join());
             ImportReport again = take(exported, false);
             assertThat(again.problems()).isEmpty();
             assertThat(again.changes()).isEmpty();
@@ -229,10 +234,11 @@ class HoursImportsTest {
         assertThat(asked.columns().known()).contains("branch", "day", "opens", "closes");
 
         var said = Map.of("Haus", "branch", "Wann", "day", "Auf", "opens", "Zu", "closes", "Nr", "");
-        var how = new HoursImports.Options(false, false);
-        assertThat(ok(one.hoursImports
+        var how = Choices.IMPORT;
+        assertThat(ok(one.imports
                                 .importFile(
                                         call(),
+                                        Imports.Kind.OPENING_HOURS,
                                         new Upload(
                                                 ByteString.copyFrom(file), "", new Mapping(said, Map.of(), List.of())),
                                         how)
@@ -242,8 +248,12 @@ class HoursImportsTest {
         assertThat(open("2027-03-02")).isEqualTo("[08:00-22:00]");
 
         var wrong = new Mapping(Map.of("Auf", "begins"), Map.of(), List.of());
-        assertThat(one.hoursImports
-                        .importFile(call(), new Upload(ByteString.copyFrom(file), "", wrong), how)
+        assertThat(one.imports
+                        .importFile(
+                                call(),
+                                Imports.Kind.OPENING_HOURS,
+                                new Upload(ByteString.copyFrom(file), "", wrong),
+                                how)
                         .join())
                 .isInstanceOf(Result.Failed.class);
     }
@@ -316,7 +326,7 @@ class HoursImportsTest {
                         .done())
                 .isTrue();
         assertThat(open("2027-03-02")).isEqualTo("[]");
-        byte[] exported = ok(one.hoursImports.export(call(), false).join());
+        byte[] exported = ok(one.exports.openingHours(call(), false).join());
         assertThat(take(exported, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 2, 0, 0));
     }
 

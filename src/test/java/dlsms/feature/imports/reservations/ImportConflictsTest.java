@@ -9,6 +9,7 @@ import dlsms.core.model.Scope;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.feature.imports.Choices;
 import dlsms.feature.imports.Imports;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.Upload;
@@ -28,7 +29,7 @@ class ImportConflictsTest extends ReservationImportFixture {
         ok(propose(ALICE, new LibraryCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(ago(-120), ago(-180)))));
         var closed = ByteString.copyFromUtf8("number,branch,area,closed\n4,Main Library,Silent Study Zone,yes\n");
         assertThat(ok(one.imports
-                                .importFile(call(STAFF), Imports.Kind.SEATS, new Upload(closed, ""), false)
+                                .importFile(call(STAFF), Imports.Kind.SEATS, new Upload(closed, ""), Choices.IMPORT)
                                 .join())
                         .problems())
                 .isEmpty();
@@ -48,9 +49,9 @@ class ImportConflictsTest extends ReservationImportFixture {
                 .extracting(each -> each.row() + " " + each.isLeftOut())
                 .containsExactly("3 false", "4 true", "5 true", "6 true", "7 true", "8 true");
         assertThat(conflicts.get(2).title()).startsWith("Ada Lind at ");
-        choices = new ReservationImports.Options(true, false);
+        choices = new Choices(true, false);
         assertThat(take(table, false).counts().added()).isOne();
-        choices = ReservationImports.Options.DEFAULT;
+        choices = Choices.NONE;
         assertThat(take(table, false).counts()).isEqualTo(new ImportReport.Counts(1, 0, 1, 0, 0));
         assertThat(stored()).hasSize(3).allMatch(each -> each.status() == Reservation.Status.CONFIRMED);
     }
@@ -71,7 +72,7 @@ class ImportConflictsTest extends ReservationImportFixture {
                 STAFF,
                 new LibraryCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60)))));
         take(TITLES + "S2021001,1" + hours(2, 3) + ",confirmed", false);
-        choices = new ReservationImports.Options(true, false);
+        choices = new Choices(true, false);
         take(
                 String.join(
                         "\n",
@@ -93,7 +94,7 @@ class ImportConflictsTest extends ReservationImportFixture {
         String newer = TITLES + row(1, -180, -120, "cancelled") + row(2, -420, -360, "confirmed");
 
         assertThat(take(newer, true).review().conflictCount()).isOne();
-        choices = new ReservationImports.Options(true, true);
+        choices = new Choices(true, true);
         assertThat(take(newer, true).review().conflicts()).isEmpty();
     }
 }

@@ -16,6 +16,7 @@ import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
+import dlsms.feature.imports.Choices;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.integration.sheet.limits.ImportableSize;
 import dlsms.service.Result;
@@ -180,7 +181,7 @@ class ReservationExportTest extends ReservationImportFixture {
 
     private void assertChangesNothing(byte[] file) {
         List<Reservation> before = stored();
-        choices = new ReservationImports.Options(false, true);
+        choices = new Choices(false, true);
         ImportReport report = ok(take(STAFF, file, false));
         assertThat(report.problems()).isEmpty();
         assertThat(report.counts()).isEqualTo(new ImportReport.Counts(0, 0, before.size(), 0, 0));
@@ -229,8 +230,8 @@ class ReservationExportTest extends ReservationImportFixture {
     }
 
     private byte[] export(String first, String last, boolean excel) {
-        return ok(new ReservationImports(one.gateway, one.importQueue)
-                .export(call(STAFF), ok(ReservationExport.Days.of(first, last)), excel)
+        return ok(one.exports
+                .reservations(call(STAFF), ok(ReservationExport.Days.of(first, last)), excel)
                 .join());
     }
 }

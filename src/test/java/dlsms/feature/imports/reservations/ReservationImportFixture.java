@@ -13,6 +13,8 @@ import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
+import dlsms.feature.imports.Choices;
+import dlsms.feature.imports.Imports;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.Upload;
 import dlsms.feature.settings.TimeZones;
@@ -44,7 +46,7 @@ public abstract class ReservationImportFixture {
     public static final String TITLES = "student_id,number,start,end,status\n";
 
     final Instant began = Instant.now().truncatedTo(ChronoUnit.MINUTES);
-    public ReservationImports.Options choices = ReservationImports.Options.DEFAULT;
+    public Choices choices = Choices.NONE;
     public TestNode one;
 
     @BeforeEach
@@ -96,8 +98,12 @@ public abstract class ReservationImportFixture {
     }
 
     Result<ImportReport> take(Actor actor, byte[] file, boolean previewOnly) {
-        return new ReservationImports(one.gateway, one.importQueue)
-                .importFile(call(actor), new Upload(ByteString.copyFrom(file), ""), previewOnly, choices)
+        return one.imports
+                .importFile(
+                        call(actor),
+                        Imports.Kind.RESERVATIONS,
+                        new Upload(ByteString.copyFrom(file), ""),
+                        choices.toOptions(previewOnly))
                 .join();
     }
 

@@ -14,6 +14,7 @@ import dlsms.core.model.command.NameRetentionCommand;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
+import dlsms.feature.imports.Choices;
 import dlsms.feature.imports.Imports;
 import dlsms.feature.imports.table.ImportReport;
 import dlsms.feature.imports.table.Upload;
@@ -224,7 +225,7 @@ class ReservationImportsTest extends ReservationImportFixture {
     void peopleAreFoundByIdEmailOrCardAndOthersCountWithoutAName() {
         var people = ByteString.copyFromUtf8("student_id,name,email,card\nada,Ada,ada@uni.example,0077\n");
         ok(one.imports
-                .importFile(call(STAFF), Imports.Kind.PEOPLE, new Upload(people, ""), false)
+                .importFile(call(STAFF), Imports.Kind.PEOPLE, new Upload(people, ""), Choices.IMPORT)
                 .join());
         String titles = "student_id,email,card,name,number,start,end\n";
         List<String> who = List.of("ada,,,", "old,ADA@uni.example,,", ",,77,", "left,,,", ",,,Ada", ",,,");

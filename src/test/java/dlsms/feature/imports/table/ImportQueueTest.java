@@ -9,6 +9,7 @@ import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Role;
 import dlsms.core.model.value.UserId;
+import dlsms.feature.imports.Choices;
 import dlsms.feature.imports.Imports;
 import dlsms.feature.imports.MissingUserFinder;
 import dlsms.feature.imports.people.PeopleTable;
@@ -70,7 +71,7 @@ class ImportQueueTest {
     @Test
     void importWaitsForItsTurnAndOutlivesItsCaller() {
         occupy(() -> false);
-        var report = imports.importFile(call("term", gone::get), Imports.Kind.PEOPLE, PEOPLE, false);
+        var report = imports.importFile(call("term", gone::get), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT);
         gone.set(true);
         Permit other = permits.acquireUpload();
         other.addBytes(Limit.UPLOAD_BYTES.max());
@@ -96,7 +97,7 @@ class ImportQueueTest {
         gone.set(true);
 
         assertThat(running.join()).isInstanceOf(Result.Failed.class);
-        assertThat(value(imports.importFile(call(""), Imports.Kind.PEOPLE, PEOPLE, true)
+        assertThat(value(imports.importFile(call(""), Imports.Kind.PEOPLE, PEOPLE, Choices.PREVIEW)
                                 .join())
                         .counts()
                         .added())
@@ -108,7 +109,7 @@ class ImportQueueTest {
         var large = occupy(() -> false);
         var person = new Upload(ByteString.copyFromUtf8("id,name\nN3,Cem\n"), "");
 
-        assertThat(value(imports.importFile(call(""), Imports.Kind.PEOPLE, person, false)
+        assertThat(value(imports.importFile(call(""), Imports.Kind.PEOPLE, person, Choices.IMPORT)
                                 .join())
                         .codes())
                 .hasSize(1);
@@ -117,10 +118,11 @@ class ImportQueueTest {
 
     @Test
     void smallImportsDoNotDisplaceTheResultOfALargeOne() {
-        imports.importFile(call("term"), Imports.Kind.PEOPLE, PEOPLE, false).join();
+        imports.importFile(call("term"), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT)
+                .join();
         var person = new Upload(ByteString.copyFromUtf8("id,name\nN3,Cem\n"), "");
         IntStream.range(0, 21)
-                .forEach(at -> imports.importFile(call("form" + at), Imports.Kind.PEOPLE, person, false)
+                .forEach(at -> imports.importFile(call("form" + at), Imports.Kind.PEOPLE, person, Choices.IMPORT)
                         .join());
 
         assertThat(progress("term").step()).isEqualTo(Step.DONE);
@@ -156,13 +158,11 @@ class ImportQueueTest {
 
     @Test
     void importThatFailedPartwayKeepsItsCodesAndIsCompletedOnAnotherNode() {
-        queue.submit(call("term"), "PEOPLE", PEOPLE, false, job -> {
+        queue.submit(call("term"), "PEOPLE", PEOPLE, Choices.IMPORT, job -> {
                     var table = new PeopleTable();
                     var row = new LibraryCommand.UserRow("N1", UserChange.NONE, "");
-                    job.write(
-                            table.command(
-                                    List.of(table.withCode(row, new ImportCodes(one.gateway, job.user(), job.id())))),
-                            "first");
+                    job.write(table.command(
+                            List.of(table.withCode(row, new ImportCodes(one.gateway, job.user(), job.id())))));
                     throw new ImportJob.Stopped(new Failure.NotNow("the disk is full"));
                 })
                 .join();
@@ -172,7 +172,7 @@ class ImportQueueTest {
         List<ImportReport.AccountCode> first =
                 value(elsewhere.codes(call(""), "term").join());
         ImportReport rest = value(elsewhere
-                .importFile(call("term"), Imports.Kind.PEOPLE, PEOPLE, false)
+                .importFile(call("term"), Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT)
                 .join());
 
         assertThat(first).extracting(ImportReport.AccountCode::studentId).containsExactly("N1");
@@ -186,7 +186,7 @@ class ImportQueueTest {
     void waitingImportStopsWhenItsCallersRoleIsWithdrawn() {
         Call byAlice = call("term").withActor(giveAlice(Role.STAFF));
         occupy(() -> false);
-        var report = imports.importFile(byAlice, Imports.Kind.PEOPLE, PEOPLE, false);
+        var report = imports.importFile(byAlice, Imports.Kind.PEOPLE, PEOPLE, Choices.IMPORT);
 
         giveAlice(Role.STUDENT);
         release.countDown();
@@ -197,12 +197,13 @@ class ImportQueueTest {
 
     @Test
     void runningImportStopsBeforeItsNextWriteWhenItsCallersRoleIsWithdrawn() {
-        var report = queue.submit(call("term").withActor(giveAlice(Role.STAFF)), "PEOPLE", PEOPLE, false, job -> {
-            giveAlice(Role.STUDENT);
-            job.write(
-                    new PeopleTable().command(List.of(new LibraryCommand.UserRow("N1", UserChange.NONE, ""))), "first");
-            return ImportReport.ofUnreadableFile("the write was accepted");
-        });
+        var report =
+                queue.submit(call("term").withActor(giveAlice(Role.STAFF)), "PEOPLE", PEOPLE, Choices.IMPORT, job -> {
+                    giveAlice(Role.STUDENT);
+                    job.write(
+                            new PeopleTable().command(List.of(new LibraryCommand.UserRow("N1", UserChange.NONE, ""))));
+                    return ImportReport.ofUnreadableFile("the write was accepted");
+                });
 
         assertThat(report.join()).asString().contains("NOT_ALLOWED");
     }

@@ -1,6 +1,10 @@
-package dlsms.feature.imports.table;
+package dlsms.feature.imports.seats;
 
 import dlsms.core.model.value.TypedText;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.ImportJob;
+import dlsms.feature.imports.table.MangledNumbers;
+import dlsms.feature.imports.table.SeatColumns;
 import dlsms.integration.sheet.SheetFile;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,14 +34,14 @@ final class ExportedSeats {
             return file;
         }
         Set<List<String>> allKeys = file.lines().stream()
-                .map(line -> key(line, line.cell(SeatTable.LABEL)))
+                .map(line -> key(line, line.cell(SeatColumns.LABEL)))
                 .collect(Collectors.toSet());
         Set<List<String>> seenKeys = new HashSet<>();
         Map<Integer, String> newLabelsByRow = new HashMap<>();
         int number = 0;
         for (SheetFile.Line line : file.lines()) {
             number += 1;
-            String label = line.cell(SeatTable.LABEL);
+            String label = line.cell(SeatColumns.LABEL);
             boolean isRepeated = !seenKeys.add(key(line, label));
             boolean isRetired =
                     CellReader.parseBoolean(line.cell(SeatTable.RETIRED)).orElse(false);
@@ -52,7 +56,7 @@ final class ExportedSeats {
             }
         }
         return file.map(line -> newLabelsByRow.containsKey(line.row())
-                ? line.with(SeatTable.NUMBER, "").with(SeatTable.LABEL, newLabelsByRow.get(line.row()))
+                ? line.with(SeatColumns.NUMBER, "").with(SeatColumns.LABEL, newLabelsByRow.get(line.row()))
                 : line);
     }
 
@@ -64,7 +68,7 @@ final class ExportedSeats {
         int number = 0;
         for (SheetFile.Line line : file.lines()) {
             number += 1;
-            if (!MangledNumbers.repairNumber(line.cell(SeatTable.NUMBER)).equals(Integer.toString(number))) {
+            if (!MangledNumbers.repairNumber(line.cell(SeatColumns.NUMBER)).equals(Integer.toString(number))) {
                 return false;
             }
         }
@@ -73,7 +77,7 @@ final class ExportedSeats {
 
     private static List<String> key(SheetFile.Line line, String label) {
         ImportJob.checkCancelled();
-        return Stream.of(line.cell(SeatTable.BRANCH), line.cell(SeatTable.AREA), label)
+        return Stream.of(line.cell(SeatColumns.BRANCH), line.cell(SeatColumns.AREA), label)
                 .map(TypedText::comparisonKey)
                 .toList();
     }

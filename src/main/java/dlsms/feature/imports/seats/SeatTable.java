@@ -1,4 +1,10 @@
-package dlsms.feature.imports.table;
+package dlsms.feature.imports.seats;
+
+import static dlsms.feature.imports.table.SeatColumns.ACTIVE;
+import static dlsms.feature.imports.table.SeatColumns.AREA;
+import static dlsms.feature.imports.table.SeatColumns.BRANCH;
+import static dlsms.feature.imports.table.SeatColumns.LABEL;
+import static dlsms.feature.imports.table.SeatColumns.NUMBER;
 
 import dlsms.core.model.OwnFeatures;
 import dlsms.core.model.Policy;
@@ -17,6 +23,13 @@ import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.TextRule;
 import dlsms.core.model.value.TypedText;
+import dlsms.feature.imports.table.ActiveStatusWords;
+import dlsms.feature.imports.table.CellReader;
+import dlsms.feature.imports.table.ImportReport;
+import dlsms.feature.imports.table.MangledNumbers;
+import dlsms.feature.imports.table.RecordTable;
+import dlsms.feature.imports.table.SeatColumns;
+import dlsms.feature.imports.table.TableSource;
 import dlsms.integration.sheet.Column;
 import dlsms.integration.sheet.RemarkLines;
 import dlsms.integration.sheet.SheetFile;
@@ -41,35 +54,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A spreadsheet of seats. The columns {@code people} and {@code group_room} take precedence over a capacity. */
-public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat> {
+public final class SeatTable implements RecordTable<LibraryCommand.SeatRow, Seat> {
 
-    public static final Column BRANCH = Column.of(
-                    "branch",
-                    "Library",
-                    "Location",
-                    "Bibliothek",
-                    "Zweigstelle",
-                    "Standort",
-                    "Zweigbibliothek",
-                    "图书馆",
-                    "分馆")
-            .asDisplayedText();
-    public static final Column AREA = Column.of("area", "Zone", "Room", "Bereich", "Raum", "Lesesaal", "区域", "阅览室")
-            .asDisplayedText();
-    public static final Column LABEL = Column.of(
-                    "label", "Seat", "Seat label", "Desk", "Platz", "Sitzplatz", "Beschriftung", "座位", "座位号")
-            .asDisplayedText();
-    public static final Column NUMBER =
-            Column.of("number", "Seat number", "Nummer", "Platznummer", "编号").asDisplayedText();
     private static final Column POWER = Column.of("power", "Socket", "Strom", "Steckdose", "电源", "插座");
     private static final Column MONITOR = Column.of("monitor", "Screen", "Bildschirm", "显示器");
     private static final Column CLOSED = Column.of("closed", "Maintenance", "Gesperrt", "Geschlossen", "关闭")
             .withFallbackTitles("Inactive", "Inaktiv");
-
-    /** The opposite of {@link #CLOSED}, as other systems list it. */
-    static final Column ACTIVE = Column.of("active", "Active/Inactive", "Enabled", "Aktiv", "启用")
-            .withFallbackTitles("Status", "状态")
-            .ignoredIfAmbiguous();
 
     /**
      * The column in which LibCal gives the type of a space. A space of the type "container" holds seats and is never
@@ -506,12 +496,7 @@ public final class SeatTable implements ImportTable<LibraryCommand.SeatRow, Seat
 
     @Override
     public String title(Seat seat) {
-        return title(seat, places);
-    }
-
-    public static String title(Seat seat, PlaceDirectory places) {
-        return places.title(Scope.of(seat)) + ", "
-                + (seat.label().isEmpty() ? "number " + seat.number() : seat.label());
+        return SeatColumns.title(seat, places);
     }
 
     @Override

@@ -1,0 +1,2 @@
+/** Imports and exports seats. Start with {@link SeatTable}. */
+package dlsms.feature.imports.seats;
