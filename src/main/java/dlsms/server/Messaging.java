@@ -1,7 +1,7 @@
 package dlsms.server;
 
 import dlsms.core.model.value.MessageChannel;
-import dlsms.core.statemachine.PersonalNotices;
+import dlsms.core.notification.PersonalNotices;
 import dlsms.feature.doctor.DailyChecks;
 import dlsms.feature.messages.MessageQueues;
 import dlsms.feature.messages.delivery.MessageDispatcher;

@@ -8,7 +8,7 @@ import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.state.MessageQueue;
 import dlsms.core.model.value.MessageChannel;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.RuleChange;
+import dlsms.core.notification.RuleChange;
 import dlsms.engine.raft.LogPosition;
 import dlsms.feature.messages.delivery.Mailroom;
 import dlsms.feature.messages.text.MessageContent;

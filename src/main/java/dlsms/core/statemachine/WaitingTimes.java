@@ -23,7 +23,7 @@ final class WaitingTimes {
         if (entry.events().stream().noneMatch(LibraryEvent.WaiterNotified.class::isInstance)) {
             return List.of();
         }
-        Set<WaitlistEntry> withdrawnOffers = PersonalNotices.immediatelyWithdrawnOffers(entry);
+        Set<WaitlistEntry> withdrawnOffers = entry.immediatelyWithdrawnOffers();
         var totals = new DayTotals.Accumulator();
         for (LibraryEvent event : entry.events()) {
             if (event instanceof LibraryEvent.WaiterNotified notified && !withdrawnOffers.contains(notified.entry())) {

@@ -8,7 +8,7 @@ import dlsms.core.model.Webhook;
 import dlsms.core.model.command.MessagingCommand;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.MessageQueue;
-import dlsms.core.statemachine.PersonalNotices;
+import dlsms.core.notification.PersonalNotices;
 import dlsms.feature.messages.delivery.MessageDispatcher;
 import dlsms.feature.messages.delivery.MessageFactory;
 import dlsms.feature.messages.mail.MailSender;

@@ -3,7 +3,7 @@ package dlsms.feature.notices;
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.PersonalNotices;
+import dlsms.core.notification.PersonalNotices;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;

@@ -14,7 +14,7 @@ import dlsms.core.model.value.Behaviour;
 import dlsms.core.model.value.Permission;
 import dlsms.core.model.value.Slot;
 import dlsms.core.model.value.UserId;
-import dlsms.core.statemachine.PersonalNotices;
+import dlsms.core.notification.PersonalNotices;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;

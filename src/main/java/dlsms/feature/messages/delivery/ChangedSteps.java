@@ -16,7 +16,7 @@ import dlsms.core.model.state.Calendars;
 import dlsms.core.model.state.LibraryState;
 import dlsms.core.model.state.RuleBook;
 import dlsms.core.model.state.Timetable;
-import dlsms.core.statemachine.RuleChange;
+import dlsms.core.notification.RuleChange;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

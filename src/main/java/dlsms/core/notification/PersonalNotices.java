@@ -1,4 +1,4 @@
-package dlsms.core.statemachine;
+package dlsms.core.notification;
 
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.AccountDetails;
@@ -18,7 +18,6 @@ import dlsms.core.storage.Outbox;
 import dlsms.engine.raft.LogPosition;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,7 +78,7 @@ public final class PersonalNotices {
     private static List<PersonalNotice> of(OutboxEntry entry, boolean isForMessages) {
         List<PersonalNotice> notices = new ArrayList<>();
         Map<Integer, PersonalNotice> loanNotices = LoanNotices.of(entry);
-        Set<WaitlistEntry> withdrawnOffers = immediatelyWithdrawnOffers(entry);
+        Set<WaitlistEntry> withdrawnOffers = entry.immediatelyWithdrawnOffers();
         for (int i = 0; i < entry.events().size(); i++) {
             var id = new NoticeId(entry.position().index(), i + 1);
             LibraryEvent event = entry.events().get(i);
@@ -482,23 +481,6 @@ public final class PersonalNotices {
                         publicReason(entry),
                         before.periodOrStart(),
                         Optional.empty()));
-    }
-
-    /** Returns the offers that one log entry both makes and withdraws. Their users need not be notified. */
-    static Set<WaitlistEntry> immediatelyWithdrawnOffers(OutboxEntry entry) {
-        Set<WaitlistEntry> newOffers = new LinkedHashSet<>();
-        Set<WaitlistEntry> withdrawn = new LinkedHashSet<>();
-        for (LibraryEvent event : entry.events()) {
-            if (event instanceof LibraryEvent.WaiterNotified notified) {
-                newOffers.add(notified.entry());
-            } else if (event instanceof LibraryEvent.Changed changed
-                    && changed.cause() == Cause.OFFER_WITHDRAWN
-                    && changed.before().orElseThrow() instanceof WaitlistEntry offered
-                    && newOffers.contains(offered)) {
-                withdrawn.add(offered);
-            }
-        }
-        return withdrawn;
     }
 
     private static Optional<PersonalNotice> suspensionNotice(

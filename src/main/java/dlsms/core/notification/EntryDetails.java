@@ -1,4 +1,4 @@
-package dlsms.core.statemachine;
+package dlsms.core.notification;
 
 import dlsms.core.codec.OutboxEntry;
 import dlsms.core.model.Cause;
