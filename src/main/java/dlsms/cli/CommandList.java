@@ -1,5 +1,7 @@
 package dlsms.cli;
 
+import dlsms.training.ToolTrainingCommand;
+import dlsms.training.TrainingCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -52,7 +54,7 @@ final class CommandList {
         COMMANDS_BY_NAME.put("wait", WaitCommand.class);
         COMMANDS_BY_NAME.put("completion", CompletionCommand.class);
         COMMANDS_BY_NAME.put(SampleCommand.NAME, SampleCommand.class);
-        COMMANDS_BY_NAME.put("training", TrainingCommand.class);
+        COMMANDS_BY_NAME.put(TrainingCommand.NAME, TrainingCommand.class);
         COMMANDS_BY_NAME.put(ToolTrainingCommand.NAME, ToolTrainingCommand.class);
         COMMANDS_BY_NAME.put(NodeCommand.NAME, NodeCommand.class);
     }
@@ -91,6 +93,9 @@ final class CommandList {
             case NodeCommand.NAME -> NodeCommand.commandLine();
             case SignInCommand.NAME -> SignInCommand.commandLine();
             case MailCommand.NAME -> MailCommand.commandLine();
+            case TrainingCommand.NAME ->
+                new CommandLine(new TrainingCommand(Main.class, Main::prepareNodeProcess, Main::nodeCommandLine));
+            case ToolTrainingCommand.NAME -> new CommandLine(new ToolTrainingCommand(Main::commandLineFor));
             default -> new CommandLine(COMMANDS_BY_NAME.get(name));
         };
     }

@@ -26,8 +26,7 @@ public final class Main {
     public static void main(String[] arguments) {
         LogLines.install();
         if (arguments.length > 0 && arguments[0].equals(NodeCommand.NAME)) {
-            DnsCache.disable();
-            NodeProcess.installHandlers();
+            prepareNodeProcess();
             NodeProcess.exit(runNode(Arrays.copyOfRange(arguments, 1, arguments.length)));
         }
         String[] rewritten = rewriteHelp(arguments);
@@ -36,6 +35,11 @@ public final class Main {
         System.err.flush();
         // Use halt, because System.exit would scan the whole class path for a System.Logger just to log the exit.
         Runtime.getRuntime().halt(exitCode);
+    }
+
+    static void prepareNodeProcess() {
+        DnsCache.disable();
+        NodeProcess.installHandlers();
     }
 
     /** Turns {@code help seat} into {@code seat --help}. */

@@ -1,4 +1,4 @@
-package dlsms.cli;
+package dlsms.training;
 
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;

@@ -1,4 +1,4 @@
-package dlsms.cli;
+package dlsms.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -39,7 +39,7 @@ class TrainingLoadTest {
             TrainingLoad.Target node = TrainingCommand.target(server, client);
             await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> {
                 new TrainingBrowser(node.httpPort()).signIn(LAST_SAMPLE_STUDENT);
-                return new LocalNodes(List.of(folder)).newestToken().isPresent();
+                return TrainingCommand.readToken(folder.resolve("n1")).isPresent();
             });
 
             List<Callable<Integer>> callers = new TrainingLoad(ROUNDS, Duration.ZERO).createCallers(List.of(node));
@@ -53,6 +53,6 @@ class TrainingLoadTest {
 
     private static LibraryClient client(Server server, Path folder) {
         var settings = ClientSettings.of(List.of(NodeAddress.parse(TrainingCommand.grpcAddress(server))));
-        return new LibraryClient(settings.withToken(new LocalNodes(List.of(folder))::newestToken));
+        return new LibraryClient(settings.withToken(() -> TrainingCommand.readToken(folder.resolve("n1"))));
     }
 }

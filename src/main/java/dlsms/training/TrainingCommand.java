@@ -1,4 +1,4 @@
-package dlsms.cli;
+package dlsms.training;
 
 import dlsms.client.ClientSettings;
 import dlsms.client.ClusterError;
@@ -9,6 +9,7 @@ import dlsms.server.Server;
 import dlsms.server.config.NodeOption;
 import dlsms.server.config.ServerConfig;
 import dlsms.server.exit.ExitCode;
+import dlsms.server.folder.OperatorToken;
 import dlsms.threads.Threads;
 import dlsms.wire.v1.CreateMemberRequest;
 import dlsms.wire.v1.DeleteMemberRequest;
@@ -17,9 +18,12 @@ import dlsms.wire.v1.OperatorServiceGrpc;
 import dlsms.wire.v1.PromoteMemberRequest;
 import dlsms.wire.v1.SeatServiceGrpc;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,8 +38,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -47,7 +53,9 @@ import picocli.CommandLine.Parameters;
  * bin/dlsms} is trained in a separate process.
  */
 @Command(hidden = true, description = "Runs a few nodes for a while, as a training run for the build.")
-final class TrainingCommand implements Callable<Integer> {
+public final class TrainingCommand implements Callable<Integer> {
+
+    public static final String NAME = "training";
 
     private static final int INITIAL_NODE_COUNT = 3;
     private static final int JOINING_NODE_INDEX = INITIAL_NODE_COUNT;
@@ -67,16 +75,26 @@ final class TrainingCommand implements Callable<Integer> {
     @Parameters(index = "1", arity = "0..1", paramLabel = "FILE", description = "the archive for the command-line tool")
     private Path toolArchive;
 
+    private final Class<?> mainClass;
+    private final Runnable prepareProcess;
+    private final Supplier<CommandLine> nodeCommandLine;
     private final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(Threads.named("training").factory());
     private List<Integer> peerPorts = List.of();
 
+    /** The arguments are the parts of the program's start that the cache must cover. */
+    public TrainingCommand(Class<?> mainClass, Runnable prepareProcess, Supplier<CommandLine> nodeCommandLine) {
+        this.mainClass = mainClass;
+        this.prepareProcess = prepareProcess;
+        this.nodeCommandLine = nodeCommandLine;
+    }
+
     @Override
     public Integer call() throws Exception {
-        DnsCache.disable();
-        NodeProcess.installHandlers();
+        prepareProcess.run();
         CompletableFuture.delayedExecutor(RUN_MINUTES_MAX, TimeUnit.MINUTES).execute(TrainingCommand::haltOnTimeout);
-        Main.nodeCommandLine()
+        nodeCommandLine
+                .get()
                 .parseArgs("--id", nodeId(0), "--data", dataFolder(0).toString());
         peerPorts = findFreePorts();
         run();
@@ -200,7 +218,7 @@ final class TrainingCommand implements Callable<Integer> {
                 .filter(option -> !option.startsWith("-XX:AOT"))
                 .forEach(command::add);
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:AOTCacheOutput=" + toolArchive));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), mainClass.getName()));
         command.addAll(
                 List.of(ToolTrainingCommand.NAME, addresses, dataFolder(0).toString()));
         return new ProcessBuilder(command).inheritIO().start().waitFor();
@@ -254,7 +272,19 @@ final class TrainingCommand implements Callable<Integer> {
     }
 
     private Optional<String> token() {
-        return new LocalNodes(List.of(folder)).newestToken();
+        return readToken(dataFolder(0));
+    }
+
+    /** Returns a node's operator token, or empty until the node has written it. */
+    static Optional<String> readToken(Path dataFolder) {
+        try {
+            return Optional.of(Files.readString(dataFolder.resolve(OperatorToken.FILE_NAME))
+                    .strip());
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Waits until the nodes have founded a cluster and written an operator token. */

@@ -1,4 +1,4 @@
-package dlsms.cli;
+package dlsms.training;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;

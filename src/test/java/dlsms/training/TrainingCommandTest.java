@@ -1,4 +1,4 @@
-package dlsms.cli;
+package dlsms.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dlsms.cli;
+package dlsms.training;
 
 import dlsms.server.exit.ExitCode;
 import java.io.PrintWriter;
@@ -6,6 +6,8 @@ import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -14,9 +16,9 @@ import picocli.CommandLine.Parameters;
  * {@link TrainingCommand} starts a temporary cluster and runs this command against it.
  */
 @Command(hidden = true, description = "Runs typical commands against a few nodes, as a training run for the build.")
-final class ToolTrainingCommand implements Callable<Integer> {
+public final class ToolTrainingCommand implements Callable<Integer> {
 
-    static final String NAME = "training-tool";
+    public static final String NAME = "training-tool";
 
     private static final List<String> COMMANDS = List.of(
             "wait",
@@ -37,6 +39,13 @@ final class ToolTrainingCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "FOLDER", description = "the data folder of one of the nodes")
     private String dataDir = "";
 
+    private final Function<String[], CommandLine> commandLineFor;
+
+    /** @param commandLineFor builds the command line for some arguments, as {@code bin/dlsms} does */
+    public ToolTrainingCommand(Function<String[], CommandLine> commandLineFor) {
+        this.commandLineFor = commandLineFor;
+    }
+
     @Override
     public Integer call() {
         for (String command : COMMANDS) {
@@ -49,8 +58,8 @@ final class ToolTrainingCommand implements Callable<Integer> {
         return ExitCode.OK.number();
     }
 
-    private static void execute(String... words) {
+    private void execute(String... words) {
         var nullWriter = new PrintWriter(Writer.nullWriter());
-        Main.commandLineFor(words).setOut(nullWriter).setErr(nullWriter).execute(words);
+        commandLineFor.apply(words).setOut(nullWriter).setErr(nullWriter).execute(words);
     }
 }

@@ -1,0 +1,6 @@
+/**
+ * The training run of the build, from which the JVM learns to start nodes and commands faster.
+ *
+ * <p>Start with {@link TrainingCommand}.
+ */
+package dlsms.training;
