@@ -18,7 +18,7 @@ changed_packages() {
       s@^src/(main|test)/java/dlsms/(.+)/[^/]+$@\2@p
       s@^src/main/resources/dlsms/pages/.*@pages@p
       s@^(nginx[.]conf|compose/.*|package/chart/.*)@front@p
-      s@^bin/.*@process@p
+      s@^(bin|src/test/installation)/.*@process@p
       s@^(src/.*|proto/.*|pom[.]xml)@*@p'
   } | sort -u
 }

@@ -56,7 +56,7 @@ class RemediesTest {
         node.close();
     }
 
-    /** A new command needs a test here, or in bin/lib/years.sh or bin/check-kubernetes if it needs servers. */
+    /** A new command needs a test here, or in src/test/installation if it needs servers. */
     @Test
     void noOtherRemedyHasACommand() {
         assertThat(Stream.of(Remedy.values())

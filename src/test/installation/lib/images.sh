@@ -126,7 +126,8 @@ start_engine_with_images() {
 images_archive() {
   local inputs
   mapfile -t inputs < <(sed -n 's/^!//p' compose/Dockerfile.dockerignore)
-  inputs+=(compose/Dockerfile bin/lib/images.sh ':!docs/using/rules') # the last is a link to a folder of src/main
+  inputs+=(compose/Dockerfile src/test/installation/lib/images.sh)
+  inputs+=(':!docs/using/rules') # a link to a folder of src/main
   echo "$work/images-$(git ls-files -z "${inputs[@]}" | xargs -0 sha256sum |
     sha256sum | cut -c1-16).tar"
 }
