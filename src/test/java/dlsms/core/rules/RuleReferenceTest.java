@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the reference of booking rules, and generates the table of their checks. Ranges come from {@link BookingRule},
- * defaults from the API's comments, and topics and labels from the staff page.
+ * Checks the reference of booking rules, and generates the table of their checks. Defaults come
+ * from the API's comments, and topics and labels from the staff page.
  */
 class RuleReferenceTest {
     private static final Path REFERENCE = Path.of("docs/reference/rules.md");
@@ -106,9 +106,6 @@ class RuleReferenceTest {
     /** @param properties the rule's entry in the catalogue */
     private void assertDescribes(String row, BookingRule rule, String properties) {
         assertThat(row).startsWith("| " + text("rules.label-" + rule.field()) + " `" + rule.field() + "` | ");
-        if (rule.kind() == BookingRule.Kind.NUMBER) {
-            assertThat(row).containsPattern(String.format(Locale.ROOT, " %,d–%,d[ ,.](?!\\d)", rule.min(), rule.max()));
-        }
         Optional<String> defaultValue = firstGroup(DEFAULT_IN_API, apiComment(rule))
                 .or(() -> firstGroup(DEFAULT_IN_CATALOGUE, properties).map(number -> number.replace('_', ',')));
         assertThat(firstGroup(DEFAULT_IN_REFERENCE, row)).as(row).isEqualTo(defaultValue);

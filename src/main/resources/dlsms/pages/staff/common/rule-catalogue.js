@@ -2,6 +2,7 @@
 
 import { formatMinutes, formatWeekday } from '../../shared/base/times.js';
 import { locale, toSearchText, say, texts } from '../../shared/base/words.js';
+import { ranges } from './rule-ranges.js';
 
 /** @typedef {import('../../shared/base/words.js').Text} Text */
 /** @typedef {string | number | boolean | undefined} Value */
@@ -27,8 +28,8 @@ import { locale, toSearchText, say, texts } from '../../shared/base/words.js';
 
 const unitMinutes = { minute: 1, hour: 60, day: 1_440 };
 
-/** @param {Unit[]} [units] @param {Unit} [unit] @returns {(min: number, max: number) => Rule} */
-const numberIn = (units, unit) => (min, max) => ({ kind: 'number', min, max, units, unit });
+/** @param {Unit[]} [units] @param {Unit} [unit] @returns {Rule} */
+const numberIn = (units, unit) => ({ kind: 'number', units, unit });
 
 const number = numberIn();
 const shortDuration = numberIn(['minute', 'hour'], 'minute');
@@ -56,68 +57,68 @@ const list = (example) => ({ kind: 'list', example });
 /** @type {Record<string, Record<string, Rule>>} */
 export const topics = {
   length: {
-    minutes_min: zeroOrUnset(limit(shortDuration(0, 1_440))),
-    minutes_max: { ...seatTime(1, 1_440), byDefault: 1_440 },
+    minutes_min: zeroOrUnset(limit(shortDuration)),
+    minutes_max: { ...seatTime, byDefault: 1_440 },
     slots: list('08:00-13:00, 13:00-18:00'),
-    start_step_minutes: shortDuration(1, 1_440),
-    length_step_minutes: shortDuration(1, 1_440),
-    extend_within_minutes: { ...shortDuration(0, 1_440), unset: 'rules.any-time', zeroIsUnset: true },
-    extensions_max: limit(number(0, 100)),
-    extra_minutes: { ...seatTime(0, 1_440), needs: 'minutes_max', zeroIsUnset: true },
+    start_step_minutes: shortDuration,
+    length_step_minutes: shortDuration,
+    extend_within_minutes: { ...shortDuration, unset: 'rules.any-time', zeroIsUnset: true },
+    extensions_max: limit(number),
+    extra_minutes: { ...seatTime, needs: 'minutes_max', zeroIsUnset: true },
   },
   limits: {
-    day_minutes_max: limit(seatTime(1, 1_500)),
-    day_reservations_max: limit(number(1, 1_000)),
-    week_minutes_max: limit(seatTime(1, 10_080)),
-    week_reservations_max: limit(number(1, 1_000)),
+    day_minutes_max: limit(seatTime),
+    day_reservations_max: limit(number),
+    week_minutes_max: limit(seatTime),
+    week_reservations_max: limit(number),
     week_start: { ...oneOf(1, 2, 3, 4, 5, 6, 7), byDefault: 1 },
-    month_minutes_max: limit(seatTime(1, 44_640)),
-    month_reservations_max: limit(number(1, 1_000)),
-    term_minutes_max: limit(seatTime(1, 527_040)),
-    term_reservations_max: limit(number(1, 10_000)),
+    month_minutes_max: limit(seatTime),
+    month_reservations_max: limit(number),
+    term_minutes_max: limit(seatTime),
+    term_reservations_max: limit(number),
     term_starts: { ...list('04-01, 10-01'), byDefault: '01-01' },
-    open_reservations_max: { ...number(1, 1_000), ...shownDefault(100) },
-    open_minutes_max: limit(seatTime(1, 527_040)),
-    seats_at_a_time_max: { ...number(1, 1_000), ...shownDefault(1) },
-    gap_minutes: zeroOrUnset(shortDuration(0, 1_440)),
+    open_reservations_max: { ...number, ...shownDefault(100) },
+    open_minutes_max: limit(seatTime),
+    seats_at_a_time_max: { ...number, ...shownDefault(1) },
+    gap_minutes: zeroOrUnset(shortDuration),
     sitting_down_is_free: flag,
     no_shows_use_quota: flag,
   },
   ahead: {
-    ahead_days_max: { ...days(0, 366), byDefault: 366 },
+    ahead_days_max: { ...days, byDefault: 366 },
     ahead_from: { kind: 'time', needs: 'ahead_days_max', ...shownDefault('00:00') },
     daily_draw: { ...flag, needs: 'ahead_days_max', brings: { ahead_days_max: 1, ahead_from: '18:00' } },
-    ahead_hours_max: { ...hours(1, 8_784), byDefault: 8_784 },
-    reserve_before_minutes: zeroOrUnset(leadTime(0, 10_080)),
-    reserve_before_days: zeroOrUnset(days(0, 366)),
-    cancel_before_minutes: zeroOrUnset(leadTime(0, 10_080)),
+    ahead_hours_max: { ...hours, byDefault: 8_784 },
+    reserve_before_minutes: zeroOrUnset(leadTime),
+    reserve_before_days: zeroOrUnset(days),
+    cancel_before_minutes: zeroOrUnset(leadTime),
     only_for_now: flag,
     reservation_needed: flag,
   },
   'check-in': {
     check_in_late_minutes: {
-      ...shortDuration(0, 1_440),
+      ...shortDuration,
       ...shownDefault(15),
       zeroIsUnset: true,
       replacedBy: 'no_check_in',
     },
-    check_in_early_minutes: { ...shortDuration(0, 120), byDefault: 0 },
+    check_in_early_minutes: { ...shortDuration, byDefault: 0 },
     no_check_in: flag,
     presence: { ...oneOf('none', 'network', 'code', 'desk'), byDefault: 'none' },
     networks: { ...list('192.0.2.0/24, 2001:db8:7::/48'), needs: 'presence' },
     presence_on_return: { ...flag, needs: 'presence', ...shownDefault(false) },
   },
   breaks: {
-    away_minutes: { ...shortDuration(1, 240), unset: 'rules.no-breaks' },
-    meal_away_minutes: shortDuration(1, 240),
+    away_minutes: { ...shortDuration, unset: 'rules.no-breaks' },
+    meal_away_minutes: shortDuration,
     meal_from: { kind: 'time', needs: 'meal_away_minutes', ...shownDefault('00:00'), replacedBy: 'mealtimes' },
     meal_until: { kind: 'time', needs: 'meal_away_minutes', ...shownDefault('24:00'), replacedBy: 'mealtimes' },
     mealtimes: { ...list('11:00-13:00, 17:00-19:00'), needs: 'meal_away_minutes' },
   },
   'no-shows': {
-    no_shows_max: number(1, 100),
-    no_show_days: { ...days(1, 366), needs: 'no_shows_max', ...shownDefault(30) },
-    pause_days: { ...days(1, 366), needs: 'no_shows_max', ...shownDefault(7) },
+    no_shows_max: number,
+    no_show_days: { ...days, needs: 'no_shows_max', ...shownDefault(30) },
+    pause_days: { ...days, needs: 'no_shows_max', ...shownDefault(7) },
     further_pause_days: { ...list('14, 30'), needs: 'no_shows_max' },
     late_return_counts: flag,
     late_cancel_counts: flag,
@@ -125,8 +126,8 @@ export const topics = {
     pause_only_here: { ...flag, needs: 'no_shows_max' },
   },
   waitlist: {
-    hold_minutes: zeroOrUnset(shortDuration(0, 240)),
-    offer_minutes: { ...shortDuration(0, 1_440), byDefault: 15, replacedBy: 'hold_minutes' },
+    hold_minutes: zeroOrUnset(shortDuration),
+    offer_minutes: { ...shortDuration, byDefault: 15, replacedBy: 'hold_minutes' },
   },
   groups: {
     groups_only: { ...list('doctoral, staff'), unset: 'lending.everybody' },
@@ -134,18 +135,22 @@ export const topics = {
     limits_for_desk_staff: { ...flag, byDefault: true },
   },
   rooms: {
-    people_min: limit(number(1, 1_000)),
-    confirmations_min: zeroOrUnset(number(0, 20)),
-    confirm_minutes: { ...leadTime(1, 10_080), needs: 'confirmations_min', unset: 'rules.until-start' },
-    approval_hours: zeroOrUnset(hours(0, 720)),
-    turnover_minutes: zeroOrUnset(shortDuration(0, 240)),
+    people_min: limit(number),
+    confirmations_min: zeroOrUnset(number),
+    confirm_minutes: { ...leadTime, needs: 'confirmations_min', unset: 'rules.until-start' },
+    approval_hours: zeroOrUnset(hours),
+    turnover_minutes: zeroOrUnset(shortDuration),
     limits_for_guests: flag,
     room_question: { kind: 'text', max: 100 },
   },
 };
 
 /** @type {Record<string, Rule>} */
-export const catalogue = Object.assign({}, ...Object.values(topics));
+export const catalogue = Object.fromEntries(
+  Object.values(topics)
+    .flatMap((rules) => Object.entries(rules))
+    .map(([name, rule]) => [name, { ...rule, ...ranges[name] }]),
+);
 
 export const ruleNames = Object.keys(catalogue);
 
