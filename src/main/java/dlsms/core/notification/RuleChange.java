@@ -12,6 +12,7 @@ import dlsms.core.model.value.NoticeId;
 import dlsms.core.model.value.ReservationId;
 import dlsms.core.model.value.SeatId;
 import dlsms.core.model.value.UserId;
+import dlsms.core.statemachine.CalendarChanges;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package dlsms.feature.messages.delivery;
 
 import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.state.Timetable;
-import dlsms.core.statemachine.RuleChange;
+import dlsms.core.notification.RuleChange;
 import java.util.List;
 
 /** Finds the calendar entries whose title has changed, because their seat has another name or area. */
