@@ -40,6 +40,8 @@ public enum Behaviour {
     NOTICE_DETAILS(Level.SEVEN),
     /** The state records who was emailed which calendar entry, and such an entry follows every change. */
     EMAILED_ENTRIES(Level.SEVEN),
+    /** A seat's note and a new area's name keep their joiners and variation selectors. */
+    JOINERS_IN_TEXTS(Level.SEVEN),
     /** Commands find a place by its current name too, and two places of one parent can't have the same name. */
     PLACE_NAMES(Level.SEVEN),
     /** The time to answer doesn't run out at night, or while the message that announces it is queued. */

@@ -18,26 +18,40 @@ public final class TypedText {
 
     private static final Pattern INVISIBLE_CHARACTERS =
             Pattern.compile("[\\p{Cf}\\p{Cc}\\x{fe00}-\\x{fe0f}\\x{34f}&&[^\\s]]");
+
+    /**
+     * Spares the characters that change how their neighbours look: joiners, variation selectors and the tags of flags.
+     */
+    private static final Pattern MEANINGLESS_CHARACTERS =
+            Pattern.compile("[\\p{Cf}\\p{Cc}\\x{34f}&&[^\\s\\x{200c}\\x{200d}\\x{e0020}-\\x{e007f}]]");
+
     private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Z}]+");
 
     private TypedText() {}
 
     /** Returns the normalized text, preserving letter case. */
     public static String clean(String input) {
-        return clean(input, Normalizer.Form.NFKC);
+        return clean(input, Normalizer.Form.NFKC, INVISIBLE_CHARACTERS);
     }
 
-    /** Like {@link #clean}, but keeps signs such as "²" and "ª". The result is for display, not for comparison. */
+    /**
+     * Like {@link #clean}, but keeps signs such as "²" and "ª", and the joiners that Persian and emoji need. The result
+     * is for display, not for comparison.
+     */
     public static String cleanForDisplay(String input) {
-        return clean(input, Normalizer.Form.NFC);
+        return clean(input, Normalizer.Form.NFC, MEANINGLESS_CHARACTERS);
     }
 
-    private static String clean(String input, Normalizer.Form form) {
+    /** What {@link #cleanForDisplay} returned before {@link Behaviour#JOINERS_IN_TEXTS}. */
+    public static String cleanForDisplayWithoutJoiners(String input) {
+        return clean(input, Normalizer.Form.NFC, INVISIBLE_CHARACTERS);
+    }
+
+    private static String clean(String input, Normalizer.Form form, Pattern removed) {
         if (input.length() > CHARS_MAX || isVisibleAscii(input)) {
             return input;
         }
-        String visibleText =
-                INVISIBLE_CHARACTERS.matcher(Normalizer.normalize(input, form)).replaceAll("");
+        String visibleText = removed.matcher(Normalizer.normalize(input, form)).replaceAll("");
         return WHITESPACE.matcher(visibleText).replaceAll(" ").strip();
     }
 

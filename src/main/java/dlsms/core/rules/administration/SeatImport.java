@@ -119,7 +119,7 @@ final class SeatImport {
         }
         var id = new SeatId(state.lastIds().seat() + 1 + changes.addedCount());
         var blank = new Seat(id, branch, area, false, false, false, "", SeatDetails.DEFAULT);
-        Seat seat = TypedSpelling.keepInTexts(row.change().applyTo(blank), row.change());
+        Seat seat = TypedSpelling.keepInTexts(context, row.change().applyTo(blank), row.change());
         Optional<Outcome.Rejected> refusal = PlaceRules.checkPlaceOf(context, seat);
         if (refusal.isPresent()) {
             return refusal;
