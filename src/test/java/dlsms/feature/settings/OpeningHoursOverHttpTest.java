@@ -220,7 +220,7 @@ class OpeningHoursOverHttpTest extends SingleNodeTestBase {
 
     /** Returns a request with a calendar whose events begin on consecutive days. */
     private static String calendarRequest(LocalDate first, String... events) {
-        var text = new StringBuilder("BEGIN:VCALENDAR\n");
+        var text = new StringBuilder("BEGIN:VCALENDAR\nX-WR-CALNAME:Library closures\n");
         for (int i = 0; i < events.length; i++) {
             text.append("BEGIN:VEVENT\nDTSTART;VALUE=DATE:%s\nSUMMARY:%s\nEND:VEVENT\n"
                     .formatted(first.plusDays(i).toString().replace("-", ""), events[i]));

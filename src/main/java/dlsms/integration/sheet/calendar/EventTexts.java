@@ -5,6 +5,7 @@ import biweekly.property.ValuedProperty;
 import dlsms.integration.sheet.text.CellText;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -42,6 +43,10 @@ record EventTexts(
 
     Stream<String> labels() {
         return Stream.concat(Stream.of(label), categories.stream());
+    }
+
+    boolean hasLabel(Pattern words) {
+        return labels().anyMatch(words.asPredicate());
     }
 
     /** @param categoriesDiffer whether the calendar's categories tell its events apart, and so precede the label */

@@ -54,8 +54,7 @@ public final class HolidayFile {
                         event -> WholeDays.of(event, window.zone()).isEmpty(),
                         Collectors.mapping(EventTexts::of, Collectors.toList())));
         List<EventTexts> texts = textsByIsTimed.get(false);
-        this.calendarKind =
-                HolidayGuess.CalendarKind.of(EventTexts.truncate(name), texts, textsByIsTimed.get(true), closureTitles);
+        this.calendarKind = HolidayGuess.CalendarKind.of(EventTexts.truncate(name), texts, textsByIsTimed.get(true));
         this.categoriesDiffer =
                 texts.stream().map(EventTexts::categories).distinct().count() > 1;
         allEvents.forEach(event -> valueOf(event.entry().getRecurrenceId())

@@ -24,61 +24,56 @@ public enum HolidayGuess {
     OTHER_HOURS,
     /** The event begins or ends during the day. */
     PARTIAL,
-    /** The event is about another place or an activity, or is an unknown one in a mixed calendar. */
+    /** The event is about another place or an activity, or the file doesn't say that it closes the library. */
     UNCLEAR;
 
     private static final int LONG_EVENT_DAYS_MIN = 17;
 
-    /** A calendar with this many different observances, term dates and activities lists more than closures. */
-    private static final int MIXED_CALENDAR_TITLES_MIN = 3;
+    /** A longer event may be a school holiday, so it closes the library only if the file says so. */
+    private static final int HOLIDAY_DAYS_MAX = 4;
 
-    /** The kind of calendar, which decides about the events of which nothing is known. */
+    /** What a calendar says about itself, which decides about the events of which nothing is known. */
     enum CalendarKind {
         /** The calendar marks each holiday, as Apple's Chinese one does. */
         MARKS_HOLIDAYS,
-        /** The calendar's name says that it lists holidays. */
+        /** The calendar labels its public holidays, so its other events are something else. */
+        LABELS_HOLIDAYS,
+        /** The calendar lists holidays, according to its name or because it marks the days that are none. */
         LISTS_HOLIDAYS,
         /** The calendar's name says that it lists closures, so "Spring break" is one. */
         LISTS_CLOSURES,
-        /** The calendar seems to be a library's own list of closures, although its name doesn't say so. */
-        PLAIN_LIST,
-        /** The calendar also lists other things, as an academic calendar does. */
+        /** The calendar may list anything. */
         MIXED;
 
-        /** @param timedEvents the events that cover no whole day, which count as activities unless they are closures */
-        static CalendarKind of(
-                String name, List<EventTexts> events, List<EventTexts> timedEvents, ClosureTitles titles) {
+        /** @param timedEvents the events that cover no whole day */
+        static CalendarKind of(String name, List<EventTexts> events, List<EventTexts> timedEvents) {
             if (Stream.concat(events.stream(), timedEvents.stream())
                     .anyMatch(event -> !event.appleMarker().isEmpty())) {
                 return MARKS_HOLIDAYS;
             }
-            if (matches(HolidayWords.MIXED_CALENDAR, name)) {
+            boolean isMixed = matches(HolidayWords.MIXED_CALENDAR, name);
+            boolean isOfHolidays = matches(HolidayWords.HOLIDAY_CALENDAR, name);
+            if (isOfHolidays && !isMixed && matches(HolidayWords.CLOSURE, name)) {
+                return LISTS_CLOSURES;
+            }
+            boolean hasActivities = !isOfHolidays && (!timedEvents.isEmpty() || matches(HolidayWords.ACTIVITY, name));
+            if (!hasActivities && events.stream().anyMatch(event -> event.hasLabel(HolidayWords.SHORT_PUBLIC_LABEL))) {
+                return LABELS_HOLIDAYS;
+            }
+            if (isMixed) {
                 return MIXED;
             }
-            if (matches(HolidayWords.HOLIDAY_CALENDAR, name)) {
-                return matches(HolidayWords.CLOSURE, name) ? LISTS_CLOSURES : LISTS_HOLIDAYS;
-            }
-            Stream<String> others = events.stream()
-                    .map(EventTexts::title)
-                    .filter(title -> Stream.of(
-                                    HolidayWords.OBSERVANCE_NAME, HolidayWords.TERM_DATE, HolidayWords.ACTIVITY)
-                            .anyMatch(words -> matches(words, title)));
-            Stream<String> timed = timedEvents.stream()
-                    .map(EventTexts::title)
-                    .filter(title ->
-                            !matches(HolidayWords.CLOSURE, title) && !matches(HolidayWords.OTHER_HOURS, title));
-            if (Stream.concat(others, timed).distinct().count() >= MIXED_CALENDAR_TITLES_MIN) {
-                return MIXED;
-            }
-            // Any calendar may have "Christmas Day" or "Closed", but only a list of closures has little else.
-            List<String> all = events.stream().map(EventTexts::title).distinct().toList();
-            long closing = events.stream()
-                    .filter(event -> HolidayGuess.of(event, 1, MIXED, titles).closes())
-                    .map(EventTexts::title)
-                    .distinct()
-                    .count();
-            boolean isOwnList = closing == 0 || closing > 2 * (all.size() - closing);
-            return isOwnList || all.stream().anyMatch(titles::isWorks) ? PLAIN_LIST : MIXED;
+            return isOfHolidays
+                            || events.stream()
+                                            .anyMatch(event ->
+                                                    matches(HolidayWords.GOOGLE_OBSERVANCE, event.description()))
+                                    && !hasActivities
+                    ? LISTS_HOLIDAYS
+                    : MIXED;
+        }
+
+        private boolean listsOnlyDaysOff() {
+            return this == LISTS_HOLIDAYS || this == LISTS_CLOSURES;
         }
     }
 
@@ -132,7 +127,7 @@ public enum HolidayGuess {
         }
         if (event.appleMarker().equals("WORK-HOLIDAY")
                 || matches(HolidayWords.IS_CLOSED, title)
-                || isClosure && (calendar != CalendarKind.MIXED || titles.isPlainClosure(title))) {
+                || isClosure && (calendar.listsOnlyDaysOff() || titles.isPlainClosure(title))) {
             return HOLIDAY;
         }
         return calendar == CalendarKind.MARKS_HOLIDAYS ? OBSERVANCE : ofLabels(event, dayCount, calendar, titles);
@@ -148,9 +143,11 @@ public enum HolidayGuess {
         if (isObservance || matches(HolidayWords.NOT_A_HOLIDAY, texts)) {
             return OBSERVANCE;
         }
-        HolidayGuess guess = matches(HolidayWords.HOLIDAY_LABEL, event.label())
-                ? HOLIDAY
-                : ofName(event, dayCount, calendar, titles);
+        boolean isLabelled = event.hasLabel(HolidayWords.PUBLIC_LABEL)
+                || calendar == CalendarKind.LABELS_HOLIDAYS && event.hasLabel(HolidayWords.SHORT_PUBLIC_LABEL)
+                || matches(HolidayWords.HOLIDAY_LABEL, event.label())
+                        && (dayCount <= HOLIDAY_DAYS_MAX || matches(HolidayWords.CLOSURE, event.label()));
+        HolidayGuess guess = isLabelled ? HOLIDAY : ofName(event, dayCount, calendar, titles);
         // Only a calendar of holidays names regions as a holiday's location. In others, "Oxford, England" is a venue.
         boolean mayListRegions = calendar == CalendarKind.LISTS_HOLIDAYS || !titles.isHoliday(event.title());
         boolean isRegional = matches(HolidayWords.REGIONAL, texts)
@@ -174,11 +171,17 @@ public enum HolidayGuess {
                 && !(calendar == CalendarKind.LISTS_CLOSURES && titles.isPlain(title))) {
             return TERM;
         }
+        boolean isClosure = calendar == CalendarKind.LISTS_CLOSURES
+                || titles.isWorks(title)
+                || event.hasLabel(HolidayWords.CLOSURE);
+        if (calendar == CalendarKind.LABELS_HOLIDAYS && !event.category(true).isEmpty()
+                || dayCount > HOLIDAY_DAYS_MAX && !isClosure) {
+            return UNCLEAR;
+        }
         // In "Public holiday – Diwali", the name need not be known.
         String name = matches(HolidayWords.HOLIDAY_LABEL, title) ? title.split(" [-–] |:", 2)[0] : title;
-        boolean isHoliday =
-                titles.isHoliday(name) || event.labels().anyMatch(label -> matches(HolidayWords.HOLIDAY_LABEL, label));
-        boolean isListed = calendar != CalendarKind.MIXED
+        boolean isHoliday = titles.isHoliday(name) || event.hasLabel(HolidayWords.HOLIDAY_LABEL);
+        boolean isListed = calendar.listsOnlyDaysOff()
                 && event.categories().stream().noneMatch(category -> matches(HolidayWords.ACTIVITY, category));
         return (isHoliday || isListed) && !matches(HolidayWords.ACTIVITY, title) ? HOLIDAY : UNCLEAR;
     }

@@ -37,18 +37,28 @@ final class HolidayWords {
             compile("\\b(?:caf[eé]\\w*|mensa|canteen|rooms?|floor|desk|lift|elevator|entrance|offices?|stacks|road"
                     + "|parking|schools?|catalog\\w*|\\w*(?:raum|saal|garage)|etage|aufzug|eingang|theke|schulen?)\\b");
 
-    /** Matches the label of a public holiday or a closure. */
-    static final Pattern HOLIDAY_LABEL = compile("^(?:public|bank|national|federal|gesetzlicher|statutory|legal)?\\s*"
-            + "(?:holidays?|feiertage?)\\b|法定节假日|公共假[日期]|^(?:library )?clos(?:ed|ures?)$");
+    private static final String PUBLIC = "(?:public|bank|national|federal|gesetzlicher|statutory|legal)";
+
+    /** Matches a label that can only mean a public holiday, unlike "Holidays". */
+    static final Pattern PUBLIC_LABEL = compile("^" + PUBLIC + "\\s*(?:holidays?|feiertage?)\\b|法定节假日|公共假[日期]");
+
+    /** Matches a label such as "public", which means a public holiday only in a calendar that has no activities. */
+    static final Pattern SHORT_PUBLIC_LABEL = compile("^" + PUBLIC + "$");
+
+    /** Matches the label of any kind of holiday, or of a closure. */
+    static final Pattern HOLIDAY_LABEL =
+            compile(PUBLIC_LABEL + "|^(?:holidays?|feiertage?)\\b|^(?:library )?clos(?:ed|ures?)$");
 
     static final Pattern OBSERVANCE_LABEL =
             compile("^(?!.*holiday)(?<kind>(?:\\S+ ){1,2})?(?:observances?|gedenktag)\\b(?! of)"
                     + "|d['’]observance|^season\\b|节气|纪念日");
 
     /** Google Calendar mentions its own name in the description of each observance, in every language. */
+    static final Pattern GOOGLE_OBSERVANCE =
+            compile("google(?!\\.\\w|\\W(?:meet|hangout|chat|map|doc|drive|form|sheet|slide|classroom))");
+
     static final Pattern NOT_A_HOLIDAY = compile("\\b(?:not|no|non|kein|nicht)[ -](?:\\w+ ){0,2}(?:holiday|feiertag"
-            + "|arbeitsfrei)|\\b(?:optional|restricted) holiday|非法定|open as (?:usual|normal)"
-            + "|google(?!\\.\\w|\\W(?:meet|hangout|chat|map|doc|drive|form|sheet|slide|classroom))");
+            + "|arbeitsfrei)|\\b(?:optional|restricted) holiday|非法定|open as (?:usual|normal)|" + GOOGLE_OBSERVANCE);
 
     static final Pattern REGIONAL =
             compile("\\bregional(?:er)?\\b|\\b(?:state|local|provincial) (?:(?:bank |public )?holiday|observance\\b)"

@@ -45,9 +45,10 @@ class HolidayFileTest {
         return found(file.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the dates on which a calendar with these events closes the library. */
+    /** Returns the dates on which these events close the library. The calendar lists closures unless it is named. */
     private static List<String> closed(String... events) {
-        return found(calendar(events)).days().stream()
+        String name = events[0].startsWith("X-WR-CALNAME") ? "" : "X-WR-CALNAME:Library closures\r\n";
+        return found(calendar(name + String.join("", events))).days().stream()
                 .filter(day -> day.guess().closes())
                 .map(day -> day.date().toString())
                 .toList();
@@ -224,16 +225,16 @@ class HolidayFileTest {
                 "REGIONAL | Civic Day (ON) | CATEGORIES:Holidays",
                 "REGIONAL | Civic Day | DESCRIPTION:Bank Holiday - Only in Scotland",
                 "HOLIDAY | Substitute Day | DESCRIPTION:Bank Holiday - A day off only in some years.",
-                "HOLIDAY | Substitute Day | DESCRIPTION:A day off only in some years.",
+                "UNCLEAR | Substitute Day | DESCRIPTION:A day off only in some years.",
                 "HOLIDAY | Charter Day | DESCRIPTION:Federal Holiday - It began as a state holiday in Albany\\, NY.",
-                "HOLIDAY | Charter Day | DESCRIPTION:Observance of the charter's anniversary",
+                "UNCLEAR | Charter Day | DESCRIPTION:Observance of the charter's anniversary",
                 "HOLIDAY | Public holiday – National Day | TRANSP:TRANSPARENT",
                 "HOLIDAY | Public holiday – Diwali | TRANSP:TRANSPARENT",
                 "HOLIDAY | Feiertag - Fronleichnam | TRANSP:TRANSPARENT",
                 "HOLIDAY | Charter Day | DESCRIPTION:Public holiday – National Day",
                 "HOLIDAY | Christmas Day | LOCATION:Oxford\\, England",
                 "HOLIDAY | Christmas Day | DESCRIPTION:Merry Christmas\\, Everyone",
-                "HOLIDAY | Non-working day | TRANSP:TRANSPARENT",
+                "UNCLEAR | Non-working day | TRANSP:TRANSPARENT",
                 "HOLIDAY | Christmas Day | DESCRIPTION:Religious observance",
                 "HOLIDAY | Veterans Day | CATEGORIES:Federal observance",
                 "OBSERVANCE | Ash Wednesday | DESCRIPTION:Religious observance",
@@ -286,7 +287,7 @@ class HolidayFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "Main Library", "Library closures", "Schließtermine der Hochschulbibliothek"})
+    @ValueSource(strings = {"Library closures", "Schließtermine der Hochschulbibliothek"})
     void ownCalendarClosesAllButWhatIsClearlyNoClosure(String name) {
         String[] closures = {
             "Inventory",
@@ -315,21 +316,53 @@ class HolidayFileTest {
     }
 
     @Test
-    void unknownTitleClosesIfNothingElseDoesOrBesideAnInventory() {
-        assertThat(closedTitles("", "Between the years", "Book sale")).containsExactly("Between the years");
-        assertThat(closedTitles("", "Between the years", "Christmas", "Inventory"))
-                .containsExactly("Between the years", "Christmas", "Inventory");
+    void unknownTitleIsUnclearInACalendarThatDoesNotSayWhatItLists() {
+        assertThat(days("Vrije dagen", "Studiedag", "Between the years"))
+                .extracting(HolidayFile.Day::guess)
+                .containsOnly(HolidayGuess.UNCLEAR);
+        assertThat(closedTitles("", "Between the years", "Christmas", "Good Friday", "Inventory"))
+                .containsExactly("Christmas", "Good Friday", "Inventory");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Between the years", "St Andrew’s Day", "Fronleichnam"})
-    void unknownTitleClosesIfOverTwoThirdsOfTheTitlesDo(String title) {
-        assertThat(closedTitles("Calendar", title, "Good Friday", "Christmas Day", "Library closed"))
-                .contains(title);
-        assertThat(closedTitles("Calendar", title, "Good Friday", "Christmas Day", "Christmas Day"))
-                .doesNotContain(title);
-        assertThat(closedTitles("Events", title, "Good Friday", "Christmas Day", "Library closed"))
-                .doesNotContain(title);
+    @CsvSource({
+        "Vrije dagen, TRANSP:OPAQUE",
+        "Vakanties en feestdagen, TRANSP:OPAQUE",
+        ", DESCRIPTION:Holiday",
+        ", CATEGORIES:Holidays"
+    })
+    void weekOfSchoolHolidaysIsUnclear(String name, String line) {
+        String event = event("DTSTART;VALUE=DATE:20270219", "DURATION:P9D", "SUMMARY:Krokusvakantie scholen", line);
+
+        assertThat(found(calendar("X-WR-CALNAME:" + name + "\r\n", event)).days())
+                .extracting(HolidayFile.Day::guess)
+                .containsOnly(HolidayGuess.UNCLEAR);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\r\nDESCRIPTION:", "\r\nCATEGORIES:"})
+    void daysThatTheFileLabelsAsPublicCloseInAnyLanguage(String label) {
+        String[] events = {
+            "Heilige Drei Könige" + label + "public",
+            "Christtag" + label + "PUBLIC",
+            "Children's Day" + label + "Public holiday",
+            "Vatertag" + label + "observance",
+            "Karfreitag" + label + "optional",
+            "Leopoldi" + label + "school"
+        };
+
+        for (String name : List.of("", "Feiertage")) {
+            assertThat(closedTitles(name, events))
+                    .containsExactly("Heilige Drei Könige", "Christtag", "Children's Day");
+        }
+        assertThat(closedTitles("Events", "Poetry slam" + label + "Public")).isEmpty();
+    }
+
+    @Test
+    void otherDaysCloseIfTheCalendarMarksItsObservances() {
+        assertThat(closedTitles(
+                        "Státní svátky", "Den vítězství", "Den matek\r\nDESCRIPTION:Skryjete v Kalendáři Google"))
+                .containsExactly("Den vítězství");
     }
 
     @Test
@@ -342,18 +375,6 @@ class HolidayFileTest {
         assertThat(closedTitles("School holidays", "Święto Konstytucji")).isEmpty();
         assertThat(closedTitles("Holidays in Poland", "Święto Konstytucji", "Halloween", "Earth Day", "Mother's Day"))
                 .containsExactly("Święto Konstytucji");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"Story time/Poetry slam/Yoga, 1", "Closed/Reduced hours/Closing early/Yoga, 2"})
-    void calendarWithSeveralTimedActivitiesIsMixed(String timedTitles, int closedCount) {
-        var file = new StringBuilder(event("DTSTART;VALUE=DATE:20270501", "SUMMARY:Inventory"))
-                .append(event("DTSTART;VALUE=DATE:20270502", "SUMMARY:Jigsaw swap"));
-        for (String title : timedTitles.split("/")) {
-            file.append(event("DTSTART:20270503T100000Z", "DURATION:PT1H", "SUMMARY:" + title));
-        }
-
-        assertThat(closed(file.toString())).hasSize(closedCount);
     }
 
     @Test
