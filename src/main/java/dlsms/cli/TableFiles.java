@@ -85,6 +85,11 @@ final class TableFiles {
         private int titleRow;
 
         @Option(
+                names = "--no-title-row",
+                description = "the file has no titles; map its columns as A, B, C with --column")
+        private boolean noTitleRow;
+
+        @Option(
                 names = "--column",
                 paramLabel = "TITLE=NAME",
                 description = "read a column of the file as NAME, such as Desk=label; an empty NAME ignores it")
@@ -110,7 +115,10 @@ final class TableFiles {
 
         private void addTo(ImportRequest.Builder request) {
             skippedRowsFile.ifPresent(path -> request.setSkipInvalidRows(true).setSkippedRowsFormat(formatOf(path)));
-            request.setEncoding(encoding).setTitleRow(titleRow).putAllFixedValues(fixedValues);
+            request.setEncoding(encoding)
+                    .setTitleRow(titleRow)
+                    .setNoTitleRow(noTitleRow)
+                    .putAllFixedValues(fixedValues);
             columns.forEach((title, name) ->
                     request.addColumns(TableColumn.newBuilder().setTitle(title).setName(name)));
             valueMappings.forEach((word, meaning) -> {
@@ -290,7 +298,12 @@ final class TableFiles {
                     .map(each -> each.getTitle() + "=" + each.getName())
                     .collect(Collectors.joining(
                             ", ", "Columns: ", ". To map the file, use --column, --set and --word.")));
-            if (report.getTitleRowChoicesCount() > 1) {
+            output.printNote("Names: " + String.join(", ", report.getKnownColumnsList()) + ".");
+            if (report.getTitleRowInDoubt()) {
+                output.printNote(
+                        "If row " + report.getTitleRow() + " has the titles, add --title-row " + report.getTitleRow()
+                                + ". If no row has, add --no-title-row, and map the columns as A, B, C.");
+            } else if (report.getTitleRow() > 0 && report.getTitleRowChoicesCount() > 1) {
                 output.printNote(
                         "The titles are from row " + report.getTitleRow() + ". To choose another, use --title-row.");
             }

@@ -61,7 +61,7 @@ class TableFilesTest {
 
         Path hours = Files.writeString(folder.resolve("hours.csv"), "day,opens,closes,Where\nMo,8:00,9:00,Oak");
         var refused = node.type("hours", "import", hours.toString(), "--skip-invalid=" + skipped);
-        assertThat(refused.out()).contains("is it branch or area");
+        assertThat(refused.out()).contains("the library or the area");
         assertThat(refused.err()).doesNotContain("--skip-invalid");
     }
 }

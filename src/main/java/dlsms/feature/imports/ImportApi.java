@@ -145,7 +145,8 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 toColumnMapping(request.getColumnsList()),
                 new LinkedHashMap<>(request.getFixedValuesMap()),
                 words,
-                request.getTitleRow());
+                request.getTitleRow(),
+                !request.getNoTitleRow());
         var skipMode = request.getSkippedRowsFormat() == ExportRequest.Format.CSV
                 ? Upload.InvalidRows.SKIP_TO_CSV
                 : Upload.InvalidRows.SKIP_TO_XLSX;
@@ -279,6 +280,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .setUnchanged(report.counts().unchanged())
                 .setMissing(report.counts().missing())
                 .setProblemCount(report.counts().problems())
+                .setProblemRowCount(report.counts().problemRows())
                 .setSkippedCount(report.counts().skipped())
                 .addAllSkippedRows(toProblemMessages(report.skipped().reasons()))
                 .setSkippedRowsFile(report.skipped().file())
@@ -316,6 +318,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .forEach((row, text) ->
                         message.addTitleRowChoicesBuilder().setRow(row).setText(text));
         return message.setTitleRow(report.columns().titleRow().number())
+                .setTitleRowInDoubt(report.columns().titleRow().isInDoubt())
                 .addAllKnownColumns(report.columns().known())
                 .build();
     }

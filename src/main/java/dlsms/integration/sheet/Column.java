@@ -89,6 +89,15 @@ public record Column(
         return new Column(name, titles, fallbackTitles, proposedTitles, isIgnoredIfAmbiguous, Content.DATES);
     }
 
+    /** Returns how a sentence names the column, which is also one of its titles. */
+    public String displayName() {
+        return switch (name) {
+            case "branch" -> "library";
+            case "student_id" -> "student ID";
+            default -> name.replace('_', ' ');
+        };
+    }
+
     private static Set<String> normalizeTitles(Stream<String> titles) {
         return titles.map(Column::key).collect(Collectors.toUnmodifiableSet());
     }

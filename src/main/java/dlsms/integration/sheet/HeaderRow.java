@@ -208,11 +208,11 @@ final class HeaderRow {
             boolean isJoined = mappedPositions.containsAll(positions)
                     && positions.stream().map(normalizedTitles::get).distinct().count() == positions.size();
             if (positions.size() > 1 && !isJoined) {
-                return Optional.of("two columns are titled as '" + name + "': "
+                return Optional.of("several columns have the same meaning: "
                         + positions.stream()
                                 .map(position -> "'" + titles.get(position) + "'")
                                 .collect(Collectors.joining(" and "))
-                        + ". Give those that mean something else another title");
+                        + ". Ignore or rename all but one of them");
             }
         }
         return Optional.empty();

@@ -21,8 +21,14 @@ import java.util.stream.Stream;
  * @param columns maps titles in the file to column names; an empty name means that the column is ignored
  * @param fixedValues the values for all rows, by column name
  * @param titleRow the number of the row that has the titles, or 0 to detect it
+ * @param hasTitles false if no row has titles. The columns are then titled A, B, C, as in a spreadsheet
  */
-public record Mapping(Map<String, String> columns, Map<String, String> fixedValues, List<Word> words, int titleRow) {
+public record Mapping(
+        Map<String, String> columns,
+        Map<String, String> fixedValues,
+        List<Word> words,
+        int titleRow,
+        boolean hasTitles) {
 
     public static final Mapping NONE = new Mapping(Map.of(), Map.of(), List.of());
 
@@ -36,7 +42,7 @@ public record Mapping(Map<String, String> columns, Map<String, String> fixedValu
     public record Word(String column, String word, String meaning) {}
 
     public Mapping(Map<String, String> columns, Map<String, String> fixedValues, List<Word> words) {
-        this(columns, fixedValues, words, 0);
+        this(columns, fixedValues, words, 0, true);
     }
 
     /** Returns the refusal if the mapping exceeds a limit. */

@@ -47,13 +47,14 @@ public sealed interface SheetFile {
      *
      * @param number the number of the row that was read as the titles, or 0 if there is none
      * @param choices the beginning of each row near the top, by row number
+     * @param isInDoubt whether the row may be the first entry of a list without titles, and the user hasn't said
      */
-    record TitleRow(int number, SortedMap<Integer, String> choices) {
+    record TitleRow(int number, SortedMap<Integer, String> choices, boolean isInDoubt) {
 
-        public static final TitleRow NONE = new TitleRow(0, Collections.emptySortedMap());
+        public static final TitleRow NONE = new TitleRow(0, Collections.emptySortedMap(), false);
 
         public TitleRow withoutChoices() {
-            return new TitleRow(number, NONE.choices());
+            return new TitleRow(number, NONE.choices(), isInDoubt);
         }
     }
 
@@ -166,6 +167,14 @@ public sealed interface SheetFile {
                     shiftedRows,
                     titleRow,
                     dateOrder);
+        }
+
+        /** Returns the table with a further column, whose cells derive from the other cells of their row. */
+        public Table withDerivedColumn(Column column, Function<Map<String, String>, String> cell) {
+            return withEditedCells(
+                    Stream.concat(columns.stream(), Stream.of(column.name())).toList(),
+                    titles,
+                    cells -> cells.put(column.name(), cell.apply(cells)));
         }
 
         /** @param edit changes a copy of a line's cells whenever the line is read */

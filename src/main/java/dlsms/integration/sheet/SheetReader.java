@@ -23,8 +23,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads tables from Excel files, or from text files with any separator. Titles and notes may
@@ -73,6 +75,27 @@ public final class SheetReader {
         return new SheetReader(knownColumns, keyColumns, chosen, productMappings);
     }
 
+    /**
+     * Returns a reader that also accepts labels as fallback titles, except those that are a title already.
+     *
+     * @param labels returns the labels for a column's name
+     */
+    public SheetReader withLabels(Function<String, Stream<String>> labels) {
+        Set<String> taken = knownColumns.stream()
+                .flatMap(column -> Stream.of(column.titles(), column.fallbackTitles(), column.proposedTitles()))
+                .flatMap(Set::stream)
+                .collect(Collectors.toSet());
+        List<Column> columns = knownColumns.stream()
+                .map(column -> column.withFallbackTitles(Stream.concat(
+                                column.fallbackTitles().stream(),
+                                labels.apply(column.name())
+                                        .map(Column::key)
+                                        .filter(key -> !key.isEmpty() && !taken.contains(key)))
+                        .toArray(String[]::new)))
+                .toList();
+        return new SheetReader(columns, keyColumns, mapping, products);
+    }
+
     /** Returns the names of the columns that a table may have. */
     public List<String> columnNames() {
         return knownColumns.stream().map(Column::name).toList();
@@ -106,19 +129,21 @@ public final class SheetReader {
      * A candidate header row.
      *
      * @param formattedPositions the positions of the columns that are read as their number formats show them
+     * @param hasMappedValue whether the user has mapped a title that looks like one of its column's values
      */
     private record Header(
             RawRows rows,
             SheetFile.TitleRow titleRow,
             RawRows.Row titleCells,
             HeaderRow headerRow,
-            List<Integer> formattedPositions) {
+            List<Integer> formattedPositions,
+            boolean hasMappedValue) {
 
         /** Reads the rows below the header, except empty rows and the headers that reports repeat on each page. */
         Optional<RawRows.Failure> readData(Predicate<RawRows.Row> visitor) throws IOException {
             return rows.read(row -> row.number() <= titleCells.number()
                     || row.cells().isEmpty()
-                    || row.cells().equals(headerRow.titles())
+                    || titleCells.number() > 0 && row.cells().equals(headerRow.titles())
                     || visitor.test(row.withFormatsApplied(formattedPositions)));
         }
 
@@ -141,7 +166,7 @@ public final class SheetReader {
     public SheetFile read(byte[] file, Optional<Charset> encoding) {
         if (isOldExcel(file)) {
             return new SheetFile.Unreadable(
-                    "this is a file of an old Excel, or has a password: save it as .xlsx or as CSV without one");
+                    "this is an old Excel file, or it has a password: save it as .xlsx or CSV, without a password");
         }
         var budget = new ReadBudget();
         try {
@@ -154,7 +179,7 @@ public final class SheetReader {
             return new SheetFile.Unreadable(
                     e.getMessage(), new LinkedHashMap<>(), SheetFile.TitleRow.NONE, e.needsEncoding());
         } catch (IOException e) {
-            return new SheetFile.Unreadable("this is no table that Excel has written, or it is damaged");
+            return new SheetFile.Unreadable("this file is not an Excel workbook, or it is damaged");
         }
     }
 
@@ -212,7 +237,7 @@ public final class SheetReader {
         if (bestCandidates.size() > 1 && !sheetsWithData.isEmpty()) {
             return new SheetFile.Unreadable("several sheets have such a table: "
                     + bestCandidates.stream().map(RawRows::format).collect(Collectors.joining("; "))
-                    + ". Save the one that is meant as a file of its own");
+                    + ". Save the sheet that you want to import as a separate file");
         }
         return readTable(bestCandidates.getFirst(), unreadSheetsRemark(sheets, bestCandidates.getFirst()), budget);
     }
@@ -234,9 +259,13 @@ public final class SheetReader {
     private List<RawRows> findBestCandidates(List<RawRows> candidates) throws IOException {
         var byColumnCount = new TreeMap<Integer, List<RawRows>>();
         for (RawRows rows : candidates) {
+            // Without titles, the best separator is the one that gives the most columns.
             findHeader(rows)
-                    .ifPresent(header -> byColumnCount
-                            .computeIfAbsent(header.headerRow().columns().size(), count -> new ArrayList<>())
+                    .map(header -> mapping.hasTitles()
+                            ? header.headerRow().columns().size()
+                            : header.headerRow().titles().size())
+                    .ifPresent(columnCount -> byColumnCount
+                            .computeIfAbsent(columnCount, count -> new ArrayList<>())
                             .add(rows));
         }
         return byColumnCount.isEmpty() ? List.of() : byColumnCount.lastEntry().getValue();
@@ -268,14 +297,17 @@ public final class SheetReader {
             return new SheetFile.Unreadable("row " + mapping.titleRow()
                     + " can't have the titles: it is empty, or not among the first " + HEADER_SEARCH_ROWS + " rows");
         }
-        String name = keyColumns.getFirst().name();
+        Column key = keyColumns.getFirst();
+        String missing = mapping.fixedValues().containsKey(key.name())
+                ? "none of the column titles is known"
+                : "the column '" + key.displayName() + "' is missing";
         return new SheetFile.Unreadable(
-                (hasKeyElsewhere
-                                ? "row " + titleRow.number() + " is read as the titles, and lacks"
-                                : "none of the first " + HEADER_SEARCH_ROWS + " rows has")
-                        + " the title of a column"
-                        + (mapping.fixedValues().containsKey(name) ? "" : " '" + name + "'") + ". Titles are "
-                        + String.join(", ", columnNames()),
+                (hasKeyElsewhere ? "row " + titleRow.number() + " is read as the titles, and " : "") + missing
+                        + ": match the file's columns"
+                        + (mapping.hasTitles()
+                                ? ", or correct their titles, which must be in the first " + HEADER_SEARCH_ROWS
+                                        + " rows"
+                                : ""),
                 titles,
                 titleRow);
     }
@@ -297,14 +329,16 @@ public final class SheetReader {
     private Optional<Header> chooseHeader(RawRows rows, List<RawRows.Row> top) {
         var choices = new TreeMap<Integer, String>();
         top.stream().filter(row -> !row.cells().isEmpty()).forEach(row -> choices.put(row.number(), beginningOf(row)));
-        return new TitleRowFinder(top, this::parseHeaderRow).find(mapping).map(row -> {
+        var finder = new TitleRowFinder(top, this::parseHeaderRow);
+        return finder.find(mapping).map(row -> {
             HeaderRow titles = parseHeaderRow(row.cells(), mapping);
             return new Header(
                     rows,
-                    new SheetFile.TitleRow(row.number(), choices),
+                    new SheetFile.TitleRow(row.number(), choices, finder.isInDoubt(row, mapping)),
                     row,
                     titles,
-                    positionsOf(Column.Content.AS_SHOWN, titles));
+                    positionsOf(Column.Content.AS_SHOWN, titles),
+                    finder.hasMappedValue(row, mapping));
         });
     }
 
@@ -316,12 +350,19 @@ public final class SheetReader {
     }
 
     private HeaderRow parseHeaderRow(List<String> titles, Mapping chosen) {
-        return new HeaderRow(titles, knownColumns, keyColumns, chosen, products);
+        return new HeaderRow(titles, mapping.hasTitles() ? knownColumns : List.of(), keyColumns, chosen, products);
     }
 
     private SheetFile readTable(RawRows rows, String remark, ReadBudget budget) throws IOException {
         Header header = findHeader(rows).orElseThrow();
         HeaderRow top = header.headerRow();
+        if (header.hasMappedValue()) {
+            return new SheetFile.Unreadable(
+                    "row " + header.titleRow().number() + " ('" + beginningOf(header.titleCells())
+                            + "') looks like an entry. Say whether it has the column titles, or the file has none",
+                    top.namesByTitle(),
+                    header.titleRow());
+        }
         var lines = new PackedLines(top.titles(), top.columns(), top.ignoredTitles(), budget);
         List<Integer> datePositions = positionsOf(Column.Content.DATES, top);
         var swapDetector = new SwappedDateDetector();
@@ -341,7 +382,11 @@ public final class SheetReader {
         if (failure.isPresent()) {
             return new SheetFile.Unreadable(failure.get().message());
         }
-        String rowRemarks = formatRowsRemark("including the hidden or filtered", hiddenRows)
+        String titleRemark = header.titleRow().isInDoubt()
+                ? ", with row " + header.titleRow().number() + " ('" + beginningOf(header.titleCells()) + "') as titles"
+                : "";
+        String rowRemarks = titleRemark
+                + formatRowsRemark("including the hidden or filtered", hiddenRows)
                 + formatRowsRemark("with more cells than titles in", extraCells.suspiciousRows())
                 + swapDetector.yearFirstWarning();
         return top.checkDuplicates()

@@ -3,6 +3,7 @@ package dlsms.integration.sheet;
 import dlsms.integration.sheet.text.RawRows;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -21,6 +22,8 @@ final class TitleRowFinder {
 
     /** The number of rows below a candidate that show what its columns hold. */
     private static final int SAMPLED_ROWS = 2;
+
+    private static final int LETTERS = 26;
 
     private final List<RawRows.Row> rows;
     private final BiFunction<List<String>, Mapping, HeaderRow> parser;
@@ -50,6 +53,9 @@ final class TitleRowFinder {
         if (skippedRowsTitles.isPresent()) {
             return skippedRowsTitles;
         }
+        if (!mapping.hasTitles()) {
+            return rows.isEmpty() ? Optional.empty() : Optional.of(columnLetters());
+        }
         if (mapping.titleRow() > 0) {
             return rows.stream()
                     .filter(row -> row.number() == mapping.titleRow())
@@ -59,6 +65,56 @@ final class TitleRowFinder {
                 .mapToObj(this::toCandidate)
                 .reduce((earlier, later) -> isHeadingAbove(earlier, later) ? later : earlier)
                 .map(detected -> findRowWithMappedTitles(detected.row(), mapping));
+    }
+
+    /** Returns a row 0 that titles the columns as a spreadsheet does. */
+    private RawRows.Row columnLetters() {
+        int width = rows.stream()
+                .mapToInt(row -> Math.max(row.cells().size(), row.fieldCount()))
+                .max()
+                .orElseThrow();
+        List<String> letters =
+                IntStream.range(0, width).mapToObj(TitleRowFinder::letters).toList();
+        return new RawRows.Row(0, letters, Map.of(), false, rows.getFirst().fieldCount());
+    }
+
+    private static String letters(int position) {
+        return (position < LETTERS ? "" : letters(position / LETTERS - 1)) + (char) ('A' + position % LETTERS);
+    }
+
+    /** Returns whether the detected row may be an entry: it has no known title, or the user has mapped a value. */
+    boolean isInDoubt(RawRows.Row titles, Mapping mapping) {
+        return isDetected(titles, mapping)
+                && (parser.apply(titles.cells(), Mapping.NONE).columns().isEmpty() || hasMappedValue(titles, mapping));
+    }
+
+    /** Returns whether the user has mapped a title of the detected row that resembles a cell below it. */
+    boolean hasMappedValue(RawRows.Row titles, Mapping mapping) {
+        Set<Integer> known =
+                parser.apply(titles.cells(), Mapping.NONE).columns().keySet();
+        return isDetected(titles, mapping)
+                && parser.apply(titles.cells(), mapping).columns().keySet().stream()
+                        .filter(position -> !known.contains(position))
+                        .anyMatch(position -> rows.stream()
+                                .filter(row -> row.number() > titles.number()
+                                        && !row.cells().equals(titles.cells()))
+                                .anyMatch(row -> shapeOf(row.cell(position)).equals(shapeOf(titles.cell(position)))));
+    }
+
+    private static boolean isDetected(RawRows.Row titles, Mapping mapping) {
+        return mapping.hasTitles()
+                && mapping.titleRow() == 0
+                && !titles.cells().contains(SkippedRowsFile.REASON_COLUMN_TITLE);
+    }
+
+    /** Returns what the values of one column have in common: being an address, or the pattern of letters and digits. */
+    private static String shapeOf(String cell) {
+        if (cell.indexOf('@') > 0) {
+            return "@";
+        }
+        return DIGITS.matcher(cell).find()
+                ? DIGITS.matcher(cell).replaceAll("0").replaceAll("\\p{L}+", "a")
+                : cell;
     }
 
     private Candidate toCandidate(int index) {

@@ -71,7 +71,7 @@ class ImportsTest {
         var closed =
                 "branch,number,area,closed_from,closed_until,reason\nMain Library,1,Silent Study Zone,%s,%s,Painters\n";
         ImportReport wrong = take(Imports.Kind.SEATS, bytes(closed.formatted("", "2030-03-01")), true);
-        assertThat(wrong.problems().getFirst().text()).contains("needs both");
+        assertThat(wrong.problems().getFirst().text()).contains("has an end, but no start");
         assertThat(take(Imports.Kind.SEATS, bytes(closed.formatted("soon", "later")), true)
                         .problems())
                 .hasSize(2);
@@ -162,7 +162,7 @@ class ImportsTest {
                 .containsExactly(3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14);
         assertThat(report.problems())
                 .extracting(ImportReport.Problem::text)
-                .anyMatch(text -> text.contains("there is 0042"));
+                .anyMatch(text -> text.contains("0042 exists"));
         assertThat(report.done()).isFalse();
         assertThat(take(Imports.Kind.PEOPLE, bytes("id\nN1\n"), true).counts().added())
                 .isEqualTo(1);
@@ -198,7 +198,7 @@ class ImportsTest {
                         .problems())
                 .singleElement()
                 .asString()
-                .contains("is not 1 to 10000");
+                .contains("must be a number from 1 to 10000");
 
         take(Imports.Kind.SEATS, bytes(file.replace("7500;", "7500;10000")), false);
         assertThat(take(Imports.Kind.SEATS, bytes(file.replace("7500;", ";")), false)
@@ -248,8 +248,8 @@ class ImportsTest {
         assertThat(changed.problems())
                 .extracting(ImportReport.Problem::text)
                 .satisfiesExactly(
-                        zeros -> assertThat(zeros).contains("there is 001"),
-                        date -> assertThat(date).contains("is a date"));
+                        zeros -> assertThat(zeros).contains("001 exists"),
+                        date -> assertThat(date).contains("into a date"));
         assertThat(take(Imports.Kind.SEATS, bytes("branch,area,label\nAnnex,Attic,1\n"), true)
                         .problems())
                 .isEmpty();

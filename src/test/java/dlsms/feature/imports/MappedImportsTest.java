@@ -112,7 +112,7 @@ class MappedImportsTest {
         assertThat(preview("seats", "Haus,Desk\na,b", "").get("columns").toString())
                 .contains("Haus", "label");
         assertThat(problems(preview("seats", "Name,Enabled,Description,Capacity\nR1,,,6", "")))
-                .contains("'branch'", "fixed value");
+                .contains("'library'", "one value for all rows");
     }
 
     @Test
@@ -237,10 +237,10 @@ class MappedImportsTest {
         String id = added.replaceFirst(".*number: ([0-9]+),.*", "$1");
         String byId = "Seat number,power\n" + id + ",yes";
         assertThat(rows(preview("seats", byId, place))).containsExactly("Elm, Numbered, 1; power: no → yes");
-        assertThat(problems(preview("seats", byId + "\n9999,yes", place))).contains("map it");
+        assertThat(problems(preview("seats", byId + "\n9999,yes", place))).contains("match it");
 
         store("seats", "label\n" + id, place);
-        assertThat(problems(preview("seats", byId, place))).contains("map it");
+        assertThat(problems(preview("seats", byId, place))).contains("match it");
         assertThat(rows(preview("seats", byId.replace("Seat number", "number"), place))
                         .getFirst())
                 .startsWith("Elm, Numbered, 1;");
@@ -253,7 +253,7 @@ class MappedImportsTest {
                         .startsWith("Elm, Numbered, " + label + ";"));
 
         String history = "id,Seat number,start,end,status\nalind,2,2025-03-03 09:00,11:00,completed";
-        assertThat(problems(preview("reservations", history, ""))).contains("map it");
+        assertThat(problems(preview("reservations", history, ""))).contains("match it");
         assertThat(rows(preview("reservations", history, place)).getFirst()).contains("Elm, Numbered, 2;");
     }
 
@@ -652,7 +652,7 @@ class MappedImportsTest {
     })
     void labelIsRefusedOnlyIfASpreadsheetWritesDatesSo(String label, boolean isAccepted) {
         assertThat(problems(preview("seats", "branch,area,label\nOak,Hall," + label, ""))
-                        .contains("is a date"))
+                        .contains("into a date"))
                 .isNotEqualTo(isAccepted);
     }
 

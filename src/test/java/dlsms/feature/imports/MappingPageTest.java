@@ -74,6 +74,48 @@ class MappingPageTest {
         browser.awaitNo("dialog .proposal");
     }
 
+    @Test
+    void listWithoutTitlesKeepsItsFirstPersonAndTheCorrectedFileKeepsItsMatches(@TempDir Path folder)
+            throws IOException {
+        Path file = Files.writeString(folder.resolve("list.csv"), "70011,Mira,no\n70012,Jonas,no\n,Lea,perhaps\n");
+        browser.open(node.uri("/staff#people"));
+        browser.pressText("Import");
+        browser.find("#table").upload(file);
+        browser.await("dialog .title-question", "70011, Mira");
+        browser.picture(Librarian.PICTURES.resolve("staff-title-question.png"));
+        assertThat(browser.barriers()).isEmpty();
+        browser.press("[name=is-entry]");
+        browser.set("[name=column-A]", "student_id");
+        browser.set("[name=column-B]", "name");
+        browser.set("[name=column-C]", "blocked");
+        browser.await("dialog .hit", "neither yes nor no");
+        browser.await("dialog .alert", "1 row has errors");
+        browser.picture(Librarian.PICTURES.resolve("staff-no-titles.png"));
+
+        browser.find("#table")
+                .upload(Files.writeString(
+                        folder.resolve("fixed.csv"), "70011,Mira,no\n70012,Jonas,no\n70013,Lea,no\n"));
+
+        browser.await("dialog .preview", "Name: Lea");
+        browser.await("dialog .preview", "Name: Mira");
+    }
+
+    @Test
+    void correctedFileKeepsItsMatchesAndAnotherListDoesNot(@TempDir Path folder) throws IOException {
+        browser.open(node.uri("/staff#people"));
+        browser.pressText("Import");
+        browser.find("#table").upload(Files.writeString(folder.resolve("first.csv"), "Code,Name\n,Mira\n7,Jo\n"));
+        browser.set("[name=column-Code]", "student_id");
+        browser.set("[name=fixed-group]", "guests");
+        browser.await("dialog .preview", "Group: guests");
+
+        browser.find("#table").upload(Files.writeString(folder.resolve("fixed.csv"), "Code,Name\n6,Mira\n7,Jo\n"));
+        browser.await("dialog .preview", "Name: Mira, Group: guests");
+
+        browser.find("#table").upload(Files.writeString(folder.resolve("other.csv"), "ID,Surname,Card\n8,Roy,C8\n"));
+        browser.await("dialog .preview", "Name: Roy, Library card");
+    }
+
     private static String seats(WebNode node) {
         return node.send(node.byStaff("/v1/seats:export?format=CSV")).body();
     }

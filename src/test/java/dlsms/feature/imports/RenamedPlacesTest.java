@@ -61,7 +61,7 @@ class RenamedPlacesTest {
         assertThat(report.toString())
                 .contains("Harbour, Great Hall, A3", "'Reading Room' read as 'Great Hall'", "'Lane' read as 'Harbour'");
         assertThat(files.take("seats", "branch,area,label\nHarbour,Great Hall,A1\nLane,Reading Room,A1"))
-                .contains("stands in row 2 already");
+                .contains("is already in row 2");
     }
 
     @Test

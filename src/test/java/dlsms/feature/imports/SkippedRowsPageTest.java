@@ -83,7 +83,7 @@ class SkippedRowsPageTest {
                         .collect(Collectors.joining());
 
         choose("reservations", Files.writeString(folder.resolve("history.csv"), history));
-        awaitText("no column has the title");
+        awaitText("the file needs the column");
         browser.set("[name=column-Where]", "label");
         awaitText("rows have errors");
         browser.awaitNo("dialog footer .main");

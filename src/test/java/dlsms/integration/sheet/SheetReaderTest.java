@@ -151,8 +151,8 @@ class SheetReaderTest {
 
     @Test
     void unreadableFileIsRejectedWithAnExplanation() {
-        assertThat(why(bytes("a,b\n1,2\n"))).contains("title of a column 'id'", "id, name");
-        assertThat(why(new byte[0])).contains("title of a column 'id'");
+        assertThat(why(bytes("a,b\n1,2\n"))).contains("the column 'id' is missing");
+        assertThat(why(new byte[0])).contains("the column 'id' is missing");
         assertThat(why(new byte[] {(byte) 0xD0, (byte) 0xCF, 0x11})).contains("old Excel");
         assertThat(why(new byte[] {'P', 'K', 3, 4, 9, 9})).contains("damaged");
         assertThat(why(bytes("id,id\n1,2\n"))).contains("two columns");

@@ -44,8 +44,8 @@ final class DayRows {
                         && mostSpecificRow.isExplicit())
                 .filter(row -> row.open().isEmpty() != mostSpecificRow.open().isEmpty())
                 .findFirst()
-                .map(row ->
-                        "row " + Math.min(row.number(), mostSpecificRow.number()) + " says otherwise for the same day");
+                .map(row -> "row " + Math.min(row.number(), mostSpecificRow.number())
+                        + " has other hours for the same day");
     }
 
     /** Returns the day's opening periods in chronological order, or an empty list if the day is closed. */

@@ -130,8 +130,8 @@ final class HoursGrid {
         return table.columns().stream()
                 .filter(name -> !allowedColumns.contains(name))
                 .findFirst()
-                .map(name ->
-                        "a grid of weekdays can't have a column '" + name + "': map it to something else, or ignore it")
+                .map(name -> "a grid of weekdays can't have a column '" + name
+                        + "': match it to something else, or ignore it")
                 .or(() -> checkUnknownColumns(table, isComplete));
     }
 
@@ -148,7 +148,7 @@ final class HoursGrid {
                         || hasPairs && isClockTime(unknownCell.getValue()))
                 .findFirst()
                 .map(unknownCell ->
-                        "'" + unknownCell.getKey() + "' may hold places or opening hours: map it, delete it, or use a"
+                        "'" + unknownCell.getKey() + "' may hold places or opening hours: match it, delete it, or use a"
                                 + " column for each weekday");
     }
 

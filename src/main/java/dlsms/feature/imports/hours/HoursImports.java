@@ -166,7 +166,7 @@ public final class HoursImports implements ImportTable {
         Outcome outcome = decision.outcome();
         if (place.closesByEmptyCells(storedHours)) {
             cells.reportProblem(
-                    place.row(), "opens", "it would be closed on all days of the week: write closed, if that is meant");
+                    place.row(), "opens", "this place would be closed all week: if you mean that, write 'closed'");
         } else if (outcome instanceof Outcome.Rejected rejected) {
             boolean isUnknown =
                     job.read(state -> state.places().find(place.scope()).isEmpty());

@@ -125,7 +125,7 @@ final class HoursTable {
                 parser.readRow(line);
             }
             if (parser.dayCount > DAYS_MAX) {
-                cells.reportProblem("the rows cover more than " + DAYS_MAX + " days together, which is the limit");
+                cells.reportProblem("the rows cover more than " + DAYS_MAX + " days in total: split the file");
                 return List.of();
             }
         }
@@ -175,7 +175,7 @@ final class HoursTable {
                 table.lines().stream().anyMatch(line -> dateCells(line).isEmpty());
         return unknownTitle.isEmpty() && !hasWeekdays
                 ? Optional.empty()
-                : Optional.of("no column has a title for times of opening, such as opens and closes"
+                : Optional.of("the columns for the opening times are missing, such as 'opens' and 'closes'"
                         + unknownTitle
                                 .map(title -> ". What is '" + title + "'?")
                                 .orElse(""));
@@ -220,8 +220,8 @@ final class HoursTable {
                 .map(other -> new ImportReport.Problem(
                         line.row(),
                         other.getKey(),
-                        "'" + other.getValue() + "' is a place, but nobody knows the column '" + other.getKey()
-                                + "': is it branch or area?"))
+                        "'" + other.getValue() + "' is a place, but its column '" + other.getKey()
+                                + "' isn't recognised: match it to the library or the area"))
                 .findFirst();
     }
 
@@ -230,7 +230,7 @@ final class HoursTable {
                 cells.readText(line, SeatColumns.BRANCH, TextRule.BRANCH).orElse(""),
                 cells.readText(line, SeatColumns.AREA, TextRule.AREA).orElse(""));
         if (scope.branch().isEmpty() && !scope.area().isEmpty()) {
-            cells.reportProblem(line, SeatColumns.BRANCH, "an area needs its branch");
+            cells.reportProblem(line, SeatColumns.BRANCH, "the row has an area, but no library");
         }
         Optional<OpeningHoursCells.Parsed> hours = readOpeningTimes(line);
         Set<DayOfWeek> weekdays = readWeekdays(line);
@@ -303,7 +303,7 @@ final class HoursTable {
         List<String> texts = dateCells(line);
         if (texts.isEmpty()) {
             if (readWeekdays(line).isEmpty() || !line.cell(LAST_DAY).isEmpty()) {
-                cells.reportProblem(line, DAY, "there is no weekday and no date, such as 2026-12-24");
+                cells.reportProblem(line, DAY, "the day is missing: write a weekday, or a date such as 2026-12-24");
             }
             return Optional.empty();
         }

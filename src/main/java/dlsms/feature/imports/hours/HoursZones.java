@@ -60,7 +60,7 @@ final class HoursZones {
             Optional<ZoneOffsets> zone =
                     zones.computeIfAbsent(name.toLowerCase(Locale.ROOT), typed -> TimeZones.offsetTable(typed, now));
             if (scope.branch().isEmpty() && !scope.area().isEmpty()) {
-                cells.reportProblem(line, SeatColumns.BRANCH, "an area needs its branch");
+                cells.reportProblem(line, SeatColumns.BRANCH, "the row has an area, but no library");
             } else if (zone.isEmpty()) {
                 cells.reportProblem(line, ZONE, "'" + name + "' is not a time zone, such as Europe/Berlin");
             } else if (place.zone().isPresent() && !place.zone().equals(zone)) {

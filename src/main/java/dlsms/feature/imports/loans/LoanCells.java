@@ -137,7 +137,9 @@ final class LoanCells {
                 .flatMap(CellReader::parseBoolean)
                 .isPresent()) {
             cells.reportProblem(
-                    line, LoanColumns.KEY, "'" + name.get() + "' is not a key number: map it to key_status");
+                    line,
+                    LoanColumns.KEY,
+                    "'" + name.get() + "' is not a key number: match this column to 'Key issued'");
         }
         String cell = line.cell(LoanColumns.KEY_STATUS);
         Optional<LoanColumns.KeyStatus> statusInFile = LoanColumns.toKeyStatus(cell);

@@ -31,7 +31,7 @@ final class LoanColumns {
                     "Fachnummer",
                     "储物柜",
                     "柜号")
-            .withFallbackTitles("Number", "Place", "Seat", "Nummer", "Platz")
+            .withFallbackTitles("Number", "Place", "Seat", "Nummer", "Platz", "编号")
             .asDisplayedText();
     static final Column KIND = Column.of("kind", "Type", "Art", "Typ", "类型");
     static final Column OUT_OF_ORDER = Column.of("out_of_order", "Broken", "Defekt", "Außer Betrieb", "故障");

@@ -81,7 +81,7 @@ final class LoanPlaceCells {
                 .toList();
         if (matches.size() > 1) {
             cells.reportProblem(
-                    line, LoanColumns.LABEL, "'" + label + "' can be several places: add the branch, area and kind");
+                    line, LoanColumns.LABEL, "'" + label + "' matches several places: add the library, area and type");
         }
         if (cells.problemCount() > problemCountBefore) {
             return Optional.empty();
@@ -99,7 +99,7 @@ final class LoanPlaceCells {
     private Optional<LoanPlace> newPlace(SheetFile.Line line, String label, Optional<LoanPlace.Kind> kind) {
         if (line.cell(SeatColumns.BRANCH).isEmpty()
                 || line.cell(SeatColumns.AREA).isEmpty()) {
-            return refuse(line, LoanColumns.LABEL, "is a new place, which needs a branch and an area");
+            return refuse(line, LoanColumns.LABEL, "is a new place, which needs a library and an area");
         }
         Optional<Seat> seat = seatsByLabel.getOrDefault(TypedText.comparisonKey(label), List.of()).stream()
                 .filter(each -> PlaceCells.matches(line, Scope.of(each), job.places()))
@@ -116,7 +116,7 @@ final class LoanPlaceCells {
                     .or(() -> refuse(line, LoanColumns.LABEL, "is not a seat in this area: import the seats first"));
         }
         return seat.isPresent() && kind.isEmpty()
-                ? refuse(line, LoanColumns.LABEL, "is also a seat: set the kind to seat, locker or carrel")
+                ? refuse(line, LoanColumns.LABEL, "is also a seat: set the type to seat, locker or carrel")
                 : newLockerOrCarrel(line, label, kind.orElse(LoanPlace.Kind.LOCKER));
     }
 
@@ -125,7 +125,7 @@ final class LoanPlaceCells {
                 line.cell(SeatColumns.BRANCH),
                 input -> job.read(state -> state.places().findBranch(input)));
         if (branch.isEmpty()) {
-            return refuse(line, SeatColumns.BRANCH, "is not a branch: import the seats first");
+            return refuse(line, SeatColumns.BRANCH, "is not a known library: import the seats first");
         }
         String input = TypedText.clean(cells.readRequiredText(line, SeatColumns.AREA, TextRule.AREA));
         String key = areaKey(branch.get(), input);

@@ -105,7 +105,9 @@ final class LoanTable {
                 place + " " + parsed.map(each -> each.after().days()));
         if (!change.after().equals(parsedPlace.after())) {
             cells.reportProblem(
-                    line.row(), "", "kind or out_of_order differs from row " + change.row() + " of this place");
+                    line.row(),
+                    "",
+                    "row " + change.row() + " gives this place another type, or differs in 'Out of order'");
         }
         if (change.loans().size() >= LOANS_PER_PLACE_MAX) {
             cells.reportProblem(line.row(), "", "a file has at most " + LOANS_PER_PLACE_MAX + " loans of one place");
@@ -143,7 +145,7 @@ final class LoanTable {
         if (loan.before().isEmpty()
                 && row.key().isEmpty()
                 && row.days().last().isBefore(stateCopy.localDate(place, stateCopy.now()))) {
-            return Optional.of("the loan is over. If its key is still out, set key_status to issued");
+            return Optional.of("the loan is over. If its key is still out, write 'issued' under 'Key issued'");
         }
         return loan.before()
                 .filter(old ->

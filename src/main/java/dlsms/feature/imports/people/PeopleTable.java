@@ -41,11 +41,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A university's list of people. */
@@ -160,8 +162,35 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
                 .filter(title -> NAME_TITLE.matcher(title).find()
                         && !NON_PERSON_TITLE.matcher(title).find())
                 .findFirst()
-                .map(title -> "no column has the names of people. If '" + title
-                        + "' has them, title it 'name'; else delete that column");
+                .map(title -> "the column 'name' is missing. If '" + title
+                        + "' has people's names, match it to the name. Otherwise, delete that column");
+    }
+
+    /** In a list without a column for email, an ID that is an address becomes the address of an account without one. */
+    @Override
+    public SheetFile.Table prepare(SheetFile.Table file, List<User> existing) {
+        if (file.columns().contains(PeopleColumns.EMAIL.name())
+                || file.lines().stream().noneMatch(line -> isAddress(line.cell(STUDENT_ID)))) {
+            return file;
+        }
+        // The first import of a self-registered account discards its address.
+        Set<String> idsWithAddress = existing.stream()
+                .filter(user -> !user.isSelfRegistered() && !emailOf(user).isEmpty())
+                .map(user -> TypedText.comparisonKey(user.studentId()))
+                .collect(Collectors.toSet());
+        return file.withDerivedColumn(PeopleColumns.EMAIL, cells -> {
+                    String id = cells.getOrDefault(STUDENT_ID.name(), "");
+                    return isAddress(id) && !idsWithAddress.contains(TypedText.comparisonKey(id)) ? id : "";
+                })
+                .withRemark("with the ID as the email address of people who have none");
+    }
+
+    private static boolean isAddress(String id) {
+        return id.indexOf('@') > 0 && ProfileField.EMAIL.validate(id).isEmpty();
+    }
+
+    private static String emailOf(User user) {
+        return user.details().profile().get(ProfileField.EMAIL);
     }
 
     @Override
@@ -280,7 +309,7 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
                         .forEach(line -> reader.reportProblem(
                                 line,
                                 STATUS,
-                                "'" + line.cell(STATUS) + "' is no group beside '" + other.cell(STATUS)
+                                "'" + line.cell(STATUS) + "' is not a known status, unlike '" + other.cell(STATUS)
                                         + "': delete the column, or write active or withdrawn")));
     }
 
@@ -341,7 +370,8 @@ public final class PeopleTable implements RecordTable<LibraryCommand.UserRow, Us
 
     @Override
     public Function<User, String> newRecordRemarks(List<User> all) {
-        return added -> added.name().equals(added.studentId()) ? "without a name; " : "";
+        return added -> (added.name().equals(added.studentId()) ? "without a name; " : "")
+                + (isAddress(added.studentId()) && emailOf(added).isEmpty() ? "without an email address; " : "");
     }
 
     @Override

@@ -62,7 +62,7 @@ public final class RowUserResolver {
             matchedColumn = column;
         }
         if (matches.size() > 1) {
-            reportProblem(line, matchedColumn, "can be " + matches.size() + " accounts: add the exact student ID");
+            reportProblem(line, matchedColumn, "matches " + matches.size() + " accounts: add the exact student ID");
         } else if (matches.isEmpty()) {
             for (Column column : List.of(STUDENT_ID, EMAIL, CARD)) {
                 idResolver

@@ -97,8 +97,8 @@ public final class UserSeatResolver {
                 column,
                 matchingSeats.isEmpty()
                         ? "there is no seat " + input + ": import the seats first"
-                        : input + " can be " + matchingSeats.size()
-                                + " seats: add the branch and the area, or the number");
+                        : input + " matches " + matchingSeats.size()
+                                + " seats: add the library and the area, or the number");
         return Optional.empty();
     }
 }

@@ -122,7 +122,8 @@ final class ReservationTable {
                 .toList();
         return missingColumns.isEmpty()
                 ? Optional.empty()
-                : Optional.of("no column has the title '" + String.join("' or '", missingColumns) + "'");
+                : Optional.of("the file needs the column '" + String.join("' or '", missingColumns)
+                        + "': match a column to it");
     }
 
     /** Returns whether the line is a remark, such as a total, rather than a data row. */
@@ -143,7 +144,7 @@ final class ReservationTable {
                 hasStatusColumn ? ReservationColumns.parseStatus(line.cell(STATUS)) : Optional.of(Status.CONFIRMED);
         if (status.isEmpty()) {
             cells.reportProblem(
-                    line, STATUS, "'" + line.cell(STATUS) + "' is none of confirmed, completed, no-show and cancelled");
+                    line, STATUS, "'" + line.cell(STATUS) + "' must be confirmed, completed, no-show or cancelled");
         }
         if (seat.isEmpty()) {
             return Optional.empty(); // without the seat there is no time zone
@@ -192,7 +193,8 @@ final class ReservationTable {
         }
         boolean isFuture = slot.start().isAfter(now);
         if (isFuture && checkInTime.isEmpty() && (statusInFile == Status.COMPLETED || statusInFile == Status.NO_SHOW)) {
-            cells.reportProblem(line, STATUS, "'" + line.cell(STATUS) + "' is impossible before the start");
+            cells.reportProblem(
+                    line, STATUS, "'" + line.cell(STATUS) + "' isn't possible for a reservation that hasn't started");
         }
         Status blockingStatus = slot.end().isAfter(now) ? Status.CONFIRMED : Status.COMPLETED;
         Status status = statusInFile.occupiesSeat() ? blockingStatus : statusInFile;
@@ -239,7 +241,7 @@ final class ReservationTable {
                 .filter(each -> each.name().equalsIgnoreCase(cell))
                 .findFirst();
         if (proof.isEmpty() && !isEmptyCell(cell)) {
-            cells.reportProblem(line, PROOF, "'" + cell + "' is none of network, code, desk and gate");
+            cells.reportProblem(line, PROOF, "'" + cell + "' must be network, code, desk or gate");
         }
         return proof;
     }
@@ -265,7 +267,8 @@ final class ReservationTable {
         if (ErrorValues.isError(id)) {
             cells.reportProblem(line, SOURCE_ID, ErrorValues.ERROR_MESSAGE);
         } else if (id.length() > ImportSource.ID_CHARS_MAX) {
-            cells.reportProblem(line, SOURCE_ID, "the id has more than " + ImportSource.ID_CHARS_MAX + " characters");
+            cells.reportProblem(
+                    line, SOURCE_ID, "the booking ID has more than " + ImportSource.ID_CHARS_MAX + " characters");
         }
         return isEmptyCell(id) ? NO_ID : Optional.of(MangledNumbers.repairNumber(id));
     }
@@ -321,7 +324,7 @@ final class ReservationTable {
             return Optional.of("is more than " + DURATION_MAX.toHours() + " hours after the start");
         }
         if (slot.start().isBefore(Instant.EPOCH)) {
-            return Optional.of("lies before 1970");
+            return Optional.of("is before 1970");
         }
         return Optional.empty();
     }
@@ -368,7 +371,7 @@ final class ReservationTable {
         }
         String why = dateParser
                 .errorMessage(cell)
-                .orElse(DateTimeCells.isAmbiguous(cell) ? "can be two dates" : "is no " + kind);
+                .orElse(DateTimeCells.isAmbiguous(cell) ? "could mean two different dates" : "is not a " + kind);
         return "'" + cell + "' " + why + ": write it like " + example;
     }
 }

@@ -127,7 +127,7 @@ final class RuleTable {
      */
     private static Optional<String> checkColumns(SheetFile.Table table) {
         if (!table.columns().contains(VALUE.name())) {
-            return Optional.of("no column has the title 'value'");
+            return Optional.of("the column 'value' is missing: match a column to it");
         }
         boolean isComplete = TARGET_COLUMNS.stream().map(Column::name).allMatch(table.columns()::contains);
         if (isComplete) {
@@ -136,7 +136,7 @@ final class RuleTable {
         return table.lines().stream()
                 .flatMap(line -> line.unknownCells().keySet().stream())
                 .findFirst()
-                .map(title -> "the unknown column '" + title + "' may say where the rules apply: map or ignore it");
+                .map(title -> "the unknown column '" + title + "' may say where the rules apply: match or ignore it");
     }
 
     private Optional<SetBookingRules> command(SheetFile.Line line) {
@@ -225,7 +225,7 @@ final class RuleTable {
         String branch = line.cell(SeatColumns.BRANCH);
         if (branch.isEmpty() && hasSeenBranch) { // as with merged cells
             cells.reportProblem(
-                    line, SeatColumns.BRANCH, "repeat the branch in each row, and put rules for all seats first");
+                    line, SeatColumns.BRANCH, "repeat the library in each row, and put rules for all seats first");
         } else {
             previousLine
                     .flatMap(lineAbove -> findMergedCell(lineAbove, line))

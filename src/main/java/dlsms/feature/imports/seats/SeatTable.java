@@ -210,11 +210,10 @@ public final class SeatTable implements RecordTable<LibraryCommand.SeatRow, Seat
                 .map(any -> "the first resource has become part of the header row: import LibreBooking's file"
                         + " without saving it in a spreadsheet")
                 .or(() -> Stream.of(BRANCH, AREA)
-                        .map(Column::name)
-                        .filter(name -> !table.columns().contains(name))
+                        .filter(column -> !table.columns().contains(column.name()))
                         .findFirst()
-                        .map(name ->
-                                "the file has no column '" + name + "': map one, or set a fixed value for all rows"));
+                        .map(column -> "the column '" + column.displayName()
+                                + "' is missing: match a column to it, or enter one value for all rows"));
     }
 
     @Override
@@ -259,10 +258,10 @@ public final class SeatTable implements RecordTable<LibraryCommand.SeatRow, Seat
         String number = line.cell(NUMBER);
         boolean isNumber = POSITIVE_INTEGER.matcher(number).matches();
         if (!number.isEmpty() && !isNumber) {
-            reader.reportProblem(line, NUMBER, "'" + number + "' is no seat's number");
+            reader.reportProblem(line, NUMBER, "'" + number + "' is not an internal seat number");
         }
         if (number.isEmpty() && label.isEmpty()) {
-            reader.reportProblem(line, LABEL, "a seat needs a label, for it is found by it the next time");
+            reader.reportProblem(line, LABEL, "the label is missing: give each seat one, such as A12");
         }
         reader.requireUnique(line, NUMBER, number);
         Optional<Boolean> retired = reader.parseBoolean(line, RETIRED);
@@ -325,9 +324,7 @@ public final class SeatTable implements RecordTable<LibraryCommand.SeatRow, Seat
         Optional<Integer> y = readPositiveInt(line, PLAN_Y, SeatDetails.Position.MAX, reader);
         if (line.cell(PLAN_X).isEmpty() != line.cell(PLAN_Y).isEmpty()) {
             reader.reportProblem(
-                    line,
-                    x.isEmpty() ? PLAN_X : PLAN_Y,
-                    "a position on the plan needs both " + PLAN_X.name() + " and " + PLAN_Y.name());
+                    line, x.isEmpty() ? PLAN_X : PLAN_Y, "a position on the plan needs both a column and a row");
         }
         return x.flatMap(left -> y.map(top -> new SeatDetails.Position(left, top)));
     }
@@ -343,14 +340,12 @@ public final class SeatTable implements RecordTable<LibraryCommand.SeatRow, Seat
             return from.map(start -> SeatDetails.Closure.openEnded(start, reason.orElse("")));
         }
         if (line.cell(CLOSED_FROM).isEmpty()) {
-            reader.reportProblem(
-                    line,
-                    CLOSED_FROM,
-                    "closing for a time needs both " + CLOSED_FROM.name() + " and " + CLOSED_UNTIL.name());
+            reader.reportProblem(line, CLOSED_FROM, "the closure has an end, but no start");
         }
         Optional<Slot> slot = from.flatMap(begin -> until.map(end -> new Slot(begin, end)));
         if (slot.filter(each -> !each.length().isPositive()).isPresent()) {
-            reader.reportProblem(line, CLOSED_UNTIL, "'" + line.cell(CLOSED_UNTIL) + "' is not after the begin");
+            reader.reportProblem(
+                    line, CLOSED_UNTIL, "'" + line.cell(CLOSED_UNTIL) + "' is not after the start of the closure");
         }
         return slot.map(closed -> new SeatDetails.Closure(closed, reason.orElse("")));
     }
@@ -363,7 +358,7 @@ public final class SeatTable implements RecordTable<LibraryCommand.SeatRow, Seat
         }
         Optional<Instant> moment = dateParser.parseInstant(cell, zone, column.equals(CLOSED_UNTIL));
         if (moment.isEmpty()) {
-            reader.reportProblem(line, column, "'" + cell + "' is no time, such as 2026-12-24 08:00");
+            reader.reportProblem(line, column, "'" + cell + "' is not a date and time, such as 2026-12-24 08:00");
         }
         return moment;
     }
@@ -375,7 +370,7 @@ public final class SeatTable implements RecordTable<LibraryCommand.SeatRow, Seat
         }
         boolean isValid = POSITIVE_INTEGER.matcher(cell).matches() && Integer.parseInt(cell) <= max;
         if (!isValid) {
-            reader.reportProblem(line, column, "'" + cell + "' is not 1 to " + max);
+            reader.reportProblem(line, column, "'" + cell + "' must be a number from 1 to " + max);
         }
         return isValid ? Optional.of(Integer.valueOf(cell)) : Optional.empty();
     }
@@ -409,7 +404,10 @@ public final class SeatTable implements RecordTable<LibraryCommand.SeatRow, Seat
                     && !(TypedText.areEquivalent(seat.branch(), line.cell(BRANCH))
                             && TypedText.areEquivalent(seat.area(), line.cell(AREA)))) {
                 reader.reportProblem(
-                        line, NUMBER, "seat " + seat.number() + " stands in " + places.title(Scope.of(seat)));
+                        line,
+                        NUMBER,
+                        "seat " + seat.number() + " is in " + places.title(Scope.of(seat))
+                                + ", and an import can't move it");
             }
         }
     }

@@ -86,7 +86,7 @@ final class AmbiguousTitles {
             return table;
         }
         return new SheetFile.Unreadable(
-                "'" + title + "' can hold the labels of seats or their internal numbers: map it to 'label' or 'number'",
+                "'" + title + "' can hold the labels of seats or their internal numbers: match it to one of the two",
                 table.withColumnRenamed(NUMBER, "").titles(),
                 table.titleRow());
     }

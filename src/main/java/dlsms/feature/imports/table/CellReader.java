@@ -70,6 +70,11 @@ public final class CellReader {
      */
     private static final Set<String> COLUMNS_ALLOWING_ZERO = Set.of("area", "label", "key", "group");
 
+    /** Matches the API's name of a field, with which the message of a {@link TextRule} begins. */
+    private static final Pattern FIELD_NAME = Pattern.compile("^[a-z_]+");
+
+    private static final String EMPTY_CELL_MESSAGE = "this cell is empty, but every row needs it";
+
     public static final String ZERO_VALUE_MESSAGE =
             "is what a lookup formula gives for an empty cell: correct it, or empty the cell";
 
@@ -162,12 +167,17 @@ public final class CellReader {
 
     /** Returns a required cell's text, and reports a problem if the cell is empty or invalid. */
     public String readRequiredText(SheetFile.Line line, Column column, TextRule rule) {
+        if (line.cell(column).isBlank()) {
+            reportProblem(line, column, EMPTY_CELL_MESSAGE);
+            return "";
+        }
         return validate(line, column, rule.validateRequired(line.cell(column)));
     }
 
     private String validate(SheetFile.Line line, Column column, Optional<String> problem) {
         String cell = line.cell(column);
-        problem.or(() -> findCorruption(column, cell).map(why -> "'" + cell + "' " + why))
+        problem.map(text -> FIELD_NAME.matcher(text).replaceFirst("the text"))
+                .or(() -> findCorruption(column, cell).map(why -> "'" + cell + "' " + why))
                 .ifPresent(text -> reportProblem(line, column, text));
         return cell;
     }
@@ -184,7 +194,7 @@ public final class CellReader {
         }
         return cell.indexOf(REPLACEMENT_CHARACTER) < 0
                 ? Optional.empty()
-                : Optional.of("has a letter that can't be read: save the file once more");
+                : Optional.of("has a damaged letter: type it again");
     }
 
     /** Reads a required whole number, or reports a problem. */
@@ -259,7 +269,7 @@ public final class CellReader {
         if (!key.isEmpty() && !ErrorValues.isError(line.cell(column))) {
             int earlierRow = firstRowByKey.putIfAbsent(column.name() + "\n" + TypedText.comparisonKey(key), line.row());
             if (earlierRow > 0) {
-                reportProblem(line, column, "'" + line.cell(column) + "' stands in row " + earlierRow + " already");
+                reportProblem(line, column, "'" + line.cell(column) + "' is already in row " + earlierRow);
             }
         }
     }

@@ -59,7 +59,7 @@ public final class DayRangeCells {
         if (day.isEmpty()) {
             String why = dateParser
                     .errorMessage(cell)
-                    .orElse(DateCells.isAmbiguous(cell) ? "can be two dates" : "is not a local date");
+                    .orElse(DateCells.isAmbiguous(cell) ? "could mean two different dates" : "is not a local date");
             cells.reportProblem(
                     line,
                     column,

@@ -134,6 +134,10 @@ public final class ImportJob {
         return gateway.machine().policy();
     }
 
+    ColumnLabels columnLabels() {
+        return new ColumnLabels(gateway.translations());
+    }
+
     ImportCodes codes() {
         return new ImportCodes(gateway, user(), id());
     }

@@ -160,14 +160,15 @@ public record ImportReport(
     public record Field(String name, String before, String after) {}
 
     /** The total counts, including changes and problems that the report does not list. */
-    public record Counts(int added, int changed, int unchanged, int missing, int problems, int skipped) {
+    public record Counts(
+            int added, int changed, int unchanged, int missing, int problems, int problemRows, int skipped) {
 
         public Counts(int added, int changed, int unchanged, int missing, int problems) {
-            this(added, changed, unchanged, missing, problems, 0);
+            this(added, changed, unchanged, missing, problems, 0, 0);
         }
 
         private Counts with(int problemCount, int skippedCount) {
-            return new Counts(added, changed, unchanged, missing, problemCount, skippedCount);
+            return new Counts(added, changed, unchanged, missing, problemCount, problemRows, skippedCount);
         }
     }
 
@@ -252,6 +253,19 @@ public record ImportReport(
         Counts all = counts.with(counts.problems(), count);
         return new ImportReport(
                 format, ignoredColumns, changes, all, problems, done, codes, columns, review, newValue, displaced);
+    }
+
+    ImportReport withProblemRows(int count) {
+        var all = new Counts(
+                counts.added(),
+                counts.changed(),
+                counts.unchanged(),
+                counts.missing(),
+                counts.problems(),
+                count,
+                counts.skipped());
+        return new ImportReport(
+                format, ignoredColumns, changes, all, problems, done, codes, columns, review, skipped, displaced);
     }
 
     ImportReport withFileProblem(String text) {

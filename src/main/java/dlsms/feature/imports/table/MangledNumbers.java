@@ -51,7 +51,7 @@ public final class MangledNumbers {
     private static final Pattern TYPED_LABEL = Pattern.compile(".*\\p{Lu}{3}.*|(?i:mar|may|oct|dec) [0-9]+");
 
     private static final String ROUNDED_ERROR =
-            "was rounded by a spreadsheet: make the column a text there, and fill it once more";
+            "was rounded by a spreadsheet: format the column as text, and enter the values again";
 
     /** The number of significant digits that a spreadsheet keeps. Further digits become zeros. */
     private static final int SPREADSHEET_PRECISION_DIGITS = 15;
@@ -132,7 +132,7 @@ public final class MangledNumbers {
             return Optional.of(ROUNDED_ERROR);
         }
         return DOT_GROUPED_NUMBER.matcher(id).matches()
-                ? Optional.of("has dots between its thousands: make the column a text in the spreadsheet")
+                ? Optional.of("has dots as thousands separators: format the column as text")
                 : findProblem(id);
     }
 
@@ -140,15 +140,14 @@ public final class MangledNumbers {
     public Optional<String> findProblem(String id) {
         String paddedId = zeroPaddedIds.get(TypedText.comparisonKey(id));
         if (paddedId != null) {
-            return Optional.of("has lost the zeros before it: there is " + paddedId);
+            return Optional.of("seems to have lost its leading zeros, because " + paddedId + " exists");
         }
         if (ROUNDED_NUMBER.matcher(id).matches()) {
             return Optional.of(ROUNDED_ERROR);
         }
         if (DATE.matcher(id).matches() && !TYPED_LABEL.matcher(id).matches()) {
-            return Optional.of(
-                    "is a date, which a spreadsheet makes of texts such as 1-2: make the column a text there,"
-                            + " and fill it once more");
+            return Optional.of("was turned into a date by a spreadsheet: format the column as text,"
+                    + " and enter the values again");
         }
         return ErrorValues.isError(id) ? Optional.of(ErrorValues.ERROR_MESSAGE) : Optional.empty();
     }

@@ -1,7 +1,6 @@
 package dlsms.feature.imports.table;
 
 import dlsms.core.model.Outcome;
-import dlsms.core.model.Policy;
 import dlsms.core.model.Refusal;
 import dlsms.core.model.StateRecord;
 import dlsms.core.model.state.Calendars;
@@ -44,8 +43,9 @@ final class RecordImport<W, R extends StateRecord> implements ImportPlan {
         this.file = file;
         this.calendars = job.read(LibraryState::calendars);
         List<R> existing = job.read(table::existingRecords);
-        this.rows = new ValidatedRows<>(table, table.prepare(file, existing), existing, calendars, job.skippedRows());
-        this.report = preview(job.policy());
+        SheetFile.Table prepared = table.prepare(file, existing);
+        this.rows = new ValidatedRows<>(table, prepared, existing, calendars, job.skippedRows());
+        this.report = preview(prepared.format());
     }
 
     @Override
@@ -53,7 +53,7 @@ final class RecordImport<W, R extends StateRecord> implements ImportPlan {
         return report;
     }
 
-    private ImportReport preview(Policy policy) {
+    private ImportReport preview(String format) {
         List<R> existing = job.read(table::existingRecords);
         Function<R, String> remarks = table.newRecordRemarks(existing);
         int total = rows.lines().size();
@@ -66,9 +66,10 @@ final class RecordImport<W, R extends StateRecord> implements ImportPlan {
         }
         long count = existing.stream().filter(table::countsTowardsLimit).count() + addedCount;
         CellReader cells = rows.cells();
-        int recordsMax = table.recordsMax(policy);
+        int recordsMax = table.recordsMax(job.policy());
         if (count > recordsMax) {
-            cells.reportProblem("there would be " + count + ", and " + recordsMax + " is the limit");
+            cells.reportProblem(
+                    "after this import there would be " + count + " entries, but the limit is " + recordsMax);
         } else {
             job.requireRoomFor(addedCount, HEAP_BYTES_PER_RECORD);
         }
@@ -90,7 +91,7 @@ final class RecordImport<W, R extends StateRecord> implements ImportPlan {
                 missingRecords.size(),
                 cells.problemCount());
         return ImportReport.ofPreview(
-                        file.format(), file.ignoredTitles(), List.copyOf(listedChanges), counts, cells.problems())
+                        format, file.ignoredTitles(), List.copyOf(listedChanges), counts, cells.problems())
                 .with(collectWarnings(existing))
                 .with(displacedCounter.counts());
     }

@@ -1,6 +1,7 @@
 package dlsms.feature.imports.table;
 
 import dlsms.integration.sheet.SheetFile;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ public final class SkippedRows {
 
     // The fields below belong to the current round.
     private final SortedMap<Integer, ImportReport.Problem> roundProblems = new TreeMap<>();
+    private final BitSet problemRows = new BitSet();
     private RowGroups groups = new RowGroups();
     private int membershipCount;
 
@@ -94,11 +96,17 @@ public final class SkippedRows {
 
     /** Records a problem. If its row has already been skipped, it counts as a problem of the whole file. */
     void recordProblem(ImportReport.Problem problem) {
+        problemRows.set(problem.row(), problem.row() > 0);
         if (problem.row() == 0 || reasonsByRow.containsKey(problem.row())) {
             recordFileProblem();
         } else if (isSkippingAllowed && roundProblems.size() <= ROWS_MAX) {
             roundProblems.merge(problem.row(), problem, SkippedRows::merge);
         }
+    }
+
+    /** Returns the number of rows in which this round has found problems. */
+    int problemRowCount() {
+        return problemRows.cardinality();
     }
 
     private static ImportReport.Problem merge(ImportReport.Problem first, ImportReport.Problem next) {
@@ -152,6 +160,7 @@ public final class SkippedRows {
         }
         boolean exceedsRoundLimits = ++roundCount > ROUNDS_MAX || membershipCount > GROUP_MEMBERSHIPS_MAX;
         roundProblems.clear();
+        problemRows.clear();
         groups = new RowGroups();
         membershipCount = 0;
         if (reasonsByRow.size() > ROWS_MAX) {

@@ -31,7 +31,7 @@ public final class TableImport {
         this.job = job;
         this.table = table;
         this.options = options;
-        this.source = table.source();
+        this.source = table.source().withLabels(job.columnLabels());
         this.mapping = job.mapping();
         this.skippedRows = job.skippedRows();
     }
@@ -71,7 +71,8 @@ public final class TableImport {
                     new ImportReport.Skipped(skippedRows.listedReasons(), skippedRowsFile), skippedRows.count());
         }
         if (options.validateOnly() || !report.isValid()) {
-            return report.with(describeColumns(file.titles(), mapping.wordsIn(file), file.titleRow()));
+            return report.withProblemRows(skippedRows.problemRowCount())
+                    .with(describeColumns(file.titles(), mapping.wordsIn(file), file.titleRow()));
         }
         List<ImportReport.AccountCode> codes = write(plan);
         logImport(file);

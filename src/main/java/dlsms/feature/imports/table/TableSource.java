@@ -28,6 +28,11 @@ public record TableSource(
         this(kind, reader, isRemarkLine, (table, mapping) -> table);
     }
 
+    /** Returns a source that also recognizes the columns by what the pages call them. */
+    TableSource withLabels(ColumnLabels labels) {
+        return new TableSource(kind, reader.withLabels(labels::of), isRemarkLine, prepare);
+    }
+
     SheetReader readerWith(Mapping mapping) {
         return reader.withMappings(mapping, ProductMappings.of(kind));
     }

@@ -57,14 +57,18 @@ public record Upload(ByteString file, String encoding, Mapping mapping, InvalidR
             return Optional.of(
                     Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "title_row", "rows are numbered from 1"));
         }
+        if (mapping.titleRow() > 0 && !mapping.hasTitles()) {
+            return Optional.of(Failure.Invalid.of(
+                    Failure.InvalidReason.BAD_VALUE, "title_row", "a file without titles has no row of titles"));
+        }
         try {
             charset();
             return mapping.exceededLimit()
                     .map(why -> Failure.Invalid.of(
                             Failure.InvalidReason.BAD_VALUE, "columns", "the mapping is too large: " + why));
         } catch (IllegalArgumentException e) {
-            return Optional.of(Failure.Invalid.of(
-                    Failure.InvalidReason.BAD_VALUE, "encoding", "nobody knows the encoding " + encoding));
+            return Optional.of(
+                    Failure.Invalid.of(Failure.InvalidReason.BAD_VALUE, "encoding", "unknown encoding: " + encoding));
         }
     }
 

@@ -345,15 +345,15 @@ public final class DateCells {
      */
     public static String errorMessage(String cell) {
         if (isAmbiguous(cell)) {
-            return "'" + cell + "' can be two dates: write it like 2026-12-24";
+            return "'" + cell + "' could mean two different dates: write it like 2026-12-24";
         }
         String period = DayNames.splitWeekday(normalize(cell)).weekday().isEmpty()
-                ? ", and no period, such as 2026-12-24 - 2027-01-01"
+                ? ", or a period, such as 2026-12-24 - 2027-01-01"
                 : "";
         return "'" + cell + "' "
                 + findWeekdayMismatch(cell, Order.UNKNOWN)
                         .map(day -> "is a " + day)
-                        .orElse("is no date, such as 2026-12-24" + period);
+                        .orElse("is not a date, such as 2026-12-24" + period);
     }
 
     /** If the cell names the wrong weekday for its date, returns the English name of the correct one. */

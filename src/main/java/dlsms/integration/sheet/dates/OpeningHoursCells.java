@@ -184,7 +184,7 @@ public final class OpeningHoursCells {
                             TimeCells.parseTime(part).isPresent()
                                     ? "'" + openingTime + "' has no end, such as 22:00"
                                     : "'" + openingTime
-                                            + "' is no time of day, such as 08:30, and no time of opening, such as"
+                                            + "' is neither a time, such as 08:30, nor opening hours, such as"
                                             + " 08:00-22:00");
             if (!(result instanceof Parsed parsedHours)) {
                 return result;
@@ -258,16 +258,19 @@ public final class OpeningHoursCells {
     }
 
     private static String invalidTimeMessage(String time) {
+        if (time.isEmpty()) {
+            return "the time is missing: write one such as 08:30";
+        }
         return "'" + time + "' "
                 + DateTimeCells.checkNamedZone(time.toUpperCase(Locale.ROOT))
                         .map(cause -> cause + ": write a local time, such as 08:30")
-                        .orElse("is no time of day, such as 08:30");
+                        .orElse("is not a time of day, such as 08:30");
     }
 
     private static ParseResult parseSpan(
             TimeCells.TimeOfDay openingTime, TimeCells.TimeOfDay closingTime, String input) {
         if (openingTime.minutes() == ClockTime.parseMinutes("24:00").orElseThrow()) {
-            return new Invalid(false, "a day begins at 00:00");
+            return new Invalid(false, "to open at midnight, write 00:00");
         }
         if (openingTime.minutes() == 0 && closingTime.minutes() == 0) {
             return new Invalid(true, "'" + input + "' can be closed or open all day: write closed, or 00:00 to 24:00");

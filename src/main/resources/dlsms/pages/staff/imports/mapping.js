@@ -14,6 +14,7 @@ import { weekdayName, weekdays } from '../common/weekdays.js';
 /**
  * The mapping that staff have chosen. Each change creates a new object.
  * @typedef {{columns: Record<string, string>, fixed: Record<string, string>, words: Word[], titleRow?: number}} Mapping
+ *   `titleRow` is 0 if no row has titles
  */
 /** @typedef {(edit: (mapping: Mapping) => Partial<Mapping>) => unknown} Change */
 
@@ -173,10 +174,40 @@ const filterEntries = (all, predicate) =>
  */
 export const mappingFields = ({ columns, fixed, words, titleRow }) => ({
   title_row: titleRow,
+  no_title_row: titleRow === 0,
   columns: Object.entries(columns).map(([title, name]) => ({ title, name })),
   fixed_values: filterEntries(fixed, (column, text) => Boolean(column && text)),
   words,
 });
+
+/**
+ * Returns what still applies of a mapping after staff have chosen another file, such as the corrected one.
+ * @param {Mapping} mapping
+ * @param {ImportReport} before the previous file's preview, with the mapping
+ * @param {ImportReport} after the new file's preview, without a mapping
+ * @returns {Mapping}
+ */
+export function carryOver(mapping, before, after) {
+  const titleRowText = before.title_row_choices?.find(({ row }) => row === mapping.titleRow)?.text;
+  const titleRow = after.title_row_choices?.find(({ text }) => text === titleRowText)?.row;
+  if (titleRow && titleRow !== after.title_row) {
+    return { ...mapping, titleRow };
+  }
+  if (mapping.titleRow === 0) {
+    return after.title_row_in_doubt ? mapping : noMapping;
+  }
+  const [oldTitles, titles] = [before, after].map(({ columns = [] }) => columns.map((each) => each.title));
+  if (mapping === noMapping || 2 * oldTitles.filter((title) => titles.includes(title)).length < oldTitles.length) {
+    return noMapping;
+  }
+  const addedColumns = after.columns?.filter((each) => !oldTitles.includes(each.title)).map((each) => each.name);
+  return {
+    columns: filterEntries(mapping.columns, (title) => titles.includes(title)),
+    fixed: filterEntries(mapping.fixed, (column) => !addedColumns?.includes(column)),
+    words: mapping.words,
+    titleRow,
+  };
+}
 
 /**
  * Renders a drop-down list that always shows `chosen`, even after user input, because a choice in one list can change
@@ -212,9 +243,11 @@ function textField(label, name, text, choose) {
 export const mappingChoices = (kind, report, mapping, change) =>
   report.columns?.length
     ? html`
+  ${titleQuestion(report, change)}
   <details class="columns" ?open=${mapping !== noMapping || needsMapping(kind, report)}>
     <summary>${say('staff.which-column')}</summary>
     ${titleRowChoice(report, mapping, change)}
+    ${mapping.titleRow === 0 ? html`<p class="small">${report.title_row_choices?.[0]?.text}</p>` : nothing}
     <div class="mapping">${fixedValues(kind, report, mapping, change)}</div>
     <div class="mapping">${columnChoices(report, mapping, change)}</div>
     <div class="mapping">${valueMappingControls(kind, report, mapping, change)}</div>
@@ -227,14 +260,33 @@ export const mappingChoices = (kind, report, mapping, change) =>
  * @param {ImportReport} report @param {Mapping} mapping @param {Change} change
  */
 const titleRowChoice = ({ title_row: titleRow, title_row_choices: rows = [] }, mapping, change) =>
-  rows.length > 1
+  rows.length > 1 || mapping.titleRow === 0
     ? selectField(
         say('mapping.title-row'),
         'title-row',
-        rows.map(({ row = 0, text }) => ({ id: String(row), text: `${say('staff.row', { row })} ${text}` })),
+        [
+          ...rows.map(({ row = 0, text }) => ({ id: String(row), text: `${say('staff.row', { row })} ${text}` })),
+          { id: '0', text: say('mapping.no-title-row') },
+        ],
         String(mapping.titleRow ?? titleRow),
         (row) => change(() => ({ titleRow: Number(row), columns: {} })),
       )
+    : nothing;
+
+/**
+ * Asks about a row that was read as the titles, but may be the first entry of a list without titles.
+ * @param {ImportReport} report @param {Change} change
+ */
+const titleQuestion = ({ title_row: row, title_row_choices: rows = [], title_row_in_doubt: isInDoubt }, change) =>
+  isInDoubt
+    ? html`
+  <div class="warning row review title-question">
+    <span class="grow">${say('mapping.title-question', { row: row ?? 0 })}<br>
+      <b>${rows.find((each) => each.row === row)?.text}</b></span>
+    <button type="button" name="is-titles" @click=${() => change(() => ({ titleRow: row }))}
+      >${say('mapping.is-titles')}</button>
+    <button type="button" name="is-entry" @click=${() => change(() => ({ titleRow: 0, columns: {} }))}
+      >${say('mapping.is-entry')}</button></div>`
     : nothing;
 
 /**
@@ -264,8 +316,10 @@ function columnChoices({ columns: fileColumns = [], known_columns: knownColumns 
     { id: '', text: say('staff.column-none') },
     ...knownColumns.map((id) => ({ id, text: columnTitle(id) })),
   ];
+  const labelOf = (/** @type {string} */ title) =>
+    mapping.titleRow === 0 && /^[A-Z]+$/.test(title) ? say('mapping.column', { letter: title }) : title;
   return fileColumns.map(({ title = '', name = '' }) =>
-    selectField(title, `column-${title}`, choices, mapping.columns[title] ?? name, (chosen) =>
+    selectField(labelOf(title), `column-${title}`, choices, mapping.columns[title] ?? name, (chosen) =>
       change(({ columns, fixed }) => ({
         columns: { ...columns, [title]: chosen },
         fixed: filterEntries(fixed, (column) => column !== chosen),

@@ -117,16 +117,24 @@ function reviewList(name, title, lines) {
     ${table(name, title, lines)}`;
 }
 
-/** @param {ImportReport} report */
-const problemList = (report) => html`
-  <div class="alert" role="alert"><b>${
-    lacksColumns(report) ? say('staff.wrong-columns') : sayCount('staff.wrong', report.problem_count ?? 0)
-  }</b>
-    <ul class="hit">${report.problems?.slice(0, rowsShownMax).map(
-      (each) => html`<li>
-      ${each.row ? say('staff.row', { row: each.row }) : ''}
-      ${each.column ? `${columnTitle(each.column)}:` : ''} ${each.text}</li>`,
-    )}</ul></div>`;
+/**
+ * Lists each row once, with all of its problems.
+ * @param {ImportReport} report
+ */
+function problemList(report) {
+  const { problems = [], problem_row_count: rowCount = 0 } = report;
+  const rows = [...new Set(problems.map((each) => each.row))].slice(0, rowsShownMax);
+  const describe = (/** @type {number | undefined} */ row) =>
+    problems
+      .filter((each) => each.row === row)
+      .map(({ column, text }) => (column ? `${columnTitle(column)}: ${text}` : text))
+      .join('; ');
+  const heading = rowCount ? sayCount('staff.wrong', rowCount) : say('staff.wrong-file');
+  return html`
+  <div class="alert" role="alert"><b>${lacksColumns(report) ? say('staff.wrong-columns') : heading}</b>
+    <ul class="hit">${rows.map((row) => html`<li>${row ? say('staff.row', { row }) : ''} ${describe(row)}</li>`)}</ul>
+  </div>`;
+}
 
 /**
  * Whether any problem is caused by a column that has not been mapped yet.

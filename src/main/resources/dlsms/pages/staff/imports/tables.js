@@ -10,7 +10,7 @@ import { attempt, dismissDialog, showDialog, refreshBranches, show, worksEverywh
 import { EncodingChoice } from '../common/encoding.js';
 import * as feedback from '../common/feedback.js';
 import { proposedZone, setUpNewBranches, zoneField } from '../common/time-zone.js';
-import { mappingChoices, mappingFields, noMapping } from './mapping.js';
+import { carryOver, mappingChoices, mappingFields, noMapping } from './mapping.js';
 import {
   changeList,
   conflictList,
@@ -29,6 +29,13 @@ import { progressBar, readTable, upload } from './upload.js';
  * @typedef {{skip_conflicts?: boolean, skip_invalid_rows?: boolean,
  *   remove_missing?: boolean, remove_all_missing?: boolean}} Options
  */
+
+/**
+ * The latest mapping of each kind that hasn't led to an import yet, with its preview. It is kept for the corrected
+ * file, even if the dialog is closed meanwhile.
+ * @type {Map<Kind, {mapping: import('./mapping.js').Mapping, report: ImportReport}>}
+ */
+const unfinished = new Map();
 
 /**
  * @param {Kind} kind
@@ -88,7 +95,7 @@ export function importTable(kind, onImported) {
     attempt(async () => {
       report = undefined;
       importId = newIdempotencyKey();
-      report = await preview();
+      await firstPreview();
     });
   const onFileChosen = (/** @type {Event} */ event) =>
     attempt(async () => {
@@ -105,19 +112,29 @@ export function importTable(kind, onImported) {
         fileName = input.files[0].name;
         file = await readTable(input.files[0]);
         zone = kind === 'seats' && worksEverywhere() ? await proposedZone() : '';
-        report = await preview();
-        if (report?.columns?.some((each) => each.title === reasonTitle)) {
-          mapping = mappingOfSkippedRows(kind) ?? mapping;
-          await updatePreview();
-        }
+        await firstPreview();
       }
     });
+  /** Previews a file that was just chosen, with the earlier mapping that fits it. */
+  const firstPreview = async () => {
+    report = await preview();
+    const earlier = unfinished.get(kind);
+    if (report?.columns?.some((each) => each.title === reasonTitle)) {
+      mapping = mappingOfSkippedRows(kind) ?? mapping;
+    } else if (report && earlier && mapping === noMapping) {
+      mapping = carryOver(earlier.mapping, earlier.report, report);
+    }
+    await updatePreview();
+  };
   const updatePreview = async () => {
     while (report && reportMapping !== mapping) {
       // Remember which mapping was sent, because staff may change the mapping while the preview is loading.
       const sentMapping = mapping;
       report = await preview();
       reportMapping = sentMapping;
+      if (report) {
+        unfinished.set(kind, { mapping: sentMapping, report });
+      }
     }
   };
   /** @type {import('./mapping.js').Change} */
@@ -157,7 +174,8 @@ export function importTable(kind, onImported) {
       html`
     <p>${say(`staff.import-${kind}-how`)}</p>
     <label class="field">${say('staff.file')}
-      <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${onFileChosen}></label>
+      <input type="file" id="table" accept=".xlsx,.csv,.txt" ?required=${!file} @click=${clearChoice}
+        @change=${onFileChosen}></label>
     ${encoding.render(onEncodingChosen)}
     ${file ? progressBar() : renderRecentImports()}
     ${report ? mappingChoices(kind, report, mapping, changeMapping) : nothing}
@@ -202,6 +220,7 @@ export function importTable(kind, onImported) {
               if (reportWithFile?.skipped_rows_file && JSON.stringify(reportWithFile.skipped_rows) !== savedRows) {
                 saveSkipped(reportWithFile);
               }
+              unfinished.delete(kind);
               recordImportEnd(kind, importId, fullReport);
               feedback.confirm(importSummary(fullReport));
               if (kind === 'seats') {
@@ -215,6 +234,14 @@ export function importTable(kind, onImported) {
         : undefined,
     );
   showDialog(() => view(reportMapping));
+}
+
+/**
+ * Empties a file input, which otherwise reports no change if the corrected file has the same name.
+ * @param {Event} event
+ */
+function clearChoice(event) {
+  /** @type {HTMLInputElement} */ (event.target).value = '';
 }
 
 /**

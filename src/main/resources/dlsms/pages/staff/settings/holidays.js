@@ -87,6 +87,7 @@ export function importHolidays(place, onImported) {
       </label>
       <ul>${members.map(row)}</ul></div>`;
   };
+  const unclearCount = () => days.filter((day) => day.kind === 'UNCLEAR').length;
   const categories = () => [...new Set(days.map((day) => day.category))];
   const closedDays = () => days.filter(({ date }) => selectedDates.has(date)).map(({ date }) => ({ date }));
   const target = () => ({ ...place, inner_places: choices.innerPlaces });
@@ -101,6 +102,7 @@ export function importHolidays(place, onImported) {
     ${
       days.length
         ? html`
+      ${unclearCount() ? html`<p class="warning">${sayCount('staff.days-unclear', unclearCount())}</p>` : nothing}
       <div class="holidays">${categories().map(group)}</div>`
         : nothing
     }

@@ -120,7 +120,7 @@ class HoursImportsTest {
         assertThat(report.done()).isFalse();
         assertThat(report.counts().unchanged()).isZero();
         assertThat(report.problems().stream().map(ImportReport.Problem::row)).containsExactlyInAnyOrder(2, 3, 4, 5);
-        assertThat(report.problems().toString()).contains("can be two dates", "Branch not found", "'early'");
+        assertThat(report.problems().toString()).contains("two different dates", "Branch not found", "'early'");
     }
 
     @ParameterizedTest
@@ -160,7 +160,7 @@ class HoursImportsTest {
                         "branch,Mo,Di\nMain Library,8-20,9-5",
                         "morning or afternoon",
                         "branch,Mo,Di\nMain Library,8-20,8-20\n,21-22,21-22",
-                        "branch must not be empty",
+                        "this cell is empty",
                         "branch,Mo,Di\nMain Library,8-20,8-20\nMain Library,9-18,9-18",
                         "row 2",
                         "Building,Mo-Fr,Weekend\nAnnex,8-20,closed",
@@ -172,7 +172,7 @@ class HoursImportsTest {
                         "Period,Mo,Di\n2027-07-01 - 2027-08-31,8-20,8-20",
                         "column 'date'",
                         "Dec 24 Thursday,Dec 25 Friday\n8-14,closed",
-                        "none of the first",
+                        "is missing",
                         "Mo,Di" + "\n8-20,8-20".repeat(5_001),
                         "at most 5000")
                 .forEach((grid, why) ->
@@ -281,7 +281,7 @@ class HoursImportsTest {
                 .isTrue();
         assertThat(ofMainLibrary().hours().special()).hasSize(12);
         ImportReport later = take("branch,day,opens,closes\nMain Library,2026-12-24 and later,,\n");
-        assertThat(later.problems().toString()).contains("2026-12-24 and later", "no period");
+        assertThat(later.problems().toString()).contains("2026-12-24 and later", "or a period");
     }
 
     @Test
@@ -304,7 +304,7 @@ class HoursImportsTest {
         assertThat(take("branch,day,opens,closes\nMain Library,Mon,8:00,12:00\nMain Library,Mon,closed,\n")
                         .problems()
                         .toString())
-                .contains("row 2 says otherwise");
+                .contains("row 2 has other hours");
     }
 
     @Test

@@ -93,7 +93,7 @@ class LoanImportsTest {
     void formattedNumbersDoNotAddPlaces() {
         take("1,S2021001,,{5},17\n1203");
         assertThat(take("1.0,S2021001,,{5},17.0\n\"1,203\"")).contains(DONE, SAME);
-        assertThat(take("1.203")).contains("has dots between its thousands");
+        assertThat(take("1.203")).contains("has dots as thousands separators");
     }
 
     @Test
@@ -134,7 +134,7 @@ class LoanImportsTest {
                         "L1,S2021001",
                         "the date is missing",
                         "L1,S2021001,,03/04/2031",
-                        "can be two dates",
+                        "two different dates",
                         "L1,S2021001,{9},{5}",
                         "must not be before",
                         "L1,S2021001,,{5}\nL1,S2021002,{5},{9}",
@@ -144,7 +144,7 @@ class LoanImportsTest {
                         "L1,S2021001,,{5},,yes\nL1,S2021002,{6},{9},,yes",
                         "must come back",
                         "7",
-                        "has lost the zeros",
+                        "lost its leading zeros",
                         "L1,,,,,,box",
                         "must be locker")
                 .forEach((rows, problem) -> assertThat(take("L9\n" + rows)).contains(problem));

@@ -91,7 +91,7 @@ class PeopleTableTest {
         assertThat(read("student_id,name\n" + id + ",Ada").problems())
                 .singleElement()
                 .asString()
-                .contains("is a date");
+                .contains("into a date");
     }
 
     @ParameterizedTest
@@ -228,7 +228,7 @@ class PeopleTableTest {
         assertThat(read("id,name\n42,Ada\n", "0042").problems())
                 .singleElement()
                 .asString()
-                .contains("there is 0042");
+                .contains("0042 exists");
     }
 
     @Test
@@ -236,7 +236,7 @@ class PeopleTableTest {
         assertThat(read("id,Kid name\nA1,Ann\n").problems())
                 .singleElement()
                 .asString()
-                .contains("'Kid name'", "title it 'name'");
+                .contains("'Kid name'", "match it to the name");
         assertThat(read("id,Course name\nA1,Latin\n").problems()).isEmpty();
     }
 
@@ -279,6 +279,6 @@ class PeopleTableTest {
     void twoEmailAddressesInOneCellAreRefused() {
         assertThat(read("Student ID,Name,Email\nA1,Ann,a@uni.example; b@uni.example")
                         .problems())
-                .containsExactly("2 email: email must be one address, such as ann@uni.example");
+                .containsExactly("2 email: the text must be one address, such as ann@uni.example");
     }
 }

@@ -98,19 +98,19 @@ class ReservationImportsTest extends ReservationImportFixture {
                 .containsExactly(
                         "3 : row 2 has this seat from 2023-07-13 09:00 to 2023-07-13 12:00",
                         "4 : reservation 1 has this seat from 2023-07-13 09:00 to 2023-07-13 12:00",
-                        "5 student_id: '1.2E+11' was rounded by a spreadsheet: make the column a text there,"
-                                + " and fill it once more",
-                        "5 label: 'A5' can be 2 seats: add the branch and the area, or the number",
-                        "5 status: 'maybe' is none of confirmed, completed, no-show and cancelled",
+                        "5 student_id: '1.2E+11' was rounded by a spreadsheet: format the column as text,"
+                                + " and enter the values again",
+                        "5 label: 'A5' matches 2 seats: add the library and the area, or the number",
+                        "5 status: 'maybe' must be confirmed, completed, no-show or cancelled",
                         "6 label: there is no seat 'B1': import the seats first",
-                        "7 start: '03/04/2023 09:00' can be two dates: write it like 2026-12-24 08:00",
-                        "7 end: 'soon' is no time: write it like 2026-12-24 08:00",
+                        "7 start: '03/04/2023 09:00' could mean two different dates: write it like 2026-12-24 08:00",
+                        "7 end: 'soon' is not a time: write it like 2026-12-24 08:00",
                         "8 end: '5:00' is not after the start",
                         "9 end: '2023-07-15 09:00' is more than 24 hours after the start",
-                        "10 status: 'no-show' is impossible before the start");
+                        "10 status: 'no-show' isn't possible for a reservation that hasn't started");
         assertThat(read(state -> state.lastIds().reservation())).isOne();
         assertThat(take("student_id,start,end\n", true).problems().getFirst().text())
-                .isEqualTo("no column has the title 'label'");
+                .isEqualTo("the file needs the column 'label': match a column to it");
     }
 
     @Test

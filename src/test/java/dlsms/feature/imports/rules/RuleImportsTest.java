@@ -105,17 +105,17 @@ class RuleImportsTest {
                         ",,,2027-01-18,,minutes_max,5",
                         "the date is missing",
                         ",,,,,minutes_min,6",
-                        "in row 2 already",
+                        "already in row 2",
                         ",,,,,minutes_max,9,Other",
                         "another explanation",
                         "Nowhere,,,,,minutes_max,5",
                         "Branch not found",
                         "Main Library,,,,,minutes_max,5\n,,,,,away_minutes,5",
-                        "repeat the branch")
+                        "repeat the library")
                 .forEach((rows, problem) -> assertThat(tables.take(KIND, TITLES + ",,,,,minutes_min,5,Why\n" + rows))
                         .contains(problem));
         assertThat(tables.take(KIND, "House,rule,value\nMain Library,minutes_max,5"))
-                .contains("map or ignore it");
+                .contains("match or ignore it");
         assertThat(tables.rows(KIND)).isEmpty();
     }
 

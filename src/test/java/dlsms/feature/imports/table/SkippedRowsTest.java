@@ -293,7 +293,7 @@ class SkippedRowsTest {
                 .contains("would get other numbers", "\"done\":false");
         assertThat(take("openingHours", "day,opens,closes,Where\nMo,8:00,9:00,Oak\nTu,8:00,9:00,Oak", SKIP)
                         .toString())
-                .contains("is it branch or area", "\"done\":false");
+                .contains("the library or the area", "\"done\":false");
         assertThat(take("users", "student_id,blocked\nN1,no\n" + "N2,maybe\n".repeat(SkippedRows.ROWS_MAX + 1), SKIP)
                         .toString())
                 .contains("skippedRowsMax", "\"done\":false");

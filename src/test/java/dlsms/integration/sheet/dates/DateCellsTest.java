@@ -80,7 +80,7 @@ class DateCellsTest {
         assertThat(DateCells.parseDate("3/4/2027")).isEmpty();
         assertThat(DateCells.isAmbiguous("3/4/2027")).isTrue();
         assertThat(DateCells.parseDate("4/4/2027")).contains(LocalDate.of(2027, 4, 4));
-        assertThat(DateCells.errorMessage("3/4/2027")).contains("can be two dates", "2026-12-24");
+        assertThat(DateCells.errorMessage("3/4/2027")).contains("two different dates", "2026-12-24");
         assertThat(DateCells.errorMessage("Fri, 24 Dec 2026")).contains("is a Thursday");
     }
 

@@ -75,7 +75,7 @@ class DateTranslatorTest {
     @Test
     void monthThatDiffersBetweenLanguagesNeedsItsWeekday() {
         assertThat(DateCells.parseDate("3 listopada 2026")).isEmpty();
-        assertThat(DateCells.errorMessage("3 listopada 2026")).contains("can be two dates");
+        assertThat(DateCells.errorMessage("3 listopada 2026")).contains("two different dates");
         assertThat(DateCells.parseDate("subota, 3. listopada 2026.")).contains(LocalDate.of(2026, 10, 3));
     }
 

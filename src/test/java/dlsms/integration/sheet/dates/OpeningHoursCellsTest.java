@@ -90,9 +90,9 @@ class OpeningHoursCellsTest {
         }
         assertThat(read("00:00", "00:00")).contains("can be closed or open all day");
         assertThat(read("8:00", "")).contains("has no end");
-        assertThat(read("", "22:00")).contains("no time of day");
-        assertThat(read("early", "")).contains("'early' is no time of day");
-        assertThat(read("24:00", "08:00")).contains("a day begins at 00:00");
-        assertThat(read("8:00-22:00", "23:00")).contains("'8:00-22:00' is no time of day");
+        assertThat(read("", "22:00")).contains("the time is missing");
+        assertThat(read("early", "")).contains("'early' is neither a time");
+        assertThat(read("24:00", "08:00")).contains("write 00:00");
+        assertThat(read("8:00-22:00", "23:00")).contains("'8:00-22:00' is not a time of day");
     }
 }
