@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.tier.Tier;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,19 @@ class HolidaysCommandTest {
         String text = "BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART;VALUE=DATE:%s\nSUMMARY:%s\nEND:VEVENT\nEND:VCALENDAR\n";
         return Files.writeString(folder.resolve(date + ".ics"), text.formatted(date, title))
                 .toString();
+    }
+
+    @Test
+    void calendarThatIsNotInUtf8NeedsTheOption() throws IOException {
+        String file = calendar(100, "Gründungstag");
+        Files.writeString(Path.of(file), Files.readString(Path.of(file)), StandardCharsets.ISO_8859_1);
+        String[] named = {"hours", "holidays", file, "--list", "--encoding", "windows-1252"};
+        try (var node = new CliTestNode(folder, Map.of())) {
+            await().atMost(Duration.ofSeconds(60)).until(() -> node.type(named).code() == 0);
+
+            assertThat(node.type(named).out()).contains("Gründungstag");
+            assertThat(node.type("hours", "holidays", file, "--list").err()).contains("UTF-8", "--encoding");
+        }
     }
 
     @Test
