@@ -36,8 +36,8 @@ import java.util.stream.Stream;
 
 /**
  * Collects the entries that one decision skips for a free seat, and marks those that a suspension or a limit keeps from
- * it. Such a limit can end without a command, so the mark has the time at which a tick considers the entry again.
- * A user is told if the obstacle is a reservation of their own, because they can remove that.
+ * it. Such a limit can end without a command, so the mark has the time at which a tick considers the entry again. A
+ * user is told if the obstacle is a reservation of their own, because they can remove that.
  */
 public final class SkippedEntries {
 

@@ -29,7 +29,7 @@ record UnsentNews(QueuedMessage waiting) {
                         && invitesTo(notice)
                         && awaitsAnswer(notice)
                         && !waiting.readBy().isAfter(later.readBy());
-            case CANCELLED -> first.kind() == Kind.RESERVED && isUnusedNewStay(notice);
+            // A cancellation by staff is always told, because the user may know of the reservation from the desk.
             case OWN_CANCELLED ->
                 (first.kind() == Kind.RESERVED || first.kind() == Kind.OWN_RESERVED)
                         && isUnusedNewStay(notice)

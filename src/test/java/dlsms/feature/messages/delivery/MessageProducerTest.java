@@ -124,7 +124,8 @@ class MessageProducerTest extends MessageProducerFixture {
         does(Actor.SYSTEM, new LibraryCommand.Cancel(stay.id()));
         courier.createAndSend();
 
-        assertThat(waiting()).isZero();
+        List<QueuedMessage> left = read(queue -> List.copyOf(queue.all()));
+        assertThat(left).map(each -> each.notice().kind()).containsExactly(PersonalNotice.Kind.CANCELLED);
     }
 
     @Test
@@ -365,7 +366,7 @@ class MessageProducerTest extends MessageProducerFixture {
         awaitAllSent();
         assertThat(mail.letters)
                 .map(letter -> letter.recipient().id() + " " + letter.notice().kind())
-                .containsExactly(ANN + " RESERVED");
+                .containsExactlyInAnyOrder(ANN + " RESERVED", BEN + " CANCELLED");
     }
 
     @Test

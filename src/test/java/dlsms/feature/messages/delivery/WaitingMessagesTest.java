@@ -202,7 +202,7 @@ class WaitingMessagesTest {
     }
 
     @Test
-    void cancellationIsToldOnlyToThoseWhoKnewOfTheReservation() {
+    void cancellationIsToldOnlyToThoseWhoMayKnowOfTheReservation() {
         mailbox.hold();
         Reservation room = accepted(ann.reserves(ROOM, afternoon, ben));
         Reservation desk = reservedByStaff(campus.cem);
@@ -212,7 +212,7 @@ class WaitingMessagesTest {
 
         assertThat(sentTo(ann)).containsExactly(Kind.CANCELLED);
         assertThat(sentTo(ben)).isEmpty();
-        assertThat(sentTo(campus.cem)).isEmpty();
+        assertThat(sentTo(campus.cem)).containsExactly(Kind.CANCELLED);
     }
 
     @Test
