@@ -15,6 +15,7 @@ import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Checks {@link Promise#REQUESTS_ARE_ANSWERED}: no request ends or changes without a message. */
@@ -113,11 +114,7 @@ final class RequestCheck {
                 .datesUntil(dayOf(next).isAfter(dayOf(before)) ? dayOf(next) : dayOf(before))
                 .skip(1)
                 .filter(day -> next.weekdays().contains(day.getDayOfWeek()))
-                .filter(day -> !step.notifies(
-                        user,
-                        hasEntry(step, user, day)
-                                ? PersonalNotice.Kind.DRAW_DAY_HAS_ENTRY
-                                : PersonalNotice.Kind.DRAW_SKIPPED))
+                .filter(day -> !isToldOfSkipped(step, user, day))
                 .findFirst()
                 .ifPresent(day -> report("a repeating entry skips a day without a word", user, day));
         LocalTime wanted = startTimes.get(next.number());
@@ -133,11 +130,15 @@ final class RequestCheck {
         }
     }
 
-    private boolean hasEntry(Step step, UserId user, LocalDate day) {
-        return Stream.concat(
-                        observations.state.draws().entriesOf(user).stream(),
-                        step.changes(DrawEntry.class).stream().flatMap(change -> change.before().stream()))
-                .anyMatch(entry -> entry.user().equals(user) && dayOf(entry).equals(day));
+    /** If another entry enters or leaves the day in the same step, their order decides which reason is true. */
+    private boolean isToldOfSkipped(Step step, UserId user, LocalDate day) {
+        Predicate<DrawEntry> isForDay = entry -> entry.user().equals(user) && dayOf(entry).equals(day);
+        boolean isInFlux = step.changes(DrawEntry.class).stream()
+                .flatMap(change -> Stream.concat(change.before().stream(), change.after().stream()))
+                .anyMatch(isForDay);
+        boolean hasEntry = observations.state.draws().entriesOf(user).stream().anyMatch(isForDay);
+        return (hasEntry || isInFlux) && step.notifies(user, PersonalNotice.Kind.DRAW_DAY_HAS_ENTRY)
+                || (!hasEntry || isInFlux) && step.notifies(user, PersonalNotice.Kind.DRAW_SKIPPED);
     }
 
     private LocalDate dayOf(DrawEntry entry) {
