@@ -71,7 +71,7 @@ public final class UserChangeRules {
         }
         return context.state().waitlistOf(after.id()).stream()
                 .filter(entry -> entry.offer().isPresent())
-                .map(entry -> OfferRules.expireOffer(context, entry))
+                .map(entry -> OfferRules.endForBlock(context, entry))
                 .toList();
     }
 }

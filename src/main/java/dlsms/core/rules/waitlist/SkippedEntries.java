@@ -1,5 +1,6 @@
 package dlsms.core.rules.waitlist;
 
+import dlsms.core.model.BookingRule;
 import dlsms.core.model.Cause;
 import dlsms.core.model.Guest;
 import dlsms.core.model.LibraryEvent;
@@ -80,12 +81,16 @@ public final class SkippedEntries {
         return entry -> {
             boolean isEligible = mayHaveSeat.test(entry);
             if (!isEligible && entry.accepts(seat)) {
-                freeSeatsByEntry
-                        .computeIfAbsent(entry.id(), _ -> new TreeSet<>(FreeSeat.BY_AREA_AND_TIME))
-                        .add(new FreeSeat(seat, entry.requestedPeriod().orElse(freeSlot)));
+                record(entry, seat, freeSlot);
             }
             return isEligible;
         };
+    }
+
+    void record(WaitlistEntry entry, Seat seat, Slot freeSlot) {
+        freeSeatsByEntry
+                .computeIfAbsent(entry.id(), _ -> new TreeSet<>(FreeSeat.BY_AREA_AND_TIME))
+                .add(new FreeSeat(seat, entry.requestedPeriod().orElse(freeSlot)));
     }
 
     /**
@@ -166,7 +171,7 @@ public final class SkippedEntries {
         Optional<Instant> stated =
                 refusal.possibleFrom().filter(time -> time.isAfter(context.now()) && time.isBefore(last));
         Instant lateEnough = Collections.min(
-                        List.of(last.minus(USEFUL_TIME_MIN), stated.orElse(due).minusNanos(1), due.minusNanos(1)))
+                        List.of(last.minus(usefulTimeMin(entry, free)), stated.orElse(due).minusNanos(1), due.minusNanos(1)))
                 .truncatedTo(ChronoUnit.MINUTES);
         if (!lateEnough.isAfter(context.now()) || !allows(lateEnough, entry, free)) {
             return stated;
@@ -183,6 +188,11 @@ public final class SkippedEntries {
         return Optional.of(lateEnough);
     }
 
+    private Duration usefulTimeMin(WaitlistEntry entry, FreeSeat free) {
+        int minutes = context.forSlot(free.slot()).rules(free.seat(), entry.user()).value(BookingRule.MINUTES_MIN).orElse(0);
+        return Collections.max(List.of(USEFUL_TIME_MIN, Duration.ofMinutes(minutes)));
+    }
+
     private boolean allows(Instant time, WaitlistEntry entry, FreeSeat free) {
         return refusalAt(time, entry, free).isEmpty();
     }
@@ -191,6 +201,8 @@ public final class SkippedEntries {
         RuleContext then = new RuleContext(context.state(), context.actor(), time).asUser(entry.user());
         Slot slot = OfferChecks.requiredSlot(then, free.seat(), entry, then.remainingSlot(free.slot()));
         return Eligibility.checkRules(then, free.seat(), new SeatRequest(BookingPath.OFFER, entry.user(), slot))
-                .or(() -> OfferRules.checkGroupAndAdvanceRules(then, free.seat(), slot.start()));
+                .or(() -> entry.requestedPeriod().isPresent()
+                        ? Eligibility.checkRules(then, free.seat(), new SeatRequest(BookingPath.WAIT, entry.user(), slot))
+                        : OfferRules.checkGroupAndAdvanceRules(then, free.seat(), slot.start()));
     }
 }

@@ -7,6 +7,7 @@ import static dlsms.core.rules.Campus.accepted;
 import static dlsms.core.rules.Campus.anyIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.hours.OpenSpan;
 import dlsms.core.model.Cause;
 import dlsms.core.model.LoanPlace;
 import dlsms.core.model.Offer;
@@ -15,22 +16,29 @@ import dlsms.core.model.PersonalNotice;
 import dlsms.core.model.PersonalNotice.Kind;
 import dlsms.core.model.Reservation;
 import dlsms.core.model.RuleTerms;
+import dlsms.core.model.Scope;
 import dlsms.core.model.WaitlistEntry;
 import dlsms.core.model.WaitlistMark;
 import dlsms.core.model.command.LibraryCommand;
 import dlsms.core.model.command.LoanCommand;
+import dlsms.core.model.command.UserChange;
 import dlsms.core.model.value.Level;
 import dlsms.core.model.value.Slot;
 import dlsms.core.notification.PersonalNotices;
 import dlsms.core.rules.Campus;
 import dlsms.core.rules.Library;
 import dlsms.core.rules.Student;
+import dlsms.core.statemachine.PersonalNotices;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -205,6 +213,40 @@ class WaitlistTimersTest {
         assertThat(offerOf(ann)).isEmpty();
 
         cem.cancels(meeting);
+
+        assertThat(offerOf(ann)).contains(afternoon);
+    }
+
+    @Test
+    void seatIsOfferedWhenItsAreaOpens() {
+        Slot day = campus.from("09:00", "17:00");
+        List.of(DESK, OTHER_DESK, TABLE, Campus.OTHER_TABLE)
+                .forEach(seat -> library.reserved(ben.id().value(), seat.value(), day));
+        campus.sets("{minutes_min: 60}");
+        var week = new TreeMap<>(Map.of(DayOfWeek.MONDAY, List.of(OpenSpan.of(11 * 60, 20 * 60))));
+        library.does(new LibraryCommand.SetOpeningHours(
+                new Scope("Main", "Doctoral"),
+                Optional.of(new LibraryCommand.UsualHours(Optional.empty(), week)),
+                new TreeMap<>(),
+                new TreeSet<>(),
+                false));
+        assertThat(ann.reservesAny(day, anyIn(""))).isInstanceOf(Outcome.WaitlistJoined.class);
+
+        library.waitUntil(campus.at("09:00"));
+        campus.open(ben).forEach(ben::checksIn);
+        runUntil(campus.at("11:00"));
+
+        assertThat(ann.offeredSeats()).containsExactly(Campus.DOCTORAL_DESK);
+    }
+
+    @Test
+    void blockEndsTheOfferAndKeepsTheEntry() {
+        campus.sets("{offer_minutes: 10}");
+        ann.waitsFor(DESK, afternoon);
+
+        library.does(new LibraryCommand.ChangeUser(ann.id(), UserChange.NONE.withBlocked(Optional.of(true))));
+        assertThat(offerOf(ann)).isEmpty();
+        library.does(new LibraryCommand.ChangeUser(ann.id(), UserChange.NONE.withBlocked(Optional.of(false))));
 
         assertThat(offerOf(ann)).contains(afternoon);
     }
