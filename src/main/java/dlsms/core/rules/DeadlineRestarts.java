@@ -40,7 +40,7 @@ public final class DeadlineRestarts {
         if (!(command instanceof MessagingCommand.SettleMessages settle)) {
             return List.of();
         }
-        // A confirmation expires with its stay, whose deadline for checking in can be later. That must be no no-show.
+        // A confirmation expires with its stay, whose deadline for checking in can be later. That is not a no-show.
         Stream<QueuedMessage> expired = queued(settle.dropped()).filter(message -> message.isExpiredAt(context.now()));
         List<PersonalNotice> delayed = Stream.concat(queued(settle.sent()), expired)
                 .filter(this::restartsDeadlines)

@@ -238,6 +238,17 @@ class DelayedMessagesTest {
     }
 
     @Test
+    void checkInWaitsForTheEmailThatShortensTheStayBeforeIt() {
+        Reservation first = accepted(campus.ann.sitsDown(DESK, campus.at("10:00")));
+        Reservation next = accepted(campus.ann.reserves(DESK, campus.from("10:00", "12:00")));
+
+        campus.library.does(new LibraryCommand.ChangeEnd(first.id(), campus.at("09:30")));
+        campus.ticksUntil("10:30");
+
+        assertThat(campus.status(next)).isEqualTo(Reservation.Status.CONFIRMED);
+    }
+
+    @Test
     void seatThatNobodyWasToldAboutLapsesWithoutANoShow() {
         campus.sets("{no_shows_max: 3}");
         campus.library.does(new LibraryCommand.Reserve(campus.ann.id(), DESK, campus.from("09:00", "10:00")));
